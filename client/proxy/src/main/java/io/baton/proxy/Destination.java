@@ -44,6 +44,11 @@ final class Destination {
     visitor.lead(target);
   }
 
+  /** Whether that one is active now. */
+  synchronized boolean leadsTo(Target target) {
+    return target.equals(present);
+  }
+
   synchronized void leave(Visitor visitor) {
     waiting.remove(visitor);
     led.remove(visitor);

@@ -3,6 +3,7 @@ package io.baton.proxy;
 import io.grpc.netty.shaded.io.netty.bootstrap.Bootstrap;
 import io.grpc.netty.shaded.io.netty.buffer.Unpooled;
 import io.grpc.netty.shaded.io.netty.channel.Channel;
+import io.grpc.netty.shaded.io.netty.channel.ChannelFuture;
 import io.grpc.netty.shaded.io.netty.channel.ChannelFutureListener;
 import io.grpc.netty.shaded.io.netty.channel.ChannelHandlerContext;
 import io.grpc.netty.shaded.io.netty.channel.ChannelInboundHandlerAdapter;
@@ -11,6 +12,7 @@ import io.grpc.netty.shaded.io.netty.channel.group.ChannelGroup;
 import io.grpc.netty.shaded.io.netty.channel.socket.ChannelInputShutdownEvent;
 import io.grpc.netty.shaded.io.netty.channel.socket.DuplexChannel;
 import io.grpc.netty.shaded.io.netty.channel.socket.nio.NioSocketChannel;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -41,7 +43,10 @@ final class Passage extends ChannelInboundHandlerAdapter implements Destination.
     this.client = client;
     this.destination = destination;
     this.patienceEnd = System.nanoTime() + patienceNanos;
-    var unused = client.eventLoop().schedule(this::endInVain, patienceNanos, TimeUnit.NANOSECONDS);
+    Future<?> timer =
+        client.eventLoop().schedule(this::endInVain, patienceNanos, TimeUnit.NANOSECONDS);
+    // A timer would keep what has ended in memory, for each collection to copy.
+    var unused = client.closeFuture().addListener(closed -> timer.cancel(false));
   }
 
   private void endInVain() {
@@ -50,9 +55,13 @@ final class Passage extends ChannelInboundHandlerAdapter implements Destination.
     }
   }
 
+  /** Both at once: a member that stands still would never take what is left for it. */
   private void end() {
     destination.leave(this);
-    var unused = client.close();
+    drop(client);
+    if (server != null) {
+      drop(server);
+    }
   }
 
   @Override
@@ -68,8 +77,7 @@ final class Passage extends ChannelInboundHandlerAdapter implements Destination.
   /** Who was still on the way there has sent nothing, and goes where the next one is. */
   private void leave() {
     if (server == null) {
-      attempt++;
-      destination.arrive(this);
+      arriveAgain();
     } else {
       end();
     }
@@ -90,21 +98,25 @@ final class Passage extends ChannelInboundHandlerAdapter implements Destination.
             .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, CONNECT_MILLIS)
             .handler(new ChannelInboundHandlerAdapter())
             .connect(target.address())
-            .addListener(
-                (ChannelFutureListener)
-                    connected -> {
-                      if (own != attempt) {
-                        drop(connected.channel());
-                      } else if (connected.isSuccess()) {
-                        join(connected.channel());
-                      } else {
-                        tryAgain();
-                      }
-                    });
+            .addListener((ChannelFutureListener) outcome -> connected(outcome, target, own));
   }
 
-  private static void drop(Channel late) {
-    var unused = late.close();
+  /** Nothing goes to a member that was told to stop while the connection was being made. */
+  private void connected(ChannelFuture outcome, Target target, int own) {
+    if (own != attempt) {
+      drop(outcome.channel());
+    } else if (!outcome.isSuccess()) {
+      tryAgain();
+    } else if (destination.leadsTo(target)) {
+      join(outcome.channel());
+    } else {
+      drop(outcome.channel());
+      tryAgain();
+    }
+  }
+
+  private static void drop(Channel channel) {
+    var unused = channel.close();
   }
 
   private void join(Channel opened) {
@@ -127,10 +139,23 @@ final class Passage extends ChannelInboundHandlerAdapter implements Destination.
       end();
       return;
     }
+    int failed = attempt;
     var unused =
-        client
-            .eventLoop()
-            .schedule(() -> destination.arrive(this), RETRY_MILLIS, TimeUnit.MILLISECONDS);
+        client.eventLoop().schedule(() -> retry(failed), RETRY_MILLIS, TimeUnit.MILLISECONDS);
+  }
+
+  /** A handover may have sent it on its way meanwhile. */
+  private void retry(int failed) {
+    if (failed == attempt) {
+      arriveAgain();
+    }
+  }
+
+  private void arriveAgain() {
+    attempt++;
+    if (client.isActive()) {
+      destination.arrive(this);
+    }
   }
 
   @Override

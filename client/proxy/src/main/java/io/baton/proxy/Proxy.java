@@ -4,18 +4,9 @@ import io.baton.agent.ActiveMember;
 import io.baton.agent.watch.GroupListener;
 import io.baton.agent.watch.GroupSnapshot;
 import io.baton.agent.watch.GroupWatch;
-import io.grpc.netty.shaded.io.netty.bootstrap.ServerBootstrap;
-import io.grpc.netty.shaded.io.netty.channel.Channel;
-import io.grpc.netty.shaded.io.netty.channel.ChannelFuture;
-import io.grpc.netty.shaded.io.netty.channel.ChannelInitializer;
-import io.grpc.netty.shaded.io.netty.channel.ChannelOption;
 import io.grpc.netty.shaded.io.netty.channel.MultiThreadIoEventLoopGroup;
-import io.grpc.netty.shaded.io.netty.channel.group.ChannelGroup;
-import io.grpc.netty.shaded.io.netty.channel.group.DefaultChannelGroup;
 import io.grpc.netty.shaded.io.netty.channel.nio.NioIoHandler;
-import io.grpc.netty.shaded.io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.grpc.netty.shaded.io.netty.util.concurrent.DefaultThreadFactory;
-import io.grpc.netty.shaded.io.netty.util.concurrent.GlobalEventExecutor;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
@@ -30,15 +21,13 @@ import java.util.function.Function;
  * advertises. Connections that come during a handover are held until it is over.
  */
 public final class Proxy implements AutoCloseable {
-  private static final int BACKLOG = 1_024;
+  /** The port opens after so long, whatever is missing. */
+  private static final Duration PREPARATION = Duration.ofSeconds(5);
 
-  private final MultiThreadIoEventLoopGroup threads =
-      new MultiThreadIoEventLoopGroup(
-          0, new DefaultThreadFactory("baton-proxy", true), NioIoHandler.newFactory());
+  private final MultiThreadIoEventLoopGroup threads;
   private final Destination destination = new Destination();
-  private final ChannelGroup open = new DefaultChannelGroup(GlobalEventExecutor.INSTANCE);
   private final int slot;
-  private final Channel port;
+  private final Port port;
   private final GroupWatch watch;
 
   /**
@@ -53,27 +42,33 @@ public final class Proxy implements AutoCloseable {
       Duration patience)
       throws IOException {
     this.slot = slot;
-    ChannelFuture bound =
-        new ServerBootstrap()
-            .group(threads)
-            .channel(NioServerSocketChannel.class)
-            .option(ChannelOption.SO_BACKLOG, BACKLOG)
-            .childOption(ChannelOption.AUTO_READ, false)
-            .childOption(ChannelOption.ALLOW_HALF_CLOSURE, true)
-            .childOption(ChannelOption.TCP_NODELAY, true)
-            .childHandler(passages(patience.toNanos()))
-            .bind(bind)
-            .awaitUninterruptibly();
-    if (!bound.isSuccess()) {
-      stop();
-      throw new IOException("can't listen on " + bind, bound.cause());
-    }
-    port = bound.channel();
     watch = opening.apply(this::changed);
+    threads =
+        new MultiThreadIoEventLoopGroup(
+            0, new DefaultThreadFactory("baton-proxy", true), NioIoHandler.newFactory());
+    try {
+      prepare();
+      port = new Port(threads, bind, destination, patience);
+    } catch (IOException | RuntimeException e) {
+      stop();
+      throw e;
+    }
+  }
+
+  /** An open port says "ready" to whoever looks: clients that came earlier would pile up. */
+  private void prepare() {
+    long begun = System.nanoTime();
+    int unusedAnswers = Rehearsal.hold(threads, PREPARATION);
+    try {
+      var unusedPicture = watch.await(PREPARATION.minusNanos(System.nanoTime() - begun));
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
   }
 
   /**
-   * Opens the port; whoever is active is found in the background.
+   * Opens the port as soon as it knows the group and has rehearsed a handover, and after 5 s at the
+   * latest; blocks until then.
    *
    * @param slot 0 in an active-passive group
    * @param patience how long a connection waits for somebody to be active
@@ -83,26 +78,7 @@ public final class Proxy implements AutoCloseable {
       List<String> endpoints, String group, int slot, InetSocketAddress bind, Duration patience)
       throws IOException {
     return new Proxy(
-        listener ->
-            GroupWatch.builder()
-                .endpoints(endpoints.toArray(new String[0]))
-                .group(group)
-                .listener(listener)
-                .open(),
-        slot,
-        bind,
-        patience);
-  }
-
-  private ChannelInitializer<Channel> passages(long patienceNanos) {
-    return new ChannelInitializer<>() {
-      @Override
-      protected void initChannel(Channel client) {
-        Passage passage = new Passage(client, destination, patienceNanos, open);
-        client.pipeline().addLast(passage);
-        destination.arrive(passage);
-      }
-    };
+        listener -> EarliestNews.open(endpoints, group, listener), slot, bind, patience);
   }
 
   private void changed(GroupSnapshot snapshot) {
@@ -115,12 +91,12 @@ public final class Proxy implements AutoCloseable {
 
   /** Connections that are open, to clients and to members. */
   int connections() {
-    return open.size();
+    return port.connections();
   }
 
   /** The port it listens on. */
   public int port() {
-    return ((InetSocketAddress) port.localAddress()).getPort();
+    return port.address().getPort();
   }
 
   /** What keeps it from knowing who is active; empty if nothing is known. */
@@ -144,17 +120,12 @@ public final class Proxy implements AutoCloseable {
   /** Ends all connections. */
   @Override
   public void close() {
-    watch.close();
-    var unused = port.close().awaitUninterruptibly();
-    endAll();
+    port.close();
     stop();
   }
 
-  private void endAll() {
-    var unused = open.close().awaitUninterruptibly();
-  }
-
   private void stop() {
+    watch.close();
     Future<?> unused = threads.shutdownGracefully(0, 1, TimeUnit.SECONDS);
   }
 }

@@ -1,12 +1,13 @@
 package io.baton.proxy;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.baton.agent.ActiveMember;
 import io.baton.agent.watch.GroupListener;
 import io.baton.agent.watch.GroupSnapshot;
-import io.baton.agent.watch.GroupWatch;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -32,7 +33,7 @@ final class ProxyTest {
   private static final Duration PATIENCE = Duration.ofSeconds(30);
 
   private final AtomicReference<@Nullable GroupListener> group = new AtomicReference<>();
-  private volatile GroupSnapshot latest = GroupSnapshot.unknown("jobs");
+  private final StandInWatch watch = new StandInWatch();
   private Proxy proxy;
 
   @BeforeEach
@@ -41,7 +42,7 @@ final class ProxyTest {
         new Proxy(
             listener -> {
               group.set(listener);
-              return new Watch();
+              return watch;
             },
             0,
             new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
@@ -58,8 +59,8 @@ final class ProxyTest {
     if (!address.isEmpty()) {
       actives.put(0, new ActiveMember(0, epoch, "m" + epoch, address, Map.of(), true));
     }
-    latest = new GroupSnapshot("jobs", epoch, true, 1, actives, new TreeMap<>());
-    Objects.requireNonNull(group.get()).changed(latest);
+    watch.latest = new GroupSnapshot("jobs", epoch, true, 1, actives, new TreeMap<>());
+    Objects.requireNonNull(group.get()).changed(watch.latest);
   }
 
   /** Answers each connection, once it has heard all, with its name and what it heard. */
@@ -151,28 +152,32 @@ final class ProxyTest {
     assertThat(proxy.problem()).hasValueSatisfying(why -> assertThat(why).contains("m7", "/x"));
   }
 
-  private final class Watch implements GroupWatch {
-    @Override
-    public GroupSnapshot latest() {
-      return latest;
+  @Test
+  void thePortIsClosedUntilTheGroupIsKnown() throws IOException {
+    try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+      StandInWatch freesThePort =
+          new StandInWatch() {
+            @Override
+            public Optional<GroupSnapshot> await(Duration timeout) {
+              assertThatCode(taken::close).doesNotThrowAnyException();
+              return Optional.of(latest);
+            }
+          };
+      InetSocketAddress address = (InetSocketAddress) taken.getLocalSocketAddress();
+      try (Proxy late = new Proxy(listener -> freesThePort, 0, address, PATIENCE)) {
+        assertThat(late.port()).isEqualTo(address.getPort());
+      }
     }
+  }
 
-    @Override
-    public Optional<GroupSnapshot> await(Duration timeout) {
-      return Optional.empty();
-    }
+  @Test
+  void aPortThatIsTakenIsNamedAndLeavesNoWatchBehind() {
+    StandInWatch own = new StandInWatch();
+    InetSocketAddress taken = new InetSocketAddress(InetAddress.getLoopbackAddress(), proxy.port());
 
-    @Override
-    public boolean isConnected() {
-      return false;
-    }
-
-    @Override
-    public Optional<String> problem() {
-      return Optional.empty();
-    }
-
-    @Override
-    public void close() {}
+    assertThatThrownBy(() -> new Proxy(listener -> own, 0, taken, PATIENCE).close())
+        .isInstanceOf(IOException.class)
+        .hasMessageContaining(":" + proxy.port());
+    assertThat(own.closed).isTrue();
   }
 }
