@@ -1,6 +1,7 @@
 /*
  * Lies to one process about time and disk: loaded with LD_PRELOAD into the process, told what to do
- * through a page of shared memory, by ShimControl.java.
+ * through a page of shared memory, by ShimControl.java. Long, since each call of libc that it stands in
+ * for needs a function, and one file keeps all that they share static, unseen by the process.
  *
  *   BATON_SHIM       the control file; unset: every call goes straight through
  *   BATON_SHIM_DISK  the directory whose files may fail; unset: no disk faults

@@ -15,7 +15,7 @@ import java.util.Set;
 
 /**
  * Promise 7, with bounds: while a leader and a majority are well, nothing keeps a slot without an
- * active for longer than the design allows.
+ * active for longer than the rules allow.
  *
  * <ul>
  *   <li>No lease, a READY member, and nothing that holds the slot back: a grant is decided in the

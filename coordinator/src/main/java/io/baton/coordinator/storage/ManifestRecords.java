@@ -8,8 +8,7 @@ import java.util.zip.CRC32C;
 /**
  * The records of RocksDB's MANIFEST, which says which tables make up a database: a header of seven
  * bytes, then data, neither across the end of a block; zeros where no header fits before it. The
- * format is that of <a
- * href="https://github.com/google/leveldb/blob/main/doc/log_format.md">LevelDB's log</a>. Pure.
+ * format is that of LevelDB's log. Pure.
  */
 final class ManifestRecords {
   static final int BLOCK_BYTES = 32_768;
