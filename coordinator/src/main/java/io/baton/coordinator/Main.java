@@ -77,12 +77,12 @@ public final class Main {
   // ------------------------------------------------------------------ configuration
 
   /** What a start would take for true. */
-  private static void check(ConfigLoader.Loaded loaded) {
+  private static void check(ConfigLoader.LoadedConfig loaded) {
     loaded.effective().forEach(System.out::println);
     loaded.warnings().forEach(warning -> System.err.println("baton: warning: " + warning));
   }
 
-  private static ConfigLoader.Loaded load(ServerArguments arguments)
+  private static ConfigLoader.LoadedConfig load(ServerArguments arguments)
       throws InvalidSettingsException, UsageException {
     String file = arguments.config();
     if (file == null) {
@@ -97,7 +97,7 @@ public final class Main {
     }
   }
 
-  private static ConfigLoader.Loaded load(String name, String text, Map<String, String> flags)
+  private static ConfigLoader.LoadedConfig load(String name, String text, Map<String, String> flags)
       throws InvalidSettingsException {
     DataPath.Places places = DataPath.Places.ofThisProcess(Path.of(name));
     return ConfigLoader.load(new Sources(name, text, System.getenv(), flags, hostname(), places));
@@ -144,7 +144,7 @@ public final class Main {
 
   // ------------------------------------------------------------------ life
 
-  private static void serve(ConfigLoader.Loaded loaded, Runnable afterwards)
+  private static void serve(ConfigLoader.LoadedConfig loaded, Runnable afterwards)
       throws IOException, InterruptedException {
     ServerConfig config = loaded.config();
     loaded.effective().forEach(line -> LOG.info("config {}", line));

@@ -194,7 +194,7 @@ final class Server {
   }
 
   /** The same without a result. */
-  private interface Step {
+  private interface StartAction {
     void run() throws IOException;
   }
 
@@ -209,7 +209,7 @@ final class Server {
     }
   }
 
-  private static void in(Path directory, Step step) throws IOException {
+  private static void in(Path directory, StartAction step) throws IOException {
     in(
         directory,
         () -> {

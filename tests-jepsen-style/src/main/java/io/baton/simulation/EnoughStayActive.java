@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * so somebody may be taken for a candidate who lags.
  */
 final class EnoughStayActive extends Invariant {
-  private final Map<String, Seen> groups = new HashMap<>();
+  private final Map<String, ToldGroup> groups = new HashMap<>();
   private final Set<String> drainedHosts = new HashSet<>();
 
   private record Present(String member, String host, long session, String readiness) {}
@@ -26,7 +26,7 @@ final class EnoughStayActive extends Invariant {
   private record Held(long session, boolean started, boolean revoked) {}
 
   /** A group as history has told of it. */
-  private static final class Seen {
+  private static final class ToldGroup {
     final Map<String, Present> members = new HashMap<>();
     final Set<String> drained = new HashSet<>();
     final Map<Integer, Held> leases = new HashMap<>();
@@ -39,7 +39,7 @@ final class EnoughStayActive extends Invariant {
    * @param host of the event's member; empty: not known
    */
   void happened(HistoryEvent event, GroupSpec spec, String host, World world) {
-    Seen group = groups.computeIfAbsent(event.group(), name -> new Seen());
+    ToldGroup group = groups.computeIfAbsent(event.group(), name -> new ToldGroup());
     String member = event.member();
     switch (event.type()) {
       case MEMBER_JOINED ->
@@ -88,7 +88,7 @@ final class EnoughStayActive extends Invariant {
     return own != null && own.priority() < 0;
   }
 
-  private void judge(HistoryEvent event, Seen group, GroupSpec spec, Held taken, World world) {
+  private void judge(HistoryEvent event, ToldGroup group, GroupSpec spec, Held taken, World world) {
     int few = spec.minActive();
     if (spec.mode() == Mode.SHARDED) {
       int others = sharing(group, spec, taken);
@@ -125,7 +125,7 @@ final class EnoughStayActive extends Invariant {
     return lease.started() && !lease.revoked();
   }
 
-  private int sharing(Seen group, GroupSpec spec, Held taken) {
+  private int sharing(ToldGroup group, GroupSpec spec, Held taken) {
     return (int)
         group.members.values().stream()
             .filter(m -> m.session() != taken.session())
@@ -133,17 +133,17 @@ final class EnoughStayActive extends Invariant {
             .count();
   }
 
-  private static boolean keeps(Seen group, Present member) {
+  private static boolean keeps(ToldGroup group, Present member) {
     return group.leases.values().stream()
         .anyMatch(held -> held.session() == member.session() && !held.revoked());
   }
 
-  private boolean isCandidate(Seen group, GroupSpec spec, Present member) {
+  private boolean isCandidate(ToldGroup group, GroupSpec spec, Present member) {
     return isFit(group, spec, member)
         && group.leases.values().stream().noneMatch(held -> held.session() == member.session());
   }
 
-  private boolean isFit(Seen group, GroupSpec spec, Present member) {
+  private boolean isFit(ToldGroup group, GroupSpec spec, Present member) {
     return member.readiness().equals("READY")
         && !isUnwanted(spec, member.member())
         && !group.drained.contains(member.member())

@@ -28,7 +28,7 @@ final class RaftPeer {
   /** An entry of its own that is not applied, and when it was proposed. */
   private record Own(LogEntry entry, long at) {}
 
-  private enum State {
+  private enum RaftRole {
     FOLLOWER,
     CANDIDATE,
     LEADER
@@ -46,7 +46,7 @@ final class RaftPeer {
   private final Alarm heartbeat;
   private final Alarm disked;
   private final ArrayDeque<Own> own = new ArrayDeque<>();
-  private State role = State.FOLLOWER;
+  private RaftRole role = RaftRole.FOLLOWER;
   private @Nullable SimCoordinator leader;
   private long commit;
   private long committedAt;
@@ -74,7 +74,7 @@ final class RaftPeer {
   }
 
   boolean leads() {
-    return role == State.LEADER;
+    return role == RaftRole.LEADER;
   }
 
   long term() {
@@ -111,7 +111,7 @@ final class RaftPeer {
 
   /** Appends a round, or says after a while that it did not. */
   void propose(Round round) {
-    if (role != State.LEADER) {
+    if (role != RaftRole.LEADER) {
       fail(round.id());
       return;
     }
@@ -145,14 +145,14 @@ final class RaftPeer {
   private void sync() {
     if (flushed() < log.last() && !log.syncing()) {
       log.sync(disk.doneAt());
-      if (role != State.LEADER) {
+      if (role != RaftRole.LEADER) {
         disked.set(log.syncedAt());
       }
     }
   }
 
   private void synced() {
-    if (role == State.LEADER) {
+    if (role == RaftRole.LEADER) {
       advanceCommit();
     } else {
       commitKnown();
@@ -192,7 +192,7 @@ final class RaftPeer {
   }
 
   private void beat() {
-    if (role != State.LEADER) {
+    if (role != RaftRole.LEADER) {
       return;
     }
     long now = scheduler.now();
@@ -227,7 +227,7 @@ final class RaftPeer {
     if (term > log.term()) {
       follow(term, null);
     }
-    return role != State.LEADER || term < log.term();
+    return role != RaftRole.LEADER || term < log.term();
   }
 
   private void advanceCommit() {
@@ -333,7 +333,7 @@ final class RaftPeer {
   }
 
   private void electionDue() {
-    if (role != State.LEADER) {
+    if (role != RaftRole.LEADER) {
       campaign(true);
     }
   }
@@ -343,7 +343,7 @@ final class RaftPeer {
     if (!question) {
       log.enter(log.term() + 1);
       log.vote(host.index());
-      role = State.CANDIDATE;
+      role = RaftRole.CANDIDATE;
       lead(null);
     }
     votes = 1;
@@ -359,7 +359,7 @@ final class RaftPeer {
       SimCoordinator by, boolean question, long number, long term, long last, long lastTerm) {
     boolean upToDate =
         lastTerm > log.lastTerm() || (lastTerm == log.lastTerm() && last >= log.last());
-    boolean content = role == State.LEADER || scheduler.now() - heardAt < ELECTION_MIN;
+    boolean content = role == RaftRole.LEADER || scheduler.now() - heardAt < ELECTION_MIN;
     if (!question && term > log.term()) {
       follow(term, null);
     }
@@ -367,7 +367,7 @@ final class RaftPeer {
         upToDate
             && (question
                 ? term > log.term() && !content
-                : term == log.term() && role == State.FOLLOWER && log.vote(by.index()));
+                : term == log.term() && role == RaftRole.FOLLOWER && log.vote(by.index()));
     if (granted && !question) {
       heard();
     }
@@ -380,7 +380,7 @@ final class RaftPeer {
       follow(term, null);
     } else if (granted
         && number == ballot
-        && role != State.LEADER
+        && role != RaftRole.LEADER
         && ++votes == followers.majority()) {
       if (question) {
         campaign(false);
@@ -392,7 +392,7 @@ final class RaftPeer {
 
   private void win() {
     ballot++;
-    role = State.LEADER;
+    role = RaftRole.LEADER;
     long now = scheduler.now();
     followers.begin(log.last(), now);
     LogEntry first = new LogEntry(log.term(), log.last() + 1, null);
@@ -405,12 +405,12 @@ final class RaftPeer {
 
   /** Follows in a term, at first perhaps nobody. */
   private void follow(long term, @Nullable SimCoordinator to) {
-    boolean led = role == State.LEADER;
+    boolean led = role == RaftRole.LEADER;
     if (term > log.term() || to != null) {
       verified = commit;
     }
     log.enter(term);
-    role = State.FOLLOWER;
+    role = RaftRole.FOLLOWER;
     ballot++;
     if (led) {
       own.forEach(each -> fail(idOf(each.entry)));
@@ -440,7 +440,7 @@ final class RaftPeer {
 
   /** Gives leadership up; the others are quicker to want it. */
   void stepDown() {
-    if (role == State.LEADER) {
+    if (role == RaftRole.LEADER) {
       follow(log.term(), null);
       election.set(scheduler.now() + 2 * (ELECTION_MIN + ELECTION_SPREAD));
     }
@@ -456,13 +456,13 @@ final class RaftPeer {
         best = better ? each : best;
       }
     }
-    if (role == State.LEADER && best != null) {
+    if (role == RaftRole.LEADER && best != null) {
       send(best, RaftPeer::campaignNow);
     }
   }
 
   private void campaignNow() {
-    if (role != State.LEADER) {
+    if (role != RaftRole.LEADER) {
       campaign(false);
     }
   }
@@ -486,7 +486,7 @@ final class RaftPeer {
       if (each != host) {
         int index = each.index();
         long silentMillis = followers.silence(index, scheduler.now()) / Scheduler.MILLI;
-        boolean leads = role == State.LEADER;
+        boolean leads = role == RaftRole.LEADER;
         peers.add(
             new LogStatus.LogCopy(
                 each.id(),

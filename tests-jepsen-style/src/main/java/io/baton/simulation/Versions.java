@@ -30,7 +30,7 @@ final class Versions {
   private static final long OFTEN = 12 * Scheduler.SECOND;
 
   /** How a world begins, and what becomes of it. */
-  private enum Plan {
+  private enum Course {
     /** Everything is old, and stays so. */
     OLD,
     /** Founded by new ones. */
@@ -41,7 +41,7 @@ final class Versions {
 
   private final World world;
   private final SplittableRandom random;
-  private final Plan plan;
+  private final Course plan;
   private final OldOnesUnderstand understood = new OldOnesUnderstand();
   private final Set<String> upgraded = new HashSet<>();
   private boolean raising;
@@ -51,9 +51,9 @@ final class Versions {
     this.world = world;
     this.random = new SplittableRandom(seed ^ 0x5deece66dL);
     boolean mixed = scenario.shapes() == Shapes.ANY;
-    Plan drawn = Plan.values()[random.nextInt(Plan.values().length)];
-    this.plan = mixed ? drawn : Plan.OLD;
-    this.raising = plan == Plan.NEW;
+    Course drawn = Course.values()[random.nextInt(Course.values().length)];
+    this.plan = mixed ? drawn : Course.OLD;
+    this.raising = plan == Course.NEW;
   }
 
   Invariant invariant() {
@@ -62,13 +62,13 @@ final class Versions {
 
   /** The highest feature level that a process knows. */
   private int known(String id) {
-    return plan == Plan.NEW || upgraded.contains(id) ? FeatureLevel.LATEST : FeatureLevel.FIRST;
+    return plan == Course.NEW || upgraded.contains(id) ? FeatureLevel.LATEST : FeatureLevel.FIRST;
   }
 
   /** A new cluster's first commands: it begins at the highest level that its founders know. */
   List<Command> founding(ClusterCommand.Found found) {
     int level = FeatureLevel.LATEST;
-    return plan == Plan.NEW
+    return plan == Course.NEW
         ? List.of(found, new ClusterCommand.RaiseLevel(level, FeatureLevel.version(level)))
         : List.of(found);
   }
@@ -114,7 +114,7 @@ final class Versions {
   // ------------------------------------------------------------------ what changes
 
   void begin() {
-    if (plan == Plan.UPGRADED) {
+    if (plan == Course.UPGRADED) {
       later();
     }
   }

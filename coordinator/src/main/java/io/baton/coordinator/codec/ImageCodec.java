@@ -15,7 +15,7 @@ import io.baton.coordinator.state.HostDrain;
 import io.baton.coordinator.state.Lease;
 import io.baton.coordinator.state.Member;
 import io.baton.coordinator.state.OperatingState;
-import io.baton.coordinator.state.Pause;
+import io.baton.coordinator.state.PauseNote;
 import io.baton.coordinator.state.Progress;
 import io.baton.coordinator.state.SessionInfo;
 import io.baton.coordinator.state.Slot;
@@ -111,7 +111,7 @@ public final class ImageCodec {
             .setSuspectedTerm(cluster.suspectedTerm())
             .setLevelVersion(cluster.levelVersion())
             .setFirstRevision(cluster.firstRevision());
-    Pause pause = cluster.pause();
+    PauseNote pause = cluster.pause();
     if (pause != null) {
       image.setPause(noted(pause.revision(), pause.actor()));
     }
@@ -126,8 +126,8 @@ public final class ImageCodec {
     return Noted.newBuilder().setRevision(revision).setActor(Types.encode(actor)).build();
   }
 
-  private static @Nullable Pause pause(boolean paused, Noted pause) {
-    return paused ? new Pause(pause.getRevision(), Types.decode(pause.getActor())) : null;
+  private static @Nullable PauseNote pause(boolean paused, Noted pause) {
+    return paused ? new PauseNote(pause.getRevision(), Types.decode(pause.getActor())) : null;
   }
 
   private static Drain drain(Noted drain) {
@@ -215,7 +215,7 @@ public final class ImageCodec {
   }
 
   private static void encode(OperatingState operating, GroupImage.Builder image) {
-    Pause pause = operating.pause();
+    PauseNote pause = operating.pause();
     if (pause != null) {
       image.setPause(noted(pause.revision(), pause.actor()));
     }

@@ -38,21 +38,21 @@ public final class ConfigLoader {
    * @param effective every value with its origin, one line each
    * @param warnings what is no mistake, and should be looked at
    */
-  public record Loaded(ServerConfig config, List<String> effective, List<String> warnings) {}
+  public record LoadedConfig(ServerConfig config, List<String> effective, List<String> warnings) {}
 
   /** Throws {@link InvalidSettingsException} with every mistake found. */
-  public static Loaded load(Sources sources) throws InvalidSettingsException {
+  public static LoadedConfig load(Sources sources) throws InvalidSettingsException {
     Mistakes mistakes = new Mistakes();
     return new ConfigLoader(sources, mistakes, Values.read(sources, mistakes)).load();
   }
 
-  private Loaded load() throws InvalidSettingsException {
+  private LoadedConfig load() throws InvalidSettingsException {
     Optional<ServerConfig> config = assemble();
     if (!mistakes.none()) {
       values.warnings().forEach(warning -> mistakes.add("", warning));
     }
     mistakes.throwIfAny();
-    return new Loaded(
+    return new LoadedConfig(
         config.orElseThrow(() -> new IllegalStateException("no mistake and no configuration")),
         values.effective(),
         values.warnings());

@@ -6,7 +6,7 @@ import io.baton.coordinator.state.ClusterState;
 import io.baton.coordinator.state.FeatureLevel;
 import io.baton.coordinator.state.Group;
 import io.baton.coordinator.state.Member;
-import io.baton.coordinator.state.Pause;
+import io.baton.coordinator.state.PauseNote;
 import io.baton.proto.v1.Coordinator;
 import io.baton.proto.v1.GetStatusRequest;
 import io.baton.proto.v1.GetStatusResponse;
@@ -89,7 +89,7 @@ final class ClusterQueries {
     if (request.getLocal() && log.leaderId().isEmpty()) {
       status.setKnownAtMillis(view.knownAtMillis());
     }
-    Pause pause = state.cluster().pause();
+    PauseNote pause = state.cluster().pause();
     if (pause != null) {
       status.setPaused(StateCodec.noted(pause));
     }

@@ -63,20 +63,20 @@ final class GroupUpdate {
     api.read(named, this::present, Answer.then(out, this::store));
   }
 
-  private record Present(GroupSpec spec, long revision) {}
+  private record PresentSpec(GroupSpec spec, long revision) {}
 
-  private Present present(View view) {
+  private PresentSpec present(View view) {
     Group group = view.state().group(request.getName());
     if (group == null) {
-      return new Present(GroupSpec.DEFAULT, NONE);
+      return new PresentSpec(GroupSpec.DEFAULT, NONE);
     }
     GroupInfo info = group.info();
     GroupSpec base =
         request.getReplace() ? GroupSpec.of(info.spec().mode(), info.spec().slots()) : info.spec();
-    return new Present(base, info.specRevision());
+    return new PresentSpec(base, info.specRevision());
   }
 
-  private void store(Present present) {
+  private void store(PresentSpec present) {
     long given = request.getIfRevision();
     Request update;
     try {

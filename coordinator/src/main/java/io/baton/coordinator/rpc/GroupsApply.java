@@ -67,14 +67,14 @@ final class GroupsApply {
   // ------------------------------------------------------------------ what there is to do
 
   /** A group's result as far as it is known, and the command that is left; null: none. */
-  private record Step(AppliedGroup result, @Nullable GroupCommand command) {}
+  private record Planned(AppliedGroup result, @Nullable GroupCommand command) {}
 
-  private List<Step> plan(View view) {
+  private List<Planned> plan(View view) {
     revision = view.state().revision();
     return request.getGroupsList().stream().map(group -> plan(view, group)).toList();
   }
 
-  private Step plan(View view, GroupToApply wanted) {
+  private Planned plan(View view, GroupToApply wanted) {
     AppliedGroup.Builder result = AppliedGroup.newBuilder();
     Group present = view.state().group(wanted.getName());
     GroupInfo before = present == null ? null : present.info();
@@ -86,14 +86,14 @@ final class GroupsApply {
       GroupCommand command = command(wanted, before, after);
       Outcome.Rejected refused = view.state().refusal(command);
       if (before != null && before.spec().equals(after) && !before.deleting()) {
-        return new Step(stored(result, after), null);
+        return new Planned(stored(result, after), null);
       }
       if (refused != null && (request.getValidateOnly() || !mayHaveBeenDone(refused))) {
-        return new Step(refused(result, refused), null);
+        return new Planned(refused(result, refused), null);
       }
-      return new Step(stored(result, after), request.getValidateOnly() ? null : command);
+      return new Planned(stored(result, after), request.getValidateOnly() ? null : command);
     } catch (InvalidRequest invalid) {
-      return new Step(refused(result, Errors.detail(invalid)), null);
+      return new Planned(refused(result, Errors.detail(invalid)), null);
     }
   }
 
@@ -138,7 +138,7 @@ final class GroupsApply {
 
   // ------------------------------------------------------------------ doing it
 
-  private void submit(List<Step> steps) {
+  private void submit(List<Planned> steps) {
     steps.forEach(step -> results.add(step.result()));
     waiting = 1;
     for (int i = 0; i < steps.size(); i++) {

@@ -33,7 +33,7 @@ final class LevelRaise {
     this.membership = membership;
   }
 
-  private record Present(int level, List<Coordinator> coordinators) {}
+  private record PresentLevel(int level, List<Coordinator> coordinators) {}
 
   /** A linearizable read first finds out whether this one leads. */
   void raise(RaiseLevelRequest request, StreamObserver<RaiseLevelResponse> out) {
@@ -51,14 +51,14 @@ final class LevelRaise {
     }
   }
 
-  private static Present present(View view) {
+  private static PresentLevel present(View view) {
     List<Coordinator> coordinators =
         view.state().coordinators().values().stream().filter(c -> !c.retired()).toList();
-    return new Present(view.state().cluster().featureLevel(), coordinators);
+    return new PresentLevel(view.state().cluster().featureLevel(), coordinators);
   }
 
   private void ask(
-      Present present, Actor actor, boolean only, StreamObserver<RaiseLevelResponse> out) {
+      PresentLevel present, Actor actor, boolean only, StreamObserver<RaiseLevelResponse> out) {
     CompletableFuture<Void> unused =
         membership
             .levels(present.coordinators())

@@ -9,7 +9,7 @@ import io.baton.coordinator.state.HostDrains;
 import io.baton.coordinator.state.Lease;
 import io.baton.coordinator.state.Member;
 import io.baton.coordinator.state.OperatingState;
-import io.baton.coordinator.state.Pause;
+import io.baton.coordinator.state.PauseNote;
 import io.baton.coordinator.state.Readiness;
 import io.baton.coordinator.state.Rule;
 import io.baton.coordinator.state.Session;
@@ -74,7 +74,7 @@ final class StateCodec {
   }
 
   private static void encode(OperatingState operating, io.baton.proto.v1.Group.Builder wire) {
-    Pause pause = operating.pause();
+    PauseNote pause = operating.pause();
     if (pause != null) {
       wire.setPaused(noted(pause));
     }
@@ -85,7 +85,7 @@ final class StateCodec {
         .addAllDrained(operating.drained().keySet());
   }
 
-  static Noted noted(Pause pause) {
+  static Noted noted(PauseNote pause) {
     return Noted.newBuilder()
         .setRevision(pause.revision())
         .setActor(EventCodec.actor(pause.actor()))

@@ -13,7 +13,7 @@ import java.util.function.LongFunction;
  * events since its place say which slots and members to look at, and the state says what they are:
  * so changes that a reader was too slow for become one.
  */
-final class GroupFeed implements Watches.Position {
+final class GroupFeed implements Watches.Cursor {
   /** The rest of what there is to tell waits for the next pump: others want the thread, too. */
   private static final int STEPS_A_PUMP = 10;
 

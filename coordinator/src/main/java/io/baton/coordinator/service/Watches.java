@@ -24,7 +24,7 @@ final class Watches {
   private static final long HEARTBEAT_NANOS = TimeUnit.SECONDS.toNanos(1);
 
   private final Store store;
-  private final Set<Position> watches = new LinkedHashSet<>();
+  private final Set<Cursor> watches = new LinkedHashSet<>();
 
   /** The newest events, without a gap, so that watches that keep up never touch the disk. */
   private final ArrayDeque<HistoryEvent> recent = new ArrayDeque<>();
@@ -32,7 +32,7 @@ final class Watches {
   private long pumpedNanos;
 
   /** What a watch is, of events or of a group's picture: a place in the history. */
-  interface Position {
+  interface Cursor {
     /** Delivers what there is, as far as it is wanted; false: nothing more will come. */
     boolean pump(ClusterState state, long nowNanos);
 
@@ -67,7 +67,7 @@ final class Watches {
     return begin(new GroupFeed(group, from, sink, this::read, leaderKnown, now), state, now);
   }
 
-  private Api.Subscription begin(Position watch, Supplier<ClusterState> state, long now) {
+  private Api.Subscription begin(Cursor watch, Supplier<ClusterState> state, long now) {
     watches.add(watch);
     pump(watch, state.get(), now);
     return new Api.Subscription() {
@@ -101,12 +101,12 @@ final class Watches {
 
   /** Delivers to every watch that is ready, and heartbeats to the silent. */
   void pump(ClusterState state, long nowNanos) {
-    for (Position watch : List.copyOf(watches)) {
+    for (Cursor watch : List.copyOf(watches)) {
       pump(watch, state, nowNanos);
     }
   }
 
-  private void pump(Position watch, ClusterState state, long nowNanos) {
+  private void pump(Cursor watch, ClusterState state, long nowNanos) {
     pumpedNanos = nowNanos;
     if (!watch.pump(state, nowNanos)) {
       watches.remove(watch);
@@ -131,7 +131,7 @@ final class Watches {
     return wanted.subList(0, Math.min(BATCH, wanted.size()));
   }
 
-  private final class Watch implements Position {
+  private final class Watch implements Cursor {
     private final String group;
     private final Api.WatchSink sink;
     private long next;

@@ -39,7 +39,7 @@ final class ClusterChanges {
   }
 
   void clusterPaused(ClusterEvent.ClusterPaused event) {
-    state.cluster(state.cluster().pause(new Pause(state.revision(), changes.actor())));
+    state.cluster(state.cluster().pause(new PauseNote(state.revision(), changes.actor())));
     changes.paused("", event.millis());
   }
 

@@ -24,7 +24,7 @@ public record ClusterInfo(
     long defaultTtlMillis,
     int featureLevel,
     long suspectedTerm,
-    @Nullable Pause pause,
+    @Nullable PauseNote pause,
     String levelVersion,
     long firstRevision)
     implements Entity {
@@ -57,7 +57,7 @@ public record ClusterInfo(
         first);
   }
 
-  ClusterInfo pause(@Nullable Pause next) {
+  ClusterInfo pause(@Nullable PauseNote next) {
     return new ClusterInfo(
         id,
         revision,

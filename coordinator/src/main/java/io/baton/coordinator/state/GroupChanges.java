@@ -108,7 +108,8 @@ final class GroupChanges {
   }
 
   void groupPaused(GroupEvent.GroupPaused event) {
-    changes.operating(event.group(), s -> s.pause(new Pause(state.revision(), changes.actor())));
+    changes.operating(
+        event.group(), s -> s.pause(new PauseNote(state.revision(), changes.actor())));
     changes.paused(event.group(), event.millis());
   }
 

@@ -72,31 +72,31 @@ public record HistoryEvent(
     COORDINATOR_REGISTERED,
     COORDINATOR_RETIRED,
     LEADER_SUSPECTED_ITSELF,
-    GROUP_CREATED(Picture.OUTLINE),
-    GROUP_CHANGED(Picture.OUTLINE),
+    GROUP_CREATED(PicturePart.OUTLINE),
+    GROUP_CHANGED(PicturePart.OUTLINE),
     TTL_SETTLED,
-    GROUP_DELETED(Picture.OUTLINE),
-    GROUP_REMOVED(Picture.OUTLINE),
+    GROUP_DELETED(PicturePart.OUTLINE),
+    GROUP_REMOVED(PicturePart.OUTLINE),
     SESSION_OPENED,
     SESSION_SUPERSEDED,
     SESSION_ENDED,
-    MEMBER_JOINED(Picture.MEMBER),
-    MEMBER_GONE(Picture.MEMBER),
-    READINESS_CHANGED(Picture.MEMBER),
-    LEASE_GRANTED(Picture.SLOT),
-    LEASE_STARTED(Picture.SLOT),
-    LEASE_REVOKED(Picture.SLOT),
-    LEASE_ENDED(Picture.SLOT),
+    MEMBER_JOINED(PicturePart.MEMBER),
+    MEMBER_GONE(PicturePart.MEMBER),
+    READINESS_CHANGED(PicturePart.MEMBER),
+    LEASE_GRANTED(PicturePart.SLOT),
+    LEASE_STARTED(PicturePart.SLOT),
+    LEASE_REVOKED(PicturePart.SLOT),
+    LEASE_ENDED(PicturePart.SLOT),
     GROUP_PAUSED,
     GROUP_RESUMED,
     CLUSTER_PAUSED,
     CLUSTER_RESUMED,
     GROUP_FLAPPING,
     GROUP_ACKNOWLEDGED,
-    MEMBER_DRAINED(Picture.MEMBER),
-    MEMBER_UNDRAINED(Picture.MEMBER),
-    HOST_DRAINED(Picture.MEMBERS_OF_HOST),
-    HOST_UNDRAINED(Picture.MEMBERS_OF_HOST),
+    MEMBER_DRAINED(PicturePart.MEMBER),
+    MEMBER_UNDRAINED(PicturePart.MEMBER),
+    HOST_DRAINED(PicturePart.MEMBERS_OF_HOST),
+    HOST_UNDRAINED(PicturePart.MEMBERS_OF_HOST),
     SWITCHOVER_PLANNED,
     SWITCHOVER_DROPPED,
     FAILOVER_APPROVED,
@@ -113,24 +113,24 @@ public record HistoryEvent(
         "The oldest events that were kept, from revision {from_revision} on, are forgotten: their time"
             + " has passed.");
 
-    private final Picture picture;
+    private final PicturePart picture;
     private final String sentence;
 
     /** Of no group's members and slots. */
     Type() {
-      this(Picture.NOTHING);
+      this(PicturePart.NOTHING);
     }
 
-    Type(Picture picture) {
+    Type(PicturePart picture) {
       this(picture, "");
     }
 
     Type(String sentence) {
-      this(Picture.NOTHING, sentence);
+      this(PicturePart.NOTHING, sentence);
     }
 
     /** One since feature level 2: it brings its sentence. */
-    Type(Picture picture, String sentence) {
+    Type(PicturePart picture, String sentence) {
       this.picture = picture;
       this.sentence = sentence;
     }
@@ -144,13 +144,13 @@ public record HistoryEvent(
     }
 
     /** What it may change of what followers of a group see. */
-    public Picture picture() {
+    public PicturePart picture() {
       return picture;
     }
   }
 
   /** What of a group's members and slots an event may change. */
-  public enum Picture {
+  public enum PicturePart {
     OUTLINE,
     SLOT,
     MEMBER,

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  *     where its process lives on
  */
 public record OperatingState(
-    @Nullable Pause pause,
+    @Nullable PauseNote pause,
     long flappingSince,
     List<Long> failovers,
     Map<Long, Long> counted,
@@ -52,7 +52,7 @@ public record OperatingState(
     return epoch < counted.getOrDefault(session, 0L);
   }
 
-  OperatingState pause(@Nullable Pause next) {
+  OperatingState pause(@Nullable PauseNote next) {
     return new OperatingState(next, flappingSince, failovers, counted, drained, withheld, failures);
   }
 

@@ -29,7 +29,7 @@ final class FrozenDatabase {
   private static final Pattern NEEDED = Pattern.compile("CURRENT|MANIFEST-.*|OPTIONS-.*|.*\\.sst");
 
   private final LiveDatabase live;
-  private final History.Draft history;
+  private final History.Unsaved history;
   private final Position position;
   private final List<Entity> state;
   private long stateBytes;

@@ -17,7 +17,7 @@ import org.rocksdb.RocksDBException;
 /**
  * History in a database, and in memory what was added since the last snapshot: the Raft log has
  * that, too, and most events of a busy cluster are forgotten before their turn comes. Owned by the
- * core thread, but for {@link Draft#save}.
+ * core thread, but for {@link Unsaved#save}.
  */
 final class History {
   /** Lasting events in memory are looked through for forgotten ones where there are more. */
@@ -144,19 +144,19 @@ final class History {
   // ------------------------------------------------------------------ saving
 
   /** Freezes what the database lacks; doesn't wait for the disk. */
-  Draft draft() {
+  Unsaved draft() {
     lasting.removeIf(event -> !lasts(event));
-    return new Draft(events.all(), lasting.all(), Map.copyOf(oldest), compacted);
+    return new Unsaved(events.all(), lasting.all(), Map.copyOf(oldest), compacted);
   }
 
   /** What the database lacked at one moment. */
-  final class Draft {
+  final class Unsaved {
     private final List<HistoryEvent> events;
     private final List<HistoryEvent> lasting;
     private final Map<String, Long> oldest;
     private final long compacted;
 
-    private Draft(
+    private Unsaved(
         List<HistoryEvent> events,
         List<HistoryEvent> lasting,
         Map<String, Long> oldest,

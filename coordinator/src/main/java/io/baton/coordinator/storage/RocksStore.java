@@ -118,11 +118,11 @@ public final class RocksStore implements Store, Snapshots, AutoCloseable {
     return read(history -> history.lastingBackFrom(group, from, limit));
   }
 
-  private interface Reading {
+  private interface StoreRead {
     List<HistoryEvent> of(History history) throws RocksDBException, CorruptDataException;
   }
 
-  private List<HistoryEvent> read(Reading reading) {
+  private List<HistoryEvent> read(StoreRead reading) {
     try {
       return reading.of(history());
     } catch (RocksDBException | CorruptDataException e) {
@@ -167,19 +167,19 @@ public final class RocksStore implements Store, Snapshots, AutoCloseable {
       ClusterState state = ClusterState.restore(readEntities(opened).stream());
       stateBytes = opened.stateSize();
       opened.forgetState();
-      return new Opened(from, new History(opened, state), state);
+      return new OpenedSnapshot(from, new History(opened, state), state);
     } catch (IOException | RocksDBException e) {
       throw failed(from == null ? "the store can't be opened" : unreadable(from), e);
     }
   }
 
-  private final class Opened implements Loaded {
+  private final class OpenedSnapshot implements Loaded {
     private final @Nullable Position from;
     private final History opened;
     private final ClusterState state;
     private @Nullable History needless;
 
-    Opened(@Nullable Position from, History opened, ClusterState state) {
+    OpenedSnapshot(@Nullable Position from, History opened, ClusterState state) {
       this.from = from;
       this.opened = opened;
       this.state = state;

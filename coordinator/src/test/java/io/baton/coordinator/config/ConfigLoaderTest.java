@@ -34,7 +34,7 @@ class ConfigLoaderTest {
         default-ttl: 4s
       """;
 
-  private static ConfigLoader.Loaded load(
+  private static ConfigLoader.LoadedConfig load(
       String text, Map<String, String> environment, Map<String, String> flags)
       throws InvalidSettingsException {
     return ConfigLoader.load(TestSources.of(text, environment, flags, "some-host"));
@@ -75,7 +75,7 @@ class ConfigLoaderTest {
       throws InvalidSettingsException {
     Map<String, String> environment =
         Map.of("BATON_NODE_ID", "n2", "BATON_NODE_DATA_DIR", "/env", "BATON_LEASE_MAX_TTL", "20s");
-    ConfigLoader.Loaded loaded = load(GOOD, environment, Map.of("node.data-dir", "/flag"));
+    ConfigLoader.LoadedConfig loaded = load(GOOD, environment, Map.of("node.data-dir", "/flag"));
 
     assertThat(loaded.config().node().id()).isEqualTo("n2");
     assertThat(loaded.config().node().dataDir()).hasToString("/flag");
@@ -173,7 +173,7 @@ class ConfigLoaderTest {
   /** Once with its section and once without, which the first release took. */
   @Test
   void ofAKeyThatIsGivenTwiceTheLaterOneCounts() throws InvalidSettingsException {
-    ConfigLoader.Loaded loaded = load(GOOD + "node.id: n2\n", Map.of(), Map.of());
+    ConfigLoader.LoadedConfig loaded = load(GOOD + "node.id: n2\n", Map.of(), Map.of());
 
     assertThat(loaded.config().node().id()).isEqualTo("n2");
     assertThat(loaded.warnings())

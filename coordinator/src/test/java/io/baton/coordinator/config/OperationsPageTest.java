@@ -24,7 +24,7 @@ final class OperationsPageTest {
     Matcher shown = YAML.matcher(Files.readString(PAGE));
     assertThat(shown.find()).isTrue();
 
-    ConfigLoader.Loaded loaded =
+    ConfigLoader.LoadedConfig loaded =
         ConfigLoader.load(
             TestSources.of(shown.group(1), Map.of("BATON_NODE_ID", id), Map.of(), "some-host"));
 

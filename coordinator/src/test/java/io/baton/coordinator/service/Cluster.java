@@ -30,12 +30,12 @@ final class Cluster {
   boolean quorum = true;
 
   private final ManualTicker time = new ManualTicker();
-  private final List<Entry> committed = new ArrayList<>();
+  private final List<LoggedRound> committed = new ArrayList<>();
   private MemoryCoordinator leader;
   private long term;
   private long steps;
 
-  private record Entry(long term, Round round) {}
+  private record LoggedRound(long term, Round round) {}
 
   Cluster(int size) {
     for (String id : List.of("a", "b", "c").subList(0, size)) {
@@ -97,20 +97,20 @@ final class Cluster {
       if (rounds > MAX_ROUNDS_AT_ONCE) {
         throw new AssertionError("no end of rounds: " + leader.log.lastProposed());
       }
-      committed.add(new Entry(term, leader.log.waiting.remove()));
+      committed.add(new LoggedRound(term, leader.log.waiting.remove()));
       deliver();
     }
   }
 
   /** Commits the oldest round that waits. */
   void commitOne() {
-    committed.add(new Entry(term, leader.log.waiting.remove()));
+    committed.add(new LoggedRound(term, leader.log.waiting.remove()));
     deliver();
   }
 
   /** Commits a round that another proposer left behind. */
   void commit(Round round) {
-    committed.add(new Entry(term, round));
+    committed.add(new LoggedRound(term, round));
     deliver();
   }
 
@@ -125,7 +125,7 @@ final class Cluster {
 
   void deliver(MemoryCoordinator server) {
     while (server.applied < committed.size()) {
-      Entry entry = committed.get(server.applied++);
+      LoggedRound entry = committed.get(server.applied++);
       server.node.applied(entry.term, server.applied, entry.round);
     }
   }

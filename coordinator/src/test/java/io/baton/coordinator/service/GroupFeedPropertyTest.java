@@ -20,7 +20,7 @@ import net.jqwik.api.constraints.Size;
 /** A picture that is said to be whole is the group's, whatever happens to it and to its reader. */
 final class GroupFeedPropertyTest {
   /** What may happen next. */
-  enum Step {
+  enum Happening {
     ROUND,
     ROUNDS,
     SINK_STALLS,
@@ -34,12 +34,12 @@ final class GroupFeedPropertyTest {
 
   @Property(tries = 1_000)
   void everyWholePictureIsTheGroupAtItsRevision(
-      @ForAll @Size(min = 1, max = 120) List<Step> steps, @ForAll long seed) {
+      @ForAll @Size(min = 1, max = 120) List<Happening> steps, @ForAll long seed) {
     Run run = new Run(seed);
     steps.forEach(run::take);
-    run.take(Step.SINK_TAKES_ALL);
-    run.take(Step.TIME_PASSES);
-    run.take(Step.TIME_PASSES);
+    run.take(Happening.SINK_TAKES_ALL);
+    run.take(Happening.TIME_PASSES);
+    run.take(Happening.TIME_PASSES);
     assertThat(run.reader.latest()).isEqualTo(Picture.of(run.walk.state(), "orders"));
   }
 
@@ -72,7 +72,7 @@ final class GroupFeedPropertyTest {
       return watches.openGroup("orders", from, reader, () -> true, this::state, now);
     }
 
-    void take(Step step) {
+    void take(Happening step) {
       switch (step) {
         case ROUND -> round();
         case ROUNDS -> rounds(60);

@@ -25,7 +25,7 @@ final class RoundsPropertyTest {
   private static final long GATHER_NANOS = 5;
 
   /** What may happen next. */
-  enum Step {
+  enum Happening {
     COMMAND,
     READ,
     RENEWAL,
@@ -40,10 +40,10 @@ final class RoundsPropertyTest {
 
   @Property(tries = 500)
   void everyRequestIsAnsweredExactlyOnceAndNoneTooEarly(
-      @ForAll @Size(min = 1, max = 200) List<Step> steps,
+      @ForAll @Size(min = 1, max = 200) List<Happening> steps,
       @ForAll @IntRange(min = 1, max = 8) int most,
       @ForAll @IntRange(max = 5) int apart) {
-    History history = new History(new RoundsInFlight(most, apart));
+    Run history = new Run(new RoundsInFlight(most, apart));
     steps.forEach(history::take);
     history.end();
     assertThat(history.commands).noneMatch(RecordedReply::open);
@@ -51,7 +51,7 @@ final class RoundsPropertyTest {
   }
 
   /** One run. A reply that is answered twice fails by itself. */
-  private static final class History {
+  private static final class Run {
     final List<RecordedReply<Outcome>> commands = new ArrayList<>();
     final List<RecordedReply<Long>> reads = new ArrayList<>();
     private final MemoryLog log = new MemoryLog();
@@ -64,12 +64,12 @@ final class RoundsPropertyTest {
     private long foreign;
     private long applying = -1;
 
-    History(RoundsInFlight allowed) {
+    Run(RoundsInFlight allowed) {
       this.allowed = allowed;
       this.rounds = new Rounds(new UUID(0, 1), log, () -> 0, allowed, () -> 1);
     }
 
-    void take(Step step) {
+    void take(Happening step) {
       now++;
       switch (step) {
         case COMMAND -> command();
@@ -147,10 +147,10 @@ final class RoundsPropertyTest {
     }
 
     void end() {
-      take(Step.PROPOSE);
+      take(Happening.PROPOSE);
       while (!log.waiting.isEmpty()) {
-        take(Step.COMMIT);
-        take(Step.PROPOSE);
+        take(Happening.COMMIT);
+        take(Happening.PROPOSE);
       }
     }
   }

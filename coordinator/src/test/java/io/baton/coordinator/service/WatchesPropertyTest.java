@@ -23,7 +23,7 @@ import net.jqwik.api.constraints.Size;
 /** Promise 6 under any interleaving of events, slow sinks, broken streams and snapshots. */
 final class WatchesPropertyTest {
   /** What may happen next. */
-  enum Step {
+  enum Happening {
     EVENT,
     EVENT_OF_THE_GROUP,
     MANY_EVENTS,
@@ -37,12 +37,12 @@ final class WatchesPropertyTest {
 
   @Property(tries = 300)
   void everyEventIsDeliveredOnceAndInOrderOrTheClientIsToldCompacted(
-      @ForAll @Size(min = 1, max = 120) List<Step> steps,
+      @ForAll @Size(min = 1, max = 120) List<Happening> steps,
       @ForAll @IntRange(min = 1, max = 40) int from,
       @ForAll boolean filtered) {
-    History history = new History(from, filtered ? "h" : "");
+    Run history = new Run(from, filtered ? "h" : "");
     steps.forEach(history::take);
-    history.take(Step.SINK_TAKES_ALL);
+    history.take(Happening.SINK_TAKES_ALL);
     List<HistoryEvent> expected = history.expected();
     if (history.compacted()) {
       assertThat(expected).startsWith(history.received.toArray(new HistoryEvent[0]));
@@ -52,7 +52,7 @@ final class WatchesPropertyTest {
   }
 
   /** One run: a client, its watch, and the coordinator that serves it. */
-  private static final class History {
+  private static final class Run {
     final List<HistoryEvent> received = new ArrayList<>();
     private final List<HistoryEvent> all = new ArrayList<>();
     private final MemoryStore store = new MemoryStore();
@@ -66,7 +66,7 @@ final class WatchesPropertyTest {
     private long rounds;
     private long now;
 
-    History(long from, String group) {
+    Run(long from, String group) {
       this.from = from;
       this.next = from;
       this.group = group;
@@ -74,7 +74,7 @@ final class WatchesPropertyTest {
       subscription = watches.open(from, group, sink, () -> state, now);
     }
 
-    void take(Step step) {
+    void take(Happening step) {
       switch (step) {
         case EVENT -> happens(1);
         case EVENT_OF_THE_GROUP -> change();

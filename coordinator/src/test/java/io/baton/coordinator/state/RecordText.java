@@ -26,9 +26,14 @@ import org.jspecify.annotations.Nullable;
 final class RecordText {
   private static final Map<String, String> RECORDED =
       Map.of(
-          "operating", "standing",
-          "OperatingState", "Standing",
-          "WithheldFailovers", "Withheld");
+          "PauseNote",
+          "Pause",
+          "operating",
+          "standing",
+          "OperatingState",
+          "Standing",
+          "WithheldFailovers",
+          "Withheld");
 
   /** What records are when nothing was said. */
   private static final Map<Class<?>, Record> DEFAULTS =

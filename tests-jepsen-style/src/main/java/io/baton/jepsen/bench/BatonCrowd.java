@@ -28,7 +28,7 @@ final class BatonCrowd implements Crowd {
   private final String group;
   private final Count left;
   private final List<ManagedChannel> channels;
-  private final List<Stay> members;
+  private final List<SessionCall> members;
 
   /** Of how many the servers know. */
   interface Count {
@@ -39,10 +39,10 @@ final class BatonCrowd implements Crowd {
     this.group = group;
     this.left = left;
     channels = Stream.generate(() -> Calls.channel(server)).limit(CONNECTIONS).toList();
-    members = IntStream.range(0, size).mapToObj(Stay::new).toList();
+    members = IntStream.range(0, size).mapToObj(SessionCall::new).toList();
   }
 
-  private final class Stay implements StreamObserver<CoordinatorMessage> {
+  private final class SessionCall implements StreamObserver<CoordinatorMessage> {
     private final int number;
     private final CompletableFuture<Void> joined = new CompletableFuture<>();
     private final AtomicLong keepalives = new AtomicLong();
@@ -50,7 +50,7 @@ final class BatonCrowd implements Crowd {
     private StreamObserver<AgentMessage> stream = new Unopened();
     private volatile @Nullable Throwable end;
 
-    Stay(int number) {
+    SessionCall(int number) {
       this.number = number;
     }
 

@@ -56,7 +56,7 @@ final class RatisServices {
         NettyServerBuilder.forAddress(new InetSocketAddress(InetAddress.getLoopbackAddress(), port))
             .addService(new Reads())
             .addService(new Watches())
-            .addService(new Sessions(proposer))
+            .addService(new SessionEndpoint(proposer))
             .build()
             .start();
   }
@@ -95,10 +95,10 @@ final class RatisServices {
     }
   }
 
-  private final class Sessions extends SessionServiceGrpc.SessionServiceImplBase {
+  private final class SessionEndpoint extends SessionServiceGrpc.SessionServiceImplBase {
     private final Proposer proposer;
 
-    Sessions(Proposer proposer) {
+    SessionEndpoint(Proposer proposer) {
       this.proposer = proposer;
     }
 

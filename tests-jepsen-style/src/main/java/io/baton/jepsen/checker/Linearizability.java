@@ -101,16 +101,16 @@ public final class Linearizability {
     }
   }
 
-  private record Attempt<S>(BitSet taken, S state) {}
+  private record Visited<S>(BitSet taken, S state) {}
 
-  private record Step<S, A>(Entry<A> call, S before) {}
+  private record Choice<S, A>(Entry<A> call, S before) {}
 
   private static final class Search<S, A> {
     private final Model<S, A> model;
     private final int mostWays;
     private final Place<A> head;
-    private final Set<Attempt<S>> tried = new HashSet<>();
-    private final Deque<Step<S, A>> steps = new ArrayDeque<>();
+    private final Set<Visited<S>> tried = new HashSet<>();
+    private final Deque<Choice<S, A>> steps = new ArrayDeque<>();
     private final BitSet taken = new BitSet();
     private int known;
     private List<Operation<A>> farthest = List.of();
@@ -173,11 +173,11 @@ public final class Linearizability {
         return false;
       }
       taken.set(call.id);
-      if (!tried.add(new Attempt<>((BitSet) taken.clone(), next.get()))) {
+      if (!tried.add(new Visited<>((BitSet) taken.clone(), next.get()))) {
         taken.clear(call.id);
         return false;
       }
-      steps.push(new Step<>(call, state));
+      steps.push(new Choice<>(call, state));
       state = next.get();
       known -= operation.isOpen() ? 0 : 1;
       call.unlink();
@@ -186,7 +186,7 @@ public final class Linearizability {
     }
 
     private Entry<A> putBack() {
-      Step<S, A> step = steps.pop();
+      Choice<S, A> step = steps.pop();
       Entry<A> call = step.call();
       state = step.before();
       known += call.operation.isOpen() ? 0 : 1;

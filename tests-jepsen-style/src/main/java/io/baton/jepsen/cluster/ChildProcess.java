@@ -114,7 +114,7 @@ public final class ChildProcess {
       strobes.forEach(Strobe::pause);
       signal("STOP");
     }
-    Held hold = new Held();
+    ProcessHold hold = new ProcessHold();
     holds.add(hold);
     return hold;
   }
@@ -154,7 +154,7 @@ public final class ChildProcess {
     }
   }
 
-  private final class Held implements Hold {
+  private final class ProcessHold implements Hold {
     @Override
     public void release() {
       synchronized (ChildProcess.this) {

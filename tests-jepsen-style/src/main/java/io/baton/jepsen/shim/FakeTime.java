@@ -12,7 +12,7 @@ final class FakeTime {
    * From {@code real} on the clock says {@code fake} and what has passed since, times the rate.
    * Computed as {@code shim.c} does it, to the last nanosecond.
    */
-  record Piece(long real, long fake, double rate) {
+  record TimeSegment(long real, long fake, double rate) {
     long fakeAt(long now) {
       long elapsed = now - real;
       return fake + (rate == 1 ? elapsed : (long) (elapsed * rate));
@@ -24,15 +24,15 @@ final class FakeTime {
     }
   }
 
-  private final List<Piece> pieces = new ArrayList<>(List.of(new Piece(0, 0, 1)));
+  private final List<TimeSegment> pieces = new ArrayList<>(List.of(new TimeSegment(0, 0, 1)));
 
-  Piece last() {
+  TimeSegment last() {
     return pieces.get(pieces.size() - 1);
   }
 
   /** Changes the rate, and lets the clock step by so many nanoseconds besides. */
-  Piece change(long now, double rate, long stepNanos) {
-    pieces.add(new Piece(now, last().fakeAt(now) + stepNanos, rate));
+  TimeSegment change(long now, double rate, long stepNanos) {
+    pieces.add(new TimeSegment(now, last().fakeAt(now) + stepNanos, rate));
     return last();
   }
 

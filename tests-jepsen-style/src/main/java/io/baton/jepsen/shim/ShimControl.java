@@ -118,7 +118,7 @@ public final class ShimControl {
   private void changeClocks(double rate, long stepNanos, long bootNanos) {
     write(
         () -> {
-          FakeTime.Piece piece = time.change(System.nanoTime(), rate, stepNanos);
+          FakeTime.TimeSegment piece = time.change(System.nanoTime(), rate, stepNanos);
           page.set(ControlPage.BASE_REAL, piece.real());
           page.set(ControlPage.BASE_FAKE, piece.fake());
           page.set(ControlPage.RATE, Double.doubleToRawLongBits(rate));

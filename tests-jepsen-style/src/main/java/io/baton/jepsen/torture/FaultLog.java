@@ -9,12 +9,12 @@ import java.util.TreeMap;
 /** Every fault that was done. One thread. */
 final class FaultLog {
   /** A fault, in nanoseconds since the run began. */
-  record Entry(String name, String detail, long from, long until) {}
+  record LoggedFault(String name, String detail, long from, long until) {}
 
   private static final int OFTEN = 3;
 
   private final History history;
-  private final List<Entry> faults = new ArrayList<>();
+  private final List<LoggedFault> faults = new ArrayList<>();
   private final Map<String, Integer> counts = new TreeMap<>();
   private final Map<String, Integer> hindered = new TreeMap<>();
 
@@ -41,11 +41,11 @@ final class FaultLog {
   }
 
   void ended(String name, String detail, long fromNanos, long untilNanos) {
-    faults.add(new Entry(name, detail, history.since(fromNanos), history.since(untilNanos)));
+    faults.add(new LoggedFault(name, detail, history.since(fromNanos), history.since(untilNanos)));
     history.add("fault", untilNanos, Map.of("name", name, "detail", detail, "is", "ended"));
   }
 
-  List<Entry> faults() {
+  List<LoggedFault> faults() {
     return List.copyOf(faults);
   }
 

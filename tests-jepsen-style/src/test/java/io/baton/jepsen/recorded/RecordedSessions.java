@@ -27,7 +27,7 @@ final class RecordedSessions {
    *
    * @param takesAgents it ends when agents have answered
    */
-  record Operator(List<String> words, boolean takesAgents) implements Line {}
+  record OperatorLine(List<String> words, boolean takesAgents) implements Line {}
 
   static List<Line> read(Path file) throws IOException {
     return Files.readAllLines(file).stream()
@@ -39,7 +39,7 @@ final class RecordedSessions {
   private static Line parse(String line) {
     List<String> words = List.of(line.split(" ", -1));
     if (words.get(0).equals("!") || words.get(0).equals("&")) {
-      return new Operator(words.subList(1, words.size()), words.get(0).equals("&"));
+      return new OperatorLine(words.subList(1, words.size()), words.get(0).equals("&"));
     }
     int stream = Integer.parseInt(words.get(0));
     byte[] bytes = HexFormat.of().parseHex(words.get(2));

@@ -36,7 +36,7 @@ final class RecordedSessionsIT {
           stream(coordinator, said.stream()).say(said.message());
         } else if (line instanceof RecordedSessions.FromCoordinator told) {
           stream(coordinator, told.stream()).expect(told.message());
-        } else if (line instanceof RecordedSessions.Operator operator) {
+        } else if (line instanceof RecordedSessions.OperatorLine operator) {
           CompletableFuture<CommandLine> command = baton(coordinator, operator.words());
           if (!operator.takesAgents()) {
             assertSucceeds(command);

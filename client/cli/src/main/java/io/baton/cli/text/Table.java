@@ -10,12 +10,12 @@ import java.util.function.Function;
  * @param <T> a row's type
  */
 final class Table<T> {
-  private record Column<T>(TableLayout.Kind kind, boolean ifAny, Function<T, Object> value) {}
+  private record ColumnSource<T>(TableLayout.Kind kind, boolean ifAny, Function<T, Object> value) {}
 
-  private final List<Column<T>> columns = new ArrayList<>();
+  private final List<ColumnSource<T>> columns = new ArrayList<>();
 
   private Table<T> add(TableLayout.Kind kind, boolean ifAny, Function<T, Object> value) {
-    columns.add(new Column<>(kind, ifAny, value));
+    columns.add(new ColumnSource<>(kind, ifAny, value));
     return this;
   }
 
@@ -36,20 +36,20 @@ final class Table<T> {
 
   /** Says of the column before that a narrow screen can do without it. */
   Table<T> optional() {
-    Column<T> last = columns.remove(columns.size() - 1);
+    ColumnSource<T> last = columns.remove(columns.size() - 1);
     return add(last.kind().asOptional(), last.ifAny(), last.value());
   }
 
   /** Says of the column before that it is left out where no row has any of it. */
   Table<T> ifAny() {
-    Column<T> last = columns.remove(columns.size() - 1);
+    ColumnSource<T> last = columns.remove(columns.size() - 1);
     return add(last.kind(), true, last.value());
   }
 
   /** Lines that end without a line break. */
   String render(List<T> rows, Display display) {
     List<TableLayout.Column> filled = new ArrayList<>();
-    for (Column<T> column : columns) {
+    for (ColumnSource<T> column : columns) {
       List<String> cells = rows.stream().map(row -> cell(column, row)).toList();
       if (!column.ifAny() || cells.stream().anyMatch(cell -> !cell.isEmpty())) {
         filled.add(new TableLayout.Column(column.kind(), cells));
@@ -58,7 +58,7 @@ final class Table<T> {
     return new TableLayout(filled, rows.size(), display).text();
   }
 
-  private static <T> String cell(Column<T> column, T row) {
+  private static <T> String cell(ColumnSource<T> column, T row) {
     return Words.printable(String.valueOf(column.value().apply(row)));
   }
 }

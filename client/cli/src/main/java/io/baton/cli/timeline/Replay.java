@@ -166,10 +166,10 @@ final class Replay {
     return now;
   }
 
-  SortedMap<String, Timeline.Row> rows(long until) {
-    SortedMap<String, Timeline.Row> rows = new TreeMap<>();
+  SortedMap<String, Timeline.Track> rows(long until) {
+    SortedMap<String, Timeline.Track> rows = new TreeMap<>();
     members.forEach(
-        (id, member) -> rows.put(id, new Timeline.Row(member.until(until), member.slotsHeld())));
+        (id, member) -> rows.put(id, new Timeline.Track(member.until(until), member.slotsHeld())));
     return rows;
   }
 

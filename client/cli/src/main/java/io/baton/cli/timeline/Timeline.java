@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 public record Timeline(
     History history,
     long toMillis,
-    SortedMap<String, Row> rows,
+    SortedMap<String, Track> rows,
     List<ActiveChange> changes,
     boolean severalSlots) {
 
@@ -66,7 +66,7 @@ public record Timeline(
   }
 
   /** One member: what it was, from where history begins, and how many slots it holds at the end. */
-  record Row(List<Span> spans, int slotsHeld) {
+  record Track(List<Span> spans, int slotsHeld) {
     /** Whether it was a member at all within the given time. */
     boolean wasThere(long from, long to) {
       return spans.stream()

@@ -23,7 +23,7 @@ public final class TimelineText {
   private static final String CHANGES = "changes";
 
   private final Timeline timeline;
-  private final Map<String, Timeline.Row> rows;
+  private final Map<String, Timeline.Track> rows;
   private final boolean blocks;
   private final Display display;
   private final int nameWidth;
@@ -108,8 +108,8 @@ public final class TimelineText {
     return List.of(line("", labels.toString()), line("", marks.toString()));
   }
 
-  private String row(Map.Entry<String, Timeline.Row> member) {
-    Timeline.Row row = member.getValue();
+  private String row(Map.Entry<String, Timeline.Track> member) {
+    Timeline.Track row = member.getValue();
     MemberState outside = timeline.history().complete() ? MemberState.ABSENT : MemberState.UNKNOWN;
     StringBuilder cells = new StringBuilder();
     for (int column = 0; column < steps.count(); column++) {

@@ -288,15 +288,15 @@ class TimelineTest {
         .toList();
   }
 
-  private Map<String, Timeline.Row> cells(long[] edges) {
+  private Map<String, Timeline.Track> cells(long[] edges) {
     this.edges = edges;
     return timeline(edges[edges.length - 1]).rows();
   }
 
   private long[] edges = {};
 
-  private String row(String member, Map<String, Timeline.Row> rows) {
-    Timeline.Row row = Objects.requireNonNull(rows.get(member));
+  private String row(String member, Map<String, Timeline.Track> rows) {
+    Timeline.Track row = Objects.requireNonNull(rows.get(member));
     StringBuilder cells = new StringBuilder();
     for (int i = 1; i < edges.length; i++) {
       long from = START + edges[i - 1] * MINUTE;

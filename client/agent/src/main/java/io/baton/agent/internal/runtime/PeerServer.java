@@ -42,7 +42,7 @@ final class PeerServer implements AutoCloseable {
               .permitKeepAliveTime(PING_SECONDS, TimeUnit.SECONDS)
               .permitKeepAliveWithoutCalls(true)
               .executor(executor)
-              .addService(new Service(core))
+              .addService(new PeerEndpoint(core))
               .build()
               .start());
     } catch (IOException e) {
@@ -50,10 +50,10 @@ final class PeerServer implements AutoCloseable {
     }
   }
 
-  private static final class Service extends PeerServiceGrpc.PeerServiceImplBase {
+  private static final class PeerEndpoint extends PeerServiceGrpc.PeerServiceImplBase {
     private final Function<Ask, Promise> core;
 
-    Service(Function<Ask, Promise> core) {
+    PeerEndpoint(Function<Ask, Promise> core) {
       this.core = core;
     }
 

@@ -22,11 +22,11 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(30)
 class LeaderWatchesTest {
   /** Writes down the delays, and waits for none or for ever. */
-  private static final class Retries extends ScheduledThreadPoolExecutor {
+  private static final class NotedDelays extends ScheduledThreadPoolExecutor {
     private final List<Long> millis = new CopyOnWriteArrayList<>();
     private final boolean runs;
 
-    Retries(boolean runs) {
+    NotedDelays(boolean runs) {
       super(1);
       this.runs = runs;
     }
@@ -51,7 +51,7 @@ class LeaderWatchesTest {
 
   @Test
   void anAddressThatNeverAnswersIsDialledEverMoreSlowly() throws Exception {
-    Retries retries = new Retries(true);
+    NotedDelays retries = new NotedDelays(true);
     try (FakeCoordinator mute = new FakeCoordinator(1_000);
         LeaderWatches watches = new LeaderWatches(channels, retries)) {
       mute.refuseWatchers(true);
@@ -73,7 +73,7 @@ class LeaderWatchesTest {
     try (FakeCoordinator closed = new FakeCoordinator(1_000)) {
       dead = closed.address();
     }
-    Retries retries = new Retries(false);
+    NotedDelays retries = new NotedDelays(false);
     try (LeaderWatches watches = new LeaderWatches(channels, retries)) {
       watches.listen(listener, Set.of(dead));
 
@@ -87,7 +87,7 @@ class LeaderWatchesTest {
 
   @Test
   void anAnswerMakesTheNextDelayShortAgain() throws Exception {
-    Retries retries = new Retries(true);
+    NotedDelays retries = new NotedDelays(true);
     try (FakeCoordinator mute = new FakeCoordinator(1_000);
         LeaderWatches watches = new LeaderWatches(channels, retries)) {
       mute.refuseWatchers(true);
@@ -110,7 +110,7 @@ class LeaderWatchesTest {
 
   @Test
   void aNewLeaderIsDialledAtOnceHoweverLongItDidNotAnswer() throws Exception {
-    Retries retries = new Retries(false);
+    NotedDelays retries = new NotedDelays(false);
     try (FakeCoordinator one = new FakeCoordinator(1_000);
         FakeCoordinator two = new FakeCoordinator(1_000);
         LeaderWatches watches = new LeaderWatches(channels, retries)) {

@@ -25,7 +25,7 @@ final class LoopbackNetwork extends Channels {
   private Consumer<AgentMessage> sent = message -> {};
   private Consumer<CoordinatorMessage> answered = message -> {};
   private boolean broken;
-  private @Nullable Call<?, ?> present;
+  private @Nullable LoopbackCall<?, ?> present;
 
   LoopbackNetwork() {
     super(Runnable::run, Runnable::run);
@@ -57,7 +57,7 @@ final class LoopbackNetwork extends Channels {
 
   /** Ends the present stream. */
   void breakStream() {
-    Call<?, ?> call = present;
+    LoopbackCall<?, ?> call = present;
     if (call != null) {
       call.end(Status.UNAVAILABLE);
     }
@@ -82,7 +82,7 @@ final class LoopbackNetwork extends Channels {
   private final class Direct extends ManagedChannel {
     @Override
     public <A, B> ClientCall<A, B> newCall(MethodDescriptor<A, B> method, CallOptions options) {
-      return new Call<>(method.getBareMethodName().equals("Session"));
+      return new LoopbackCall<>(method.getBareMethodName().equals("Session"));
     }
 
     @Override
@@ -117,14 +117,14 @@ final class LoopbackNetwork extends Channels {
   }
 
   /** A session's; any other call hears nothing. */
-  private final class Call<A, B> extends ClientCall<A, B>
+  private final class LoopbackCall<A, B> extends ClientCall<A, B>
       implements StreamObserver<CoordinatorMessage> {
     private final boolean session;
     private @Nullable Listener<B> listener;
     private @Nullable StreamObserver<AgentMessage> out;
     private boolean over;
 
-    Call(boolean session) {
+    LoopbackCall(boolean session) {
       this.session = session;
     }
 

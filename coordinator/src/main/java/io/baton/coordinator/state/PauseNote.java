@@ -6,4 +6,4 @@ package io.baton.coordinator.state;
  * @param revision at which it was said
  * @param actor who said it
  */
-public record Pause(long revision, Actor actor) {}
+public record PauseNote(long revision, Actor actor) {}
