@@ -1,6 +1,9 @@
 package io.baton.proxy;
 
 import io.baton.agent.internal.runtime.CoordinatorAddresses;
+import io.baton.agent.internal.runtime.KnownCluster;
+import io.baton.agent.internal.runtime.RunningGroupWatch;
+import io.baton.agent.internal.runtime.WatchSettings;
 import io.baton.agent.runtime.AgentRuntime;
 import io.baton.agent.watch.GroupListener;
 import io.baton.agent.watch.GroupSnapshot;
@@ -51,16 +54,13 @@ final class EarliestNews implements GroupWatch {
   /** Connects in the background. */
   static GroupWatch open(List<String> endpoints, String group, GroupListener listener) {
     AgentRuntime shared = new AgentRuntime();
+    KnownCluster cluster = new KnownCluster();
     return new EarliestNews(
         endpoints,
         group,
         (address, told) ->
-            GroupWatch.builder()
-                .endpoints(address)
-                .group(group)
-                .runtime(shared)
-                .listener(told)
-                .open(),
+            RunningGroupWatch.open(
+                new WatchSettings(List.of(address), group, told, shared), cluster),
         listener,
         shared::close);
   }

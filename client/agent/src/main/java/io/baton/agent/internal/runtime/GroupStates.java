@@ -24,7 +24,6 @@ final class GroupStates {
   private final TreeMap<Integer, ActiveSlot> actives = new TreeMap<>();
   private final TreeMap<String, PresentMember> members = new TreeMap<>();
   private @Nullable GroupOutline outline;
-  private String clusterId = "";
   private long revision;
 
   GroupStates(String group) {
@@ -34,11 +33,6 @@ final class GroupStates {
   /** At which the states are whole; 0: never yet. */
   long revision() {
     return revision;
-  }
-
-  /** Empty: not told yet. */
-  String clusterId() {
-    return clusterId;
   }
 
   /** The next message of a stream; whether the picture is another now, and whole. */
@@ -66,7 +60,6 @@ final class GroupStates {
       io.baton.proto.v1.GroupSnapshot snapshot = message.getSnapshot();
       if (snapshot.getBegins()) {
         clear();
-        clusterId = snapshot.getClusterId();
       }
       if (snapshot.hasGroup()) {
         outline = snapshot.getGroup();

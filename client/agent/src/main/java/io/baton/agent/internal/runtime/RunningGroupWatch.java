@@ -39,6 +39,7 @@ public final class RunningGroupWatch implements GroupWatch {
 
   private final WatchSettings settings;
   private final SharedRuntime runtime;
+  private final KnownCluster cluster;
   private final ListenerLane lane;
   private final List<String> endpoints;
   private final GroupStates states;
@@ -65,9 +66,10 @@ public final class RunningGroupWatch implements GroupWatch {
   private volatile GroupSnapshot latest;
   private volatile @Nullable String problem;
 
-  private RunningGroupWatch(WatchSettings settings, SharedRuntime runtime) {
+  private RunningGroupWatch(WatchSettings settings, SharedRuntime runtime, KnownCluster cluster) {
     this.settings = settings;
     this.runtime = runtime;
+    this.cluster = cluster;
     this.lane = new ListenerLane(settings.listener(), runtime.observers(), runtime.log());
     this.endpoints = new ArrayList<>(settings.endpoints());
     Collections.shuffle(endpoints);
@@ -81,9 +83,14 @@ public final class RunningGroupWatch implements GroupWatch {
 
   /** Opens a watch; it connects in the background. */
   public static GroupWatch open(WatchSettings settings) {
+    return open(settings, new KnownCluster());
+  }
+
+  /** Opens one of several watches that keep to the same cluster. */
+  public static GroupWatch open(WatchSettings settings, KnownCluster cluster) {
     SharedRuntime shared = settings.runtime();
     RunningGroupWatch watch =
-        new RunningGroupWatch(settings, shared == null ? new AgentRuntime() : shared);
+        new RunningGroupWatch(settings, shared == null ? new AgentRuntime() : shared, cluster);
     NewsRehearsal.hold(watch.runtime.blocking());
     watch.connect();
     return watch;
@@ -114,12 +121,17 @@ public final class RunningGroupWatch implements GroupWatch {
     return WatchGroupRequest.newBuilder()
         .setGroup(settings.group())
         .setFromRevision(snapshot ? 0 : states.revision() + 1)
-        .setClusterId(states.clusterId())
+        .setClusterId(cluster.id())
         .build();
   }
 
   private synchronized void heard(ClientCall<?, ?> which, WatchGroupResponse message) {
     if (call != which) {
+      return;
+    }
+    if (!cluster.admits(message.getSnapshot().getClusterId())) {
+      leave(endpoints.get(turn) + " belongs to another cluster");
+      which.cancel("it belongs to another cluster", null);
       return;
     }
     boolean fresh = !message.getMore() && message.getRevision() >= highest;

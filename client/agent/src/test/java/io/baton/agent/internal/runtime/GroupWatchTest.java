@@ -300,6 +300,32 @@ class GroupWatchTest {
   }
 
   @Test
+  void watchesThatKeepToOneClusterShowNothingOfAnother() {
+    WatchGroupResponse.Builder foreign = snapshot(900, 1, held(0, "b", 800));
+    foreign.getSnapshotBuilder().setClusterId("another");
+    one.does((request, stream) -> stream.onNext(snapshot(10, 1, held(0, "a", 5)).build()));
+    two.does((request, stream) -> stream.onNext(foreign.build()));
+    KnownCluster cluster = new KnownCluster();
+    try (GroupWatch first = watchWithin(cluster, one)) {
+      awaitRevision(first, 10);
+      try (GroupWatch second = watchWithin(cluster, two)) {
+        await()
+            .atMost(PATIENCE)
+            .untilAsserted(
+                () ->
+                    assertThat(second.problem())
+                        .contains(two.address() + " belongs to another cluster"));
+        assertThat(second.latest()).isEqualTo(GroupSnapshot.unknown("g"));
+      }
+    }
+  }
+
+  private GroupWatch watchWithin(KnownCluster cluster, FakeWatchServer server) {
+    return RunningGroupWatch.open(
+        new WatchSettings(List.of(server.address()), "g", told::add, null), cluster);
+  }
+
+  @Test
   void aDeletedGroupIsAPictureToo() throws Exception {
     one.does((request, stream) -> stream.onNext(snapshot(10, 1, held(0, "a", 5)).build()));
     try (GroupWatch watch = watch(one.address())) {
