@@ -75,7 +75,11 @@ public record Marker(
 
   static Marker decode(byte[] bytes) throws IOException {
     Properties properties = new Properties();
-    properties.load(new StringReader(new String(bytes, StandardCharsets.UTF_8)));
+    try {
+      properties.load(new StringReader(new String(bytes, StandardCharsets.UTF_8)));
+    } catch (IllegalArgumentException e) {
+      throw new IOException("a broken escape", e);
+    }
     if (!FORMAT.equals(properties.getProperty("format"))) {
       throw new IOException(
           "format " + properties.getProperty("format") + "; this version reads " + FORMAT);

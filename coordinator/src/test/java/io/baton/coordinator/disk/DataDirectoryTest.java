@@ -59,6 +59,16 @@ class DataDirectoryTest {
   }
 
   @Test
+  void aMarkerWithABrokenEscapeIsRefused() throws IOException {
+    reopen();
+    Files.writeString(path.resolve("d/baton.marker"), "format=1\nc\\uster=c\n");
+
+    assertThatThrownBy(this::reopen)
+        .isInstanceOf(RefusedDirectoryException.class)
+        .hasMessageContaining("can't be read");
+  }
+
+  @Test
   void oneProcessOwnsIt() throws IOException {
     try (DataDirectory held = open("c", "n1")) {
       assertThat(held.path()).exists();
