@@ -2,6 +2,7 @@ package io.baton.files;
 
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -11,10 +12,13 @@ import java.util.regex.Pattern;
 import org.snakeyaml.engine.v2.api.LoadSettings;
 import org.snakeyaml.engine.v2.api.lowlevel.Compose;
 import org.snakeyaml.engine.v2.api.lowlevel.Parse;
+import org.snakeyaml.engine.v2.common.Anchor;
 import org.snakeyaml.engine.v2.common.ScalarStyle;
+import org.snakeyaml.engine.v2.events.AliasEvent;
 import org.snakeyaml.engine.v2.events.CollectionEndEvent;
 import org.snakeyaml.engine.v2.events.CollectionStartEvent;
 import org.snakeyaml.engine.v2.events.Event;
+import org.snakeyaml.engine.v2.events.NodeEvent;
 import org.snakeyaml.engine.v2.exceptions.Mark;
 import org.snakeyaml.engine.v2.exceptions.MarkedYamlEngineException;
 import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
@@ -91,6 +95,8 @@ public final class YamlFile {
       return roots;
     } catch (MarkedYamlEngineException e) {
       mistakes.add(place(e).map(this::at).orElse(name), String.valueOf(e.getProblem()));
+    } catch (NumberFormatException e) {
+      mistakes.add(name, "has an escape that is no character: in double quotes, write \\\\ for \\");
     } catch (YamlEngineException e) {
       mistakes.add(name, String.valueOf(e.getMessage()));
     }
@@ -119,13 +125,30 @@ public final class YamlFile {
     return true;
   }
 
-  /** Events come one by one; to compose their nodes takes a call within a call for each level. */
+  /**
+   * Events come one by one; to compose their nodes takes a call within a call for each level. What
+   * holds an alias of itself has no last level, and to merge it would never end.
+   */
   private boolean isNestedTooDeeply(String text, LoadSettings settings) {
     int depth = 0;
+    Map<Anchor, Integer> openAtDepth = new HashMap<>();
     for (Event event : new Parse(settings).parseString(text)) {
-      if (event instanceof CollectionStartEvent) {
+      if (event instanceof AliasEvent alias && openAtDepth.containsKey(alias.getAlias())) {
+        mistakes.add(
+            event.getStartMark().map(this::at).orElse(name),
+            "*" + alias.getAlias().getValue() + " stands within what it names");
+        return true;
+      }
+      if (event instanceof NodeEvent node) {
+        node.getAnchor().ifPresent(openAtDepth::remove);
+      }
+      if (event instanceof CollectionStartEvent start) {
         depth++;
+        if (start.getAnchor().isPresent()) {
+          openAtDepth.put(start.getAnchor().get(), depth);
+        }
       } else if (event instanceof CollectionEndEvent) {
+        openAtDepth.values().remove(depth);
         depth--;
       }
       if (depth > MAX_DEPTH) {

@@ -9,6 +9,7 @@ import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.snakeyaml.engine.v2.nodes.Node;
 
 class YamlFileTest {
@@ -34,6 +35,20 @@ class YamlFileTest {
     assertThat(settings("name: ${NAME:-}\nttl: ${TTL:-}\nlock-delay: ''\n"))
         .containsOnlyKeys("ttl", "lock-delay");
     assertThat(settings("name: ${NAME}\n")).as("a mistake, said later").containsOnlyKeys("name");
+  }
+
+  @Test
+  @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+  void aMappingThatMergesItselfIsAMistake() {
+    assertThat(file.parse("named: &a [&a again, *a]")).isPresent();
+    assertThat(file.parse("members: &a\n  <<: *a\n")).isEmpty();
+    assertThat(found()).containsExactly("f.yaml:2:7: *a stands within what it names");
+  }
+
+  @Test
+  void anEscapeThatIsNoCharacterIsAMistake() {
+    assertThat(file.parse("name: \"a\\U")).isEmpty();
+    assertThat(found()).singleElement().asString().contains("an escape that is no character");
   }
 
   @Test
