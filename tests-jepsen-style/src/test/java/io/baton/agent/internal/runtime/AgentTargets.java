@@ -1,0 +1,44 @@
+package io.baton.agent.internal.runtime;
+
+import io.baton.agent.internal.grpc.FromWire;
+import io.baton.jepsen.fuzz.Target;
+import io.baton.proto.v1.CoordinatorMessage;
+import io.baton.proto.v1.ErrorDetail;
+import io.baton.proto.v1.WatchGroupResponse;
+import io.grpc.Metadata;
+import io.grpc.Status;
+import java.util.List;
+
+/** The agent's decoders, for fuzzing. */
+public final class AgentTargets {
+  private AgentTargets() {}
+
+  public static List<Target> all() {
+    return List.of(
+        Target.ofMessage("FromWire", CoordinatorMessage.getDefaultInstance(), FromWire::message)
+            .withShare(50),
+        Target.ofBytes(
+            "FromWire", m -> m.message(ErrorDetail.getDefaultInstance()), AgentTargets::trailer),
+        Target.ofMessage(
+            "GroupStates", WatchGroupResponse.getDefaultInstance(), AgentTargets::news),
+        Target.ofText(
+                "CoordinatorAddresses",
+                text -> CoordinatorAddresses.parse(List.of(text)).forEach(Endpoint::parse),
+                "n1:7000, http://n2.test/",
+                "[::1%lo]:7000 ::1:7000")
+            .refusingWith(IllegalArgumentException.class));
+  }
+
+  private static void trailer(byte[] detail) {
+    Metadata trailers = new Metadata();
+    trailers.put(FromWire.ERROR_DETAIL, detail);
+    FromWire.streamEnd(Status.UNAVAILABLE, trailers);
+  }
+
+  private static void news(WatchGroupResponse message) {
+    GroupStates states = new GroupStates("orders");
+    if (states.take(message)) {
+      states.snapshot();
+    }
+  }
+}

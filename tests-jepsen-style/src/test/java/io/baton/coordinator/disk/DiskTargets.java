@@ -1,0 +1,22 @@
+package io.baton.coordinator.disk;
+
+import io.baton.jepsen.fuzz.Target;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** The decoder of a data directory's marker, for fuzzing. */
+public final class DiskTargets {
+  private DiskTargets() {}
+
+  public static List<Target> all() {
+    byte[] marker =
+        new Marker(
+                "trials", "n1", "d1", Marker.Phase.MEMBER, "g", new TreeMap<>(Map.of("n1", "d1")))
+            .encode();
+    return List.of(
+        Target.ofBytes("Marker", m -> m.bytes(marker), Marker::decode)
+            .refusingWith(IOException.class));
+  }
+}

@@ -1,0 +1,134 @@
+package io.baton.jepsen.fuzz;
+
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.Base64;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.SplittableRandom;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Gives targets their messages, prints how they took them, and keeps one fault of each kind. A
+ * message depends on the seed, its target and its number alone, whichever thread makes it.
+ */
+final class Campaign {
+  /** Who takes longer over one message hangs. */
+  static final Duration PATIENCE = Duration.ofSeconds(20);
+
+  private static final int FRAMES_SHOWN = 8;
+  private static final int BYTES_SHOWN = 1_500;
+
+  private final long seed;
+  private final Map<String, String> faults = new ConcurrentSkipListMap<>();
+
+  Campaign(long seed) {
+    this.seed = seed;
+  }
+
+  /** Each with what was thrown, and the input. */
+  List<String> faults() {
+    return List.copyOf(faults.values());
+  }
+
+  /** Shares out at least that many messages. */
+  void run(List<Target> targets, long messages, int threads) throws InterruptedException {
+    int shares = targets.stream().mapToInt(Target::share).sum();
+    for (String name : targets.stream().map(Target::name).distinct().toList()) {
+      List<Target> turns =
+          targets.stream()
+              .filter(target -> target.name().equals(name))
+              .flatMap(target -> Stream.generate(() -> target).limit(target.share()))
+              .toList();
+      new Row(name, turns, (messages * turns.size() + shares - 1) / shares).run(threads);
+    }
+  }
+
+  /** The targets of one name, each as often as its share says. */
+  private final class Row {
+    private final String name;
+    private final List<Target> turns;
+    private final long messages;
+    private final long firstSeed;
+    private final AtomicLong next = new AtomicLong();
+    private final AtomicLong taken = new AtomicLong();
+    private final AtomicLong refused = new AtomicLong();
+
+    Row(String name, List<Target> turns, long messages) {
+      this.name = name;
+      this.turns = turns;
+      this.messages = messages;
+      this.firstSeed = new SplittableRandom(seed + name.hashCode()).nextLong();
+    }
+
+    void run(int threads) throws InterruptedException {
+      long begunNanos = System.nanoTime();
+      List<Worker> workers = Stream.generate(Worker::new).limit(threads).toList();
+      workers.forEach(Thread::start);
+      for (Worker worker : workers) {
+        worker.awaitEnd();
+      }
+      System.out.printf(
+          Locale.ROOT,
+          "%-28s %,10d taken %,10d refused %,7d failed %6.1f s%n",
+          name,
+          taken.get(),
+          refused.get(),
+          messages - taken.get() - refused.get(),
+          (System.nanoTime() - begunNanos) / 1e9);
+    }
+
+    private final class Worker extends Thread {
+      private volatile long number = -1;
+      private volatile byte[] input = {};
+
+      Worker() {
+        setDaemon(true);
+      }
+
+      @Override
+      public void run() {
+        while ((number = next.getAndIncrement()) < messages) {
+          Target target = turns.get((int) (number % turns.size()));
+          try {
+            input = target.input().apply(new Mutator(firstSeed + number));
+            (target.reader().takes(input) ? taken : refused).incrementAndGet();
+          } catch (Exception | Error e) {
+            fault(e.toString(), e.getStackTrace());
+          }
+        }
+      }
+
+      void awaitEnd() throws InterruptedException {
+        while (isAlive()) {
+          long before = number;
+          join(PATIENCE.toMillis());
+          if (isAlive() && number == before) {
+            fault("hangs", getStackTrace());
+            next.set(messages);
+            return;
+          }
+        }
+      }
+
+      private void fault(String what, StackTraceElement[] stack) {
+        String where =
+            Stream.of(stack)
+                .limit(FRAMES_SHOWN)
+                .map(frame -> "\n  at " + frame)
+                .collect(Collectors.joining());
+        String shown =
+            Base64.getEncoder()
+                .encodeToString(Arrays.copyOf(input, Math.min(input.length, BYTES_SHOWN)));
+        faults.putIfAbsent(
+            name + where,
+            "%s, seed %d, message %d: %s%s%n  %d bytes, which begin in Base64: %s"
+                .formatted(name, seed, number, what, where, input.length, shown));
+      }
+    }
+  }
+}

@@ -1,0 +1,162 @@
+package io.baton.jepsen.fuzz;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.baton.agent.internal.runtime.AgentTargets;
+import io.baton.cli.spec.SpecFile;
+import io.baton.cli.text.Moment;
+import io.baton.coordinator.codec.CorruptDataException;
+import io.baton.coordinator.codec.HistoryCodec;
+import io.baton.coordinator.codec.ImageCodec;
+import io.baton.coordinator.codec.LogCodec;
+import io.baton.coordinator.config.ConfigLoader;
+import io.baton.coordinator.config.DataPath;
+import io.baton.coordinator.config.Sources;
+import io.baton.coordinator.disk.DiskTargets;
+import io.baton.coordinator.raft.RaftTargets;
+import io.baton.coordinator.rpc.RpcTargets;
+import io.baton.coordinator.state.CheckTarget;
+import io.baton.coordinator.storage.StorageTargets;
+import io.baton.disk.v1.EntityImage;
+import io.baton.disk.v1.EventImage;
+import io.baton.disk.v1.LogEntry;
+import io.baton.fence.EpochHeader;
+import io.baton.files.InvalidSettingsException;
+import io.baton.files.Quantities;
+import io.baton.files.SavedText;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/**
+ * Every decoder, with the refusal that it documents. Those that are not public are listed in their
+ * packages.
+ */
+final class Decoders {
+  private static final Map<String, String> ENVIRONMENT = Map.of("A", "5s");
+  private static final String CONFIG =
+      """
+      cluster: trials
+      node: {id: n1, data-dir: "~/data"}
+      insecure: false
+      timing: {election-timeout: 300ms..600ms}
+      lease: &a
+        max-ttl: 60s
+        default-ttl: ${A:-3s}
+      advanced: {snapshot-entries: 1000, snapshot-interval: 10m, segment-size: 8MB}
+      coordinators:
+        - id: n1
+          api: {bind: "127.0.0.1:7000", advertise: "n1:7000"}
+          http: "[::1]:7001"
+          raft: localhost:7002
+      """;
+  private static final String[] SPECS = {
+    """
+      group: orders
+      ttl: ${A}
+      failover: automatic
+      flap-budget: 3
+      max-lag: any
+      on-coordinator-loss: stop
+      ---
+      - &a {group: gateways, mode: n-active, slots: 2, spread: host}
+      - {<<: *a, group: "others"}
+      """,
+    """
+      group: reports
+      mode: sharded
+      slots: 64
+      history: 720h
+      zones: [berlin, paris]
+      members: &a
+        reports-1: {priority: 10, weight: 3}
+      """,
+    """
+      group: checked
+      checks:
+        web: &a {http: "http://127.0.0.1:8080/health", interval: 2s, fall: 3}
+        database: {tcp: "[::1]:5432"}
+        rpc: {grpc: "localhost:50051", service: reports}
+        space: {disk: /var/lib, min-free: 2GB}
+        script: {command: [check, --quick]}
+      """
+  };
+
+  private Decoders() {}
+
+  static List<Target> all() {
+    return Stream.of(
+            stored(),
+            files(),
+            words(),
+            RpcTargets.all(),
+            AgentTargets.all(),
+            DiskTargets.all(),
+            RaftTargets.all(),
+            StorageTargets.all())
+        .flatMap(List::stream)
+        .toList();
+  }
+
+  private static List<Target> stored() {
+    return Stream.of(
+            Target.ofBytes(
+                "LogCodec", m -> m.message(LogEntry.getDefaultInstance()), LogCodec::decode),
+            Target.ofBytes(
+                "ImageCodec", m -> m.message(EntityImage.getDefaultInstance()), ImageCodec::decode),
+            Target.ofBytes(
+                "HistoryCodec",
+                m -> m.message(EventImage.getDefaultInstance()),
+                HistoryCodec::decode))
+        .map(target -> target.refusingWith(CorruptDataException.class).withShare(50))
+        .toList();
+  }
+
+  private static List<Target> files() {
+    return Stream.of(
+            Target.ofBytes("ConfigLoader", m -> m.text(CONFIG), Decoders::configuration),
+            Target.ofBytes(
+                "SpecFile",
+                m -> m.text(SPECS),
+                bytes -> SpecFile.read("groups.yaml", SavedText.decode(bytes), ENVIRONMENT)))
+        .map(target -> target.refusingWith(InvalidSettingsException.class).withShare(6))
+        .toList();
+  }
+
+  private static void configuration(byte[] bytes) throws InvalidSettingsException {
+    Path nowhere = Path.of("/nowhere");
+    var places = new DataPath.Places(nowhere, nowhere, nowhere, directory -> false);
+    ConfigLoader.load(
+        new Sources("baton.yaml", SavedText.decode(bytes), ENVIRONMENT, Map.of(), "n1", places));
+  }
+
+  private static List<Target> words() {
+    return List.of(
+        word("Quantities", Quantities::duration, "500ms", "1.5 h", "1m30s", "PT1.5S", "P1DT2H"),
+        word("Quantities", Quantities::bytes, "64KB", "1.5 GiB"),
+        word("Quantities", Quantities::wholeNumber, "10_000", "1e+04", "-5.0", "1,000"),
+        word(
+            "Moment",
+            text -> Moment.parse(text, Instant.EPOCH),
+            "30m",
+            "8:15",
+            "2026-11-21T08:06:57.980Z"),
+        word("EpochHeader", text -> EpochHeader.epochOf("jobs", text), "mail=3, jobs=17"),
+        Target.ofBytes("SavedText", m -> m.text("\ufeffcaf\u00e9: 1", "a\0:\0"), SavedText::decode),
+        Target.of(
+            "CheckTarget",
+            m -> m.text("https://a.b-c.test:80/d?e=%20", "[1:2::3]:80", "127.0.0.1:80"),
+            bytes -> {
+              String text = new String(bytes, UTF_8);
+              return CheckTarget.isUrl(text)
+                  || CheckTarget.isServer(text)
+                  || CheckTarget.isAddress(text);
+            }));
+  }
+
+  private static Target word(String name, Target.Decoder<String> decoder, String... samples) {
+    return Target.ofText(name, decoder, samples).refusingWith(IllegalArgumentException.class);
+  }
+}

@@ -1,0 +1,42 @@
+package io.baton.jepsen.fuzz;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** The beginning of {@code scripts/fuzz --seed 1}. */
+@Timeout(600)
+final class FuzzIT {
+  private final Campaign campaign = new Campaign(1);
+
+  @Test
+  void decodersReturnOrRefuse() throws InterruptedException {
+    campaign.run(Decoders.all(), 10_000, 2);
+
+    assertThat(campaign.faults()).isEmpty();
+  }
+
+  @Test
+  void processesOutliveWhatComesIntoTheirPorts() throws Exception {
+    PortFuzz.run(campaign, 400);
+
+    assertThat(campaign.faults()).isEmpty();
+  }
+
+  @Test
+  void anotherExceptionThanTheRefusalIsAFaultThatItsSeedShowsAgain() throws InterruptedException {
+    List<Target> careless =
+        List.of(
+            Target.ofText("careless on purpose", Long::decode, "17")
+                .refusingWith(IOException.class));
+    Campaign again = new Campaign(1);
+
+    campaign.run(careless, 20, 1);
+    again.run(careless, 20, 1);
+
+    assertThat(campaign.faults()).isNotEmpty().isEqualTo(again.faults());
+  }
+}

@@ -1,0 +1,254 @@
+package io.baton.jepsen.fuzz;
+
+import com.google.protobuf.DescriptorProtos.FileDescriptorProto;
+import com.google.protobuf.Descriptors.DescriptorValidationException;
+import com.google.protobuf.Descriptors.FieldDescriptor;
+import com.google.protobuf.Descriptors.FileDescriptor;
+import com.google.protobuf.DynamicMessage;
+import com.google.protobuf.InvalidProtocolBufferException;
+import com.google.protobuf.Message;
+import io.grpc.CallOptions;
+import io.grpc.ClientCall;
+import io.grpc.ManagedChannel;
+import io.grpc.Metadata;
+import io.grpc.MethodDescriptor;
+import io.grpc.MethodDescriptor.MethodType;
+import io.grpc.MethodDescriptor.PrototypeMarshaller;
+import io.grpc.ServiceDescriptor;
+import io.grpc.Status;
+import io.grpc.netty.shaded.io.grpc.netty.NettyChannelBuilder;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.apache.ratis.proto.RaftProtos;
+import org.apache.ratis.proto.grpc.GrpcProtos;
+
+/**
+ * Mutated messages for the methods of a port on loopback, each in a call of its own. Any thread.
+ */
+final class GrpcPort implements AutoCloseable {
+  private static final long MOMENT_MILLIS = 20;
+
+  private final String name;
+  private final int port;
+  private final ManagedChannel channel;
+
+  GrpcPort(String name, int port) {
+    this.name = name;
+    this.port = port;
+    this.channel =
+        NettyChannelBuilder.forAddress(
+                new InetSocketAddress(InetAddress.getLoopbackAddress(), port))
+            .usePlaintext()
+            .directExecutor()
+            .disableRetry()
+            .build();
+  }
+
+  /** Every method of these. */
+  List<Target> methods(ServiceDescriptor... services) {
+    return Stream.of(services)
+        .flatMap(service -> service.getMethods().stream())
+        .map(method -> target(type(method), input -> takes(method, List.of(), input)))
+        .toList();
+  }
+
+  /**
+   * A method whose stream begins with messages that are right. Each call has a connection of its
+   * own: gRPC may end all of it, if what is no Protobuf comes while the first answer is being sent.
+   */
+  Target after(MethodDescriptor<?, ?> method, Function<byte[], List<Message>> opening) {
+    return target(
+        type(method),
+        input -> {
+          try (GrpcPort own = new GrpcPort(name, port)) {
+            return own.takes(method, opening.apply(input), input);
+          }
+        });
+  }
+
+  private boolean takes(MethodDescriptor<?, ?> method, List<Message> opening, byte[] input) {
+    boolean watch = method.getType() == MethodType.SERVER_STREAMING;
+    Status status = call(method.getFullMethodName(), opening, input, watch).orElse(Status.OK);
+    boolean broke =
+        status.getCode() == Status.Code.UNKNOWN
+            || status.getCode() == Status.Code.INTERNAL
+            || status.getCause() instanceof IOException;
+    if (broke && parsed(type(method), input).isPresent()) {
+      throw new IllegalStateException(method.getFullMethodName() + " answers " + status);
+    }
+    return status.isOk();
+  }
+
+  private static Message type(MethodDescriptor<?, ?> method) {
+    var requests = (PrototypeMarshaller<?>) method.getRequestMarshaller();
+    return (Message) Objects.requireNonNull(requests.getMessagePrototype());
+  }
+
+  /**
+   * Every method of Ratis, which refuses with any status. No message has the true id of the group:
+   * Raft believes whoever has it.
+   */
+  List<Target> methodsOfRatis() throws IOException, DescriptorValidationException {
+    // Its Protobuf is shaded, so the descriptors come over as bytes.
+    FileDescriptor types =
+        FileDescriptor.buildFrom(
+            FileDescriptorProto.parseFrom(RaftProtos.getDescriptor().toProto().toByteArray()),
+            new FileDescriptor[0]);
+    return GrpcProtos.getDescriptor().getServices().stream()
+        .flatMap(service -> service.getMethods().stream())
+        .map(
+            method -> {
+              String path = method.getService().getFullName() + "/" + method.getName();
+              Message type =
+                  DynamicMessage.getDefaultInstance(
+                      types.findMessageTypeByName(method.getInputType().getName()));
+              return target(type, input -> ratisTakes(path, type, input));
+            })
+        .toList();
+  }
+
+  /** Ratis neither answers the heartbeat of another group, nor ends its stream. */
+  private boolean ratisTakes(String path, Message type, byte[] input) throws IOException {
+    FieldDescriptor entries = type.getDescriptorForType().findFieldByName("entries");
+    boolean heartbeat =
+        entries != null
+            && parsed(type, input)
+                .filter(sent -> sent.getRepeatedFieldCount(entries) == 0)
+                .isPresent();
+    Status status = call(path, List.of(), input, heartbeat).orElse(Status.CANCELLED);
+    if (status.getCause() instanceof IOException lost) {
+      throw lost;
+    }
+    return status.isOk();
+  }
+
+  /** Those, and a tenth as many mutated bytes of a call of that method. */
+  List<Target> withRawBytes(List<Target> methods, String method) {
+    List<Target> all = new ArrayList<>();
+    methods.forEach(target -> all.add(target.withShare(10)));
+    all.add(RawPort.grpc(name + ", raw", port, method).withShare(methods.size()));
+    return all;
+  }
+
+  private Target target(Message type, Target.Reader reader) {
+    return Target.of(
+        name,
+        mutator -> {
+          // Not from the stock: a request with a known id is only answered again.
+          byte[] input = mutator.mutated(Samples.of(type, mutator));
+          return parsed(type, input)
+              .flatMap(
+                  message -> Optional.of(confined(message)).filter(other -> !other.equals(message)))
+              .map(Message::toByteArray)
+              .orElse(input);
+        },
+        reader);
+  }
+
+  /**
+   * A coordinator dials what it is told to add. So every address becomes that of this very port.
+   */
+  private Message confined(Message message) {
+    Message.Builder builder = message.toBuilder();
+    message
+        .getAllFields()
+        .forEach((field, value) -> builder.setField(field, confined(field, value)));
+    return builder.build();
+  }
+
+  private Object confined(FieldDescriptor field, Object value) {
+    if (value instanceof List<?> list) {
+      return list.stream().map(item -> confined(field, item)).toList();
+    }
+    if (value instanceof Message message) {
+      return confined(message);
+    }
+    boolean address =
+        value instanceof String && field.getName().toLowerCase(Locale.ROOT).endsWith("address");
+    return address ? "127.0.0.1:" + port : value;
+  }
+
+  private static Optional<Message> parsed(Message type, byte[] input) {
+    try {
+      return Optional.of(type.getParserForType().parseFrom(input));
+    } catch (InvalidProtocolBufferException e) {
+      return Optional.empty();
+    }
+  }
+
+  /**
+   * How it ended. For what may stay open it waits a moment only, else for ever: the campaign says
+   * what hangs.
+   */
+  private Optional<Status> call(
+      String path, List<Message> opening, byte[] input, boolean mayStayOpen) {
+    ClientCall<byte[], byte[]> call =
+        channel.newCall(
+            MethodDescriptor.newBuilder(new AsItIs(), new AsItIs())
+                .setFullMethodName(path)
+                .setType(MethodType.UNKNOWN)
+                .build(),
+            CallOptions.DEFAULT);
+    CompletableFuture<Optional<Status>> end = new CompletableFuture<>();
+    call.start(
+        new ClientCall.Listener<>() {
+          @Override
+          public void onMessage(byte[] answer) {
+            if (mayStayOpen) {
+              end.complete(Optional.of(Status.OK));
+            }
+          }
+
+          @Override
+          public void onClose(Status status, Metadata trailers) {
+            end.complete(Optional.of(status));
+          }
+        },
+        new Metadata());
+    call.request(Integer.MAX_VALUE);
+    opening.forEach(message -> call.sendMessage(message.toByteArray()));
+    call.sendMessage(input);
+    call.halfClose();
+    Optional<Status> status =
+        (mayStayOpen
+                ? end.completeOnTimeout(Optional.empty(), MOMENT_MILLIS, TimeUnit.MILLISECONDS)
+                : end)
+            .join();
+    call.cancel("heard enough", null);
+    return status;
+  }
+
+  @Override
+  public void close() {
+    channel.shutdownNow();
+  }
+
+  private static final class AsItIs implements MethodDescriptor.Marshaller<byte[]> {
+    @Override
+    public InputStream stream(byte[] bytes) {
+      return new ByteArrayInputStream(bytes);
+    }
+
+    @Override
+    public byte[] parse(InputStream in) {
+      try {
+        return in.readAllBytes();
+      } catch (IOException e) {
+        throw new UncheckedIOException(e);
+      }
+    }
+  }
+}

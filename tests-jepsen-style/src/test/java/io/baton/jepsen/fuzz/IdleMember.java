@@ -1,0 +1,57 @@
+package io.baton.jepsen.fuzz;
+
+import io.baton.agent.Agent;
+import io.baton.agent.Cause;
+import io.baton.agent.Lease;
+import io.baton.agent.RoleListener;
+import io.baton.jepsen.cluster.ChildProcess;
+import io.baton.jepsen.cluster.LocalCluster;
+import java.io.IOException;
+import java.nio.file.Path;
+
+/** A service that does nothing, with both of an agent's ports open. It ends with its input. */
+public final class IdleMember implements RoleListener {
+  private IdleMember() {}
+
+  static ChildProcess start(LocalCluster cluster, int httpPort, int peerPort) {
+    String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
+    return ChildProcess.start(
+        "agent",
+        new ProcessBuilder(
+                java,
+                "-Xmx64m",
+                "-XX:+UseSerialGC",
+                "-XX:TieredStopAtLevel=1",
+                "-XX:+ExitOnOutOfMemoryError",
+                "-cp",
+                System.getProperty("java.class.path"),
+                IdleMember.class.getName(),
+                cluster.apiAddress(0),
+                "127.0.0.1:" + httpPort,
+                "127.0.0.1:" + peerPort)
+            .redirectErrorStream(true)
+            .redirectOutput(cluster.directory().resolve("agent.log").toFile()));
+  }
+
+  /** Takes three addresses: the coordinator's, and its own for HTTP and for peers. */
+  public static void main(String[] args) throws IOException {
+    try (Agent agent =
+        Agent.builder()
+            .endpoints(args[0])
+            .http(args[1])
+            .peers(args[2])
+            .group("orders")
+            .member("n1")
+            .listener(new IdleMember())
+            .start()) {
+      agent.ready();
+      System.in.readAllBytes();
+    }
+  }
+
+  @Override
+  public void onActive(Lease lease) {}
+
+  @Override
+  public void onPassive(Cause cause) {}
+}

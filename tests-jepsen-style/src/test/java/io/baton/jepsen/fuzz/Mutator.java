@@ -1,0 +1,162 @@
+package io.baton.jepsen.fuzz;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.google.protobuf.ByteString;
+import com.google.protobuf.Descriptors.EnumValueDescriptor;
+import com.google.protobuf.Descriptors.FieldDescriptor;
+import com.google.protobuf.Message;
+import com.google.protobuf.UnknownFieldSet;
+import java.util.List;
+import java.util.SplittableRandom;
+
+/**
+ * Makes input that is nearly right: what is all wrong gets no further than the first check. The
+ * same seed gives the same input. One thread.
+ */
+public final class Mutator {
+  private static final int MOST_REPEATS = 2_000;
+  private static final List<Long> NUMBERS =
+      List.of(
+          0L,
+          1L,
+          -1L,
+          2L,
+          127L,
+          128L,
+          999L,
+          1_001L,
+          16_385L,
+          65_536L,
+          (1L << 31) - 1,
+          1L << 31,
+          1L << 32,
+          Long.MAX_VALUE / 1_000,
+          Long.MAX_VALUE,
+          Long.MIN_VALUE);
+
+  /** What means something in one of the languages that are read. */
+  private static final List<String> WORDS =
+      List.of(
+          ("\0| |\t|\n|\r\n|: |- |,|.|..|/|=|%|#|?|'|\"|[|]|{|}|[]|{}|~|\\|\\u|\\U|\\x|---\n|&a |*a |<<: |"
+                  + "<<: *a\n|!!int |!|>|${|${A}|${B:-}|e99|FFFFFFFF|\u00e9|\u2212|\ufeff|\ud83d\ude00")
+              .split("\\|", -1));
+
+  private final SplittableRandom random;
+
+  Mutator(long seed) {
+    random = new SplittableRandom(seed);
+  }
+
+  /** One of these texts, as {@link #bytes} leaves it. */
+  public byte[] text(String... samples) {
+    return bytes(oneOf(List.of(samples)).getBytes(UTF_8));
+  }
+
+  /** A copy with one change, or a few. */
+  public byte[] bytes(byte[] sample) {
+    ByteString bytes = ByteString.copyFrom(sample);
+    do {
+      bytes = changed(bytes);
+    } while (oneIn(3));
+    return bytes.toByteArray();
+  }
+
+  /** A message of that type with odd fields, and now and then with odd bytes. */
+  public byte[] message(Message type) {
+    return mutated(oneOf(Samples.stock(type)));
+  }
+
+  byte[] mutated(Message sample) {
+    Message message = sample;
+    if (oneIn(3)) {
+      return bytes(message.toByteArray());
+    }
+    do {
+      message = withOddField(message);
+    } while (oneIn(3));
+    return message.toByteArray();
+  }
+
+  private ByteString changed(ByteString bytes) {
+    int from = below(bytes.size() + 1);
+    int to = Math.min(bytes.size(), from + 1 + below(oneIn(2) ? 2 : 24));
+    ByteString head = bytes.substring(0, from);
+    ByteString part = bytes.substring(from, to);
+    ByteString instead =
+        switch (below(8)) {
+          case 0 -> ByteString.EMPTY;
+          case 1, 2 -> turned(part, oneIn(2) ? 1 << below(8) : 1 + below(255));
+          case 3 -> ByteString.copyFromUtf8(oneOf(WORDS));
+          case 4 -> ByteString.copyFromUtf8(oneOf(WORDS)).concat(part);
+          case 5 -> ByteString.copyFromUtf8(oneOf(NUMBERS).toString());
+          case 6 -> ByteString.copyFrom(part.toString(ISO_8859_1).repeat(repeats()), ISO_8859_1);
+          default -> bytes.substring(below(to + 1), to);
+        };
+    return oneIn(12) ? head : head.concat(instead).concat(bytes.substring(to));
+  }
+
+  private static ByteString turned(ByteString part, int bits) {
+    byte[] bytes = part.isEmpty() ? new byte[1] : part.toByteArray();
+    bytes[0] ^= (byte) bits;
+    return ByteString.copyFrom(bytes);
+  }
+
+  private Message withOddField(Message message) {
+    Message.Builder builder = message.toBuilder();
+    List<FieldDescriptor> fields = message.getDescriptorForType().getFields();
+    if (fields.isEmpty() || oneIn(20)) {
+      var value = UnknownFieldSet.Field.newBuilder().addVarint(oneOf(NUMBERS)).build();
+      return message.getDescriptorForType().getOptions().getMapEntry()
+          ? message
+          : builder
+              .setUnknownFields(UnknownFieldSet.newBuilder().addField(1 + below(40), value).build())
+              .build();
+    }
+    FieldDescriptor field = oneOf(fields);
+    if (oneIn(8)) {
+      return builder.clearField(field).build();
+    }
+    Object value = odd(Samples.value(builder, field, this));
+    if (!field.isRepeated()) {
+      return builder.setField(field, value).build();
+    }
+    for (int i = repeats(); i > 1; i--) {
+      builder.addRepeatedField(field, value);
+    }
+    Message longer = builder.build();
+    return longer.getSerializedSize() < 1 << 20 ? longer : message;
+  }
+
+  private Object odd(Object value) {
+    if (value instanceof Message message) {
+      return withOddField(message);
+    } else if (value instanceof String text) {
+      return new String(text(text), UTF_8);
+    } else if (value instanceof ByteString bytes) {
+      return changed(bytes);
+    } else if (value instanceof EnumValueDescriptor constant) {
+      return constant.getType().findValueByNumberCreatingIfUnknown(oneOf(NUMBERS).intValue());
+    } else if (value instanceof Integer) {
+      return oneOf(NUMBERS).intValue();
+    }
+    return value instanceof Long ? oneOf(NUMBERS) : value;
+  }
+
+  private int repeats() {
+    return 2 + below(oneIn(300) ? MOST_REPEATS : 3);
+  }
+
+  int below(int bound) {
+    return random.nextInt(bound);
+  }
+
+  boolean oneIn(int times) {
+    return below(times) == 0;
+  }
+
+  <T> T oneOf(List<T> all) {
+    return all.get(below(all.size()));
+  }
+}

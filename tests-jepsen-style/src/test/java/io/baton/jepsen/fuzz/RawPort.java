@@ -1,0 +1,114 @@
+package io.baton.jepsen.fuzz;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.Socket;
+import java.net.SocketException;
+import java.nio.ByteBuffer;
+import java.util.Arrays;
+import java.util.stream.Stream;
+
+/**
+ * Mutated bytes for a port on loopback, each on a connection of their own, which the other side
+ * must end.
+ */
+final class RawPort {
+  private static final int FRAME_HEADER_BYTES = 9;
+  private static final int DATA = 0;
+  private static final int HEADERS = 1;
+  private static final int RST_STREAM = 3;
+  private static final int SETTINGS = 4;
+  private static final int GOAWAY = 7;
+  private static final int END_STREAM = 1;
+  private static final int END_HEADERS = 4;
+
+  private RawPort() {}
+
+  /** Requests for these pages; taken is what gets 200. */
+  static Target http(String name, int port, String... pages) {
+    String[] requests =
+        Stream.of(pages)
+            .flatMap(
+                page ->
+                    Stream.of(
+                        "GET " + page + " HTTP/1.1\r\nHost: localhost\r\n\r\n",
+                        "HEAD http://localhost" + page + " HTTP/1.0\r\nContent-Length: 2\r\n\r\n{}",
+                        "POST "
+                            + page
+                            + " HTTP/1.1\r\nTransfer-Encoding: chunked\r\n\r\n2\r\n{}\r\n0\r\n\r\n"))
+            .toArray(String[]::new);
+    return Target.of(name, m -> m.text(requests), bytes -> isOk(exchange(port, bytes)));
+  }
+
+  /** Whether a request that is right gets 200. */
+  static boolean serves(int port, String page) {
+    try {
+      return isOk(exchange(port, ("GET " + page + " HTTP/1.0\r\n\r\n").getBytes(UTF_8)));
+    } catch (IOException notListening) {
+      return false;
+    }
+  }
+
+  /** All that HTTP/2 says for an empty call of that method; taken is what is not reset. */
+  static Target grpc(String name, int port, String method) {
+    ByteBuffer call =
+        ByteBuffer.allocate(512).put("PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n".getBytes(UTF_8));
+    frame(call, SETTINGS, 0, "\0\4\0\1\0\0");
+    frame(
+        call,
+        HEADERS,
+        END_HEADERS,
+        header(":method", "POST")
+            + header(":scheme", "http")
+            + header(":path", "/" + method)
+            + header(":authority", "localhost")
+            + header("content-type", "application/grpc")
+            + header("te", "trailers")
+            + header("grpc-timeout", "5S"));
+    frame(call, DATA, END_STREAM, "\0".repeat(5));
+    byte[] sample = Arrays.copyOf(call.array(), call.position());
+    return Target.of(name, m -> m.bytes(sample), bytes -> !isReset(exchange(port, bytes)));
+  }
+
+  private static String header(String name, String value) {
+    return "\0" + (char) name.length() + name + (char) value.length() + value;
+  }
+
+  private static void frame(ByteBuffer to, int type, int flags, String payload) {
+    to.putInt(payload.length() << 8 | type)
+        .put((byte) flags)
+        .putInt(type == SETTINGS ? 0 : 1)
+        .put(payload.getBytes(ISO_8859_1));
+  }
+
+  private static boolean isOk(byte[] answer) {
+    return new String(answer, ISO_8859_1).startsWith("HTTP/1.1 200");
+  }
+
+  private static boolean isReset(byte[] answer) {
+    int at = 0;
+    while (at + FRAME_HEADER_BYTES <= answer.length) {
+      if (answer[at + 3] == GOAWAY || answer[at + 3] == RST_STREAM) {
+        return true;
+      }
+      at += FRAME_HEADER_BYTES + (ByteBuffer.wrap(answer).getInt(at) >>> 8);
+    }
+    return at == 0;
+  }
+
+  private static byte[] exchange(int port, byte[] bytes) throws IOException {
+    try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
+      socket.setSoTimeout(3 * (int) Campaign.PATIENCE.toMillis());
+      try {
+        socket.getOutputStream().write(bytes);
+        socket.shutdownOutput();
+        return socket.getInputStream().readAllBytes();
+      } catch (SocketException reset) {
+        return new byte[0];
+      }
+    }
+  }
+}
