@@ -60,7 +60,10 @@ public final class SpecText {
     return zones.stream().map(SpecText::quoted).collect(Collectors.joining(", ", "[", "]"));
   }
 
-  /** JSON's way of quoting is YAML's, too. */
+  /**
+   * JSON's way of quoting is YAML's, too. What looks like a variable is put together anew when it
+   * is read.
+   */
   static String quoted(String text) {
     if (text.matches("[a-z][a-z0-9._-]*") && !text.equals("null")) {
       return text;
@@ -77,7 +80,7 @@ public final class SpecText {
                 quoted.appendCodePoint(c);
               }
             });
-    return quoted.append('"').toString().replace("${", "\\x24{");
+    return quoted.append('"').toString().replace("${", "${DOLLAR:-$}{");
   }
 
   private static List<String> members(Preference preference) {

@@ -18,6 +18,7 @@ import java.util.Map;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.Combinators;
+import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
@@ -74,6 +75,15 @@ final class SpecTextTest {
             members: {}
             checks: {}
             """);
+  }
+
+  @Example
+  void whatLooksLikeAVariableStaysAsItIs() throws InvalidSettingsException {
+    GroupSpec spec =
+        STORED.toBuilder().setPreference(Preference.newBuilder().addZones("${a}")).build();
+
+    assertThat(SpecFile.read("f", SpecText.of("g", spec), Map.of()).toString())
+        .contains("\"${a}\"");
   }
 
   @Property(tries = 500)
