@@ -30,6 +30,7 @@
     <archunit.version>1.5.0</archunit.version>
     <assertj.version>3.27.7</assertj.version>
     <awaitility.version>4.3.0</awaitility.version>
+    <bouncycastle.version>1.87</bouncycastle.version>
     <curator.version>5.9.0</curator.version>
     <dropwizard-metrics.version>4.2.40</dropwizard-metrics.version>
     <db-scheduler.version>16.7.1</db-scheduler.version>
@@ -73,6 +74,11 @@
       <dependency>
         <groupId>io.baton</groupId>
         <artifactId>baton-proto</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.baton</groupId>
+        <artifactId>baton-tls</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
@@ -190,6 +196,11 @@
         <groupId>org.snakeyaml</groupId>
         <artifactId>snakeyaml-engine</artifactId>
         <version>${snakeyaml-engine.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.bouncycastle</groupId>
+        <artifactId>bcpkix-jdk18on</artifactId>
+        <version>${bouncycastle.version}</version>
       </dependency>
       <dependency>
         <groupId>info.picocli</groupId>

@@ -14,6 +14,7 @@
   <description>What runs beside the user&apos;s process.</description>
 
   <modules>
+    <module>tls</module>
     <module>http</module>
     <module>files</module>
     <module>agent</module>

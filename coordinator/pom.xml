@@ -15,6 +15,10 @@
   <dependencies>
     <dependency>
       <groupId>io.baton</groupId>
+      <artifactId>baton-tls</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.baton</groupId>
       <artifactId>baton-proto</artifactId>
     </dependency>
     <dependency>
@@ -92,6 +96,11 @@
     <dependency>
       <groupId>com.tngtech.archunit</groupId>
       <artifactId>archunit-junit5</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.bouncycastle</groupId>
+      <artifactId>bcpkix-jdk18on</artifactId>
       <scope>test</scope>
     </dependency>
   </dependencies>

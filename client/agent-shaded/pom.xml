@@ -113,6 +113,12 @@
                   </includes>
                 </filter>
                 <filter>
+                  <artifact>io.baton:baton-tls</artifact>
+                  <includes>
+                    <include>io/baton/tls/*.class</include>
+                  </includes>
+                </filter>
+                <filter>
                   <artifact>io.baton:baton-http</artifact>
                   <includes>
                     <include>io/**</include>
@@ -133,6 +139,10 @@
                 </filter>
               </filters>
               <relocations>
+                <relocation>
+                  <pattern>io.baton.tls</pattern>
+                  <shadedPattern>io.baton.agent.shaded.tls</shadedPattern>
+                </relocation>
                 <relocation>
                   <pattern>io.baton.http</pattern>
                   <shadedPattern>io.baton.agent.shaded.http</shadedPattern>

@@ -32,6 +32,7 @@
       <excludes>
         <exclude>io.baton:baton-kubernetes</exclude>
         <exclude>io.fabric8:*</exclude>
+        <exclude>org.bouncycastle:*</exclude>
         <exclude>com.fasterxml.jackson*:*</exclude>
         <exclude>tools.jackson*:*</exclude>
       </excludes>
@@ -45,6 +46,14 @@
         <include>io.fabric8:*</include>
         <include>com.fasterxml.jackson*:*</include>
         <include>tools.jackson*:*</include>
+      </includes>
+    </dependencySet>
+    <!-- For "baton certs" alone. -->
+    <dependencySet>
+      <outputDirectory>lib/certs</outputDirectory>
+      <scope>runtime</scope>
+      <includes>
+        <include>org.bouncycastle:*</include>
       </includes>
     </dependencySet>
   </dependencySets>

@@ -3,13 +3,16 @@ package io.baton.coordinator;
 import io.baton.coordinator.raft.Registry;
 import io.baton.coordinator.rpc.CoreQueue;
 import io.baton.coordinator.service.Api;
+import io.baton.coordinator.service.OldCopy;
 import io.baton.coordinator.service.ReplyTo;
 import io.baton.coordinator.service.View;
 import io.baton.coordinator.state.Actor;
+import io.baton.coordinator.state.ClusterCommand;
 import io.baton.coordinator.state.Command;
 import io.baton.coordinator.state.Entity;
 import io.baton.coordinator.state.Outcome;
 import io.baton.coordinator.state.Request;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
@@ -40,7 +43,21 @@ final class CoreReads {
 
   private static Registry.Entry entry(View view, String id) {
     return new Registry.Entry(
-        view.state().cluster().id(), Optional.ofNullable(view.state().coordinators().get(id)));
+        view.state().revision(),
+        view.state().cluster().id(),
+        Optional.ofNullable(view.state().coordinators().get(id)));
+  }
+
+  /** Another coordinator has applied that revision. Any thread. */
+  void witnessed(String coordinator, String clusterId, long revision) {
+    core.execute(
+        () ->
+            OldCopy.check(
+                api,
+                clusterId,
+                new ClusterCommand.Witness(revision, List.of("*")),
+                "coordinator " + coordinator,
+                ReplyTo.into(new CompletableFuture<>())));
   }
 
   /** The whole state, for a snapshot. Core thread. */

@@ -5,6 +5,7 @@ import io.baton.coordinator.service.Ticker;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
@@ -29,6 +30,7 @@ final class CoreThread implements CoreQueue {
   private final Thread thread;
   private final Consumer<Throwable> broken;
   private @Nullable Driven driven;
+  private final AtomicLong served = new AtomicLong();
   private volatile boolean stopped;
 
   private record Driven(Runnable tick, LongSupplier nextTickNanos) {}
@@ -67,8 +69,14 @@ final class CoreThread implements CoreQueue {
         () -> {
           clients.decrementAndGet();
           work.run();
+          served.incrementAndGet();
         });
     return true;
+  }
+
+  /** How many pieces of clients' work it has done. Any thread. */
+  long served() {
+    return served.get();
   }
 
   private void run() {

@@ -77,12 +77,13 @@ public final class Main {
   // ------------------------------------------------------------------ configuration
 
   /** What a start would take for true. */
-  private static void check(ConfigLoader.LoadedConfig loaded) {
+  private static void check(ConfigLoader.LoadedConfig loaded) throws IOException {
+    var unused = loaded.config().readTrust();
     loaded.effective().forEach(System.out::println);
     loaded.warnings().forEach(warning -> System.err.println("baton: warning: " + warning));
   }
 
-  private static ConfigLoader.LoadedConfig load(ServerArguments arguments)
+  static ConfigLoader.LoadedConfig load(ServerArguments arguments)
       throws InvalidSettingsException, UsageException {
     String file = arguments.config();
     if (file == null) {

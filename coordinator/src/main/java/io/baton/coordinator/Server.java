@@ -1,5 +1,7 @@
 package io.baton.coordinator;
 
+import io.baton.coordinator.backup.BackupSchedule;
+import io.baton.coordinator.backup.LiveBackups;
 import io.baton.coordinator.codec.StateHash;
 import io.baton.coordinator.config.CoordinatorEntry;
 import io.baton.coordinator.config.HostPort;
@@ -13,17 +15,22 @@ import io.baton.coordinator.ops.ReadinessWatch;
 import io.baton.coordinator.raft.Bootstrap;
 import io.baton.coordinator.raft.Founding;
 import io.baton.coordinator.raft.PeerClients;
+import io.baton.coordinator.raft.PeerRevisions;
 import io.baton.coordinator.raft.PeerService;
 import io.baton.coordinator.raft.RaftConfig;
 import io.baton.coordinator.raft.RatisLog;
 import io.baton.coordinator.raft.RatisMembership;
+import io.baton.coordinator.rpc.AccessGate;
 import io.baton.coordinator.rpc.ApiServer;
 import io.baton.coordinator.rpc.Identity;
+import io.baton.coordinator.security.Audit;
+import io.baton.coordinator.security.Trust;
 import io.baton.coordinator.service.FaultHandler;
 import io.baton.coordinator.service.LogStatus;
 import io.baton.coordinator.service.Node;
 import io.baton.coordinator.service.NodeSettings;
 import io.baton.coordinator.service.Ticker;
+import io.baton.coordinator.state.ClusterCommand;
 import io.baton.coordinator.state.ClusterState;
 import io.baton.coordinator.state.Command;
 import io.baton.coordinator.state.FeatureLevel;
@@ -32,6 +39,7 @@ import java.io.IOException;
 import java.net.BindException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -70,6 +78,8 @@ final class Server {
    * @throws IOException it can't start; the message says why
    */
   void start() throws IOException, InterruptedException {
+    Trust trust = config.readTrust();
+    resources.add(trust.credentials().renewing(LOG::info, LOG::warn));
     RaftConfig raft = RaftWiring.of(config);
     Path data = raft.directory();
     DataDirectory directory =
@@ -78,6 +88,9 @@ final class Server {
     DiskSpace disk = resources.add(DiskSpace.of(data, bounds()));
     RocksStore store =
         resources.add(in(data, () -> new RocksStore(data.resolve("store"), disk, faults)));
+    if (!directory.restoredFrom().isEmpty() && store.newest().isEmpty()) {
+      throw new RefusedDirectoryException("the restore into " + data + " broke off: run it again");
+    }
     Ticker ticker = System::nanoTime;
     CoreThread core =
         new CoreThread(
@@ -87,7 +100,7 @@ final class Server {
               throw faults.fatal("the core thread", broken);
             });
     resources.add(core::stop);
-    PeerClients peers = resources.add(new PeerClients(raft));
+    PeerClients peers = resources.add(new PeerClients(raft, trust));
     RatisLog log = resources.add(new RatisLog(raft, directory, store, peers, core, faults));
     NodeSettings settings =
         new NodeSettings(
@@ -113,9 +126,11 @@ final class Server {
 
     CoordinatorEntry own = config.own();
     ReadinessWatch readiness = resources.add(new ReadinessWatch(node, core));
-    OpsServer unused = resources.add(openOps(own.http().bind(), readiness));
+    OpsServer unused = resources.add(openOps(own.http().bind(), trust, readiness));
     Identity identity =
         new Identity(config.cluster(), config.node().id(), version, settings.safeTtlMillis());
+    AccessGate gate = new AccessGate(trust, config.limits(), node::access, new Audit());
+    LiveBackups backups = new LiveBackups(config.cluster(), node, core);
     ApiServer api =
         resources.add(
             opened(
@@ -125,16 +140,18 @@ final class Server {
                     ApiServer.start(
                         bind,
                         identity,
+                        gate,
                         node,
                         core,
                         membership,
+                        backups,
                         System::currentTimeMillis,
                         Server::hash,
                         List.of(peerService))));
 
     disk.watch(faults);
     foundersLevel = new Bootstrap(raft, directory, peerService, peers).await();
-    in(data, () -> log.start(node, reads::entities));
+    in(data, () -> log.start(node, reads::entities, core::served));
     core.drive(node::tick, node::nextTickNanos);
     peerService.serve(reads::registryEntry);
     peerService.testifyBy(log::testify);
@@ -145,6 +162,16 @@ final class Server {
         };
     api.serving();
     readiness.serving(api::ready);
+    resources.add(new PeerRevisions(log, peers, reads::witnessed));
+    config
+        .backup()
+        .ifPresent(
+            backup ->
+                resources
+                    .add(
+                        new BackupSchedule(
+                            backup, config.cluster() + "-" + own.id() + "-", backups))
+                    .start());
     resources.add(HeapCare.start(() -> isLeader(log)));
   }
 
@@ -165,6 +192,13 @@ final class Server {
   }
 
   private List<Command> founding(DataDirectory directory) {
+    if (!directory.restoredFrom().isEmpty()) {
+      return List.of(
+          new ClusterCommand.Restore(
+              directory.restoredCluster(),
+              Instant.now().getEpochSecond(),
+              Founding.founders(directory.marker(), RaftWiring.coordinators(config))));
+    }
     return Founding.commands(
         foundersLevel,
         System.currentTimeMillis(),
@@ -179,13 +213,19 @@ final class Server {
     return StateHash.of(state.entities());
   }
 
-  private OpsServer openOps(HostPort bind, ReadinessWatch readiness) throws IOException {
+  private OpsServer openOps(HostPort bind, Trust trust, ReadinessWatch readiness)
+      throws IOException {
     return opened(
         "HTTP",
         bind,
         address ->
             new OpsServer(
-                address, config.cluster(), config.node().id(), version, readiness::obstacle));
+                address,
+                config.cluster(),
+                config.node().id(),
+                version,
+                trust.credentials(),
+                readiness::obstacle));
   }
 
   /** Reads and writes a directory. */

@@ -35,6 +35,7 @@ class CoreThreadTest {
     busy.countDown();
 
     await().until(() -> done.get() == 3);
+    assertThat(core.served()).as("what shows that it is busy, and not stuck").isEqualTo(2);
     assertThat(core.offer(done::incrementAndGet)).as("there is room again").isTrue();
   }
 

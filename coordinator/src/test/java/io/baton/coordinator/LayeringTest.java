@@ -57,10 +57,12 @@ class LayeringTest {
 
   @ArchTest static final ArchRule configKnowsNoAdapter = adapter("config");
 
+  @ArchTest static final ArchRule securityKnowsNoAdapter = adapter("security");
+
   /** An adapter may know the service, the state and the named helpers; nothing else of ours. */
   private static ArchRule adapter(String name, String... helpers) {
     String[] forbidden =
-        Stream.of("rpc", "ops", "raft", "storage", "config", "codec", "disk")
+        Stream.of("rpc", "ops", "raft", "storage", "config", "codec", "disk", "backup")
             .filter(other -> !other.equals(name))
             .filter(other -> !List.of(helpers).contains(other))
             .map(other -> ROOT + "." + other + "..")

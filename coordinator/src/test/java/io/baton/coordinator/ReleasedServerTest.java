@@ -21,6 +21,7 @@ class ReleasedServerTest {
       """
       cluster: prod
       node: {id: n1, data-dir: /d}
+      tls: {ca: /ca.crt, cert: /tls.crt, key: /tls.key}
       coordinators: [{id: n1, api: "127.0.0.1:1", http: "127.0.0.1:2", raft: "127.0.0.1:3"}]
       """;
   private static final Pattern EFFECTIVE = Pattern.compile("(.+?)=(.*) \\((.*)\\)");

@@ -30,14 +30,15 @@ final class CoverageTest {
 
   /**
    * Each row of docs/failover.md decides something while faults strike, but for the one that counts
-   * other groups: nobody is a member of two here.
+   * other groups, and those of the way back: nobody is a member of two here, and no majority loses
+   * its disks.
    */
   @Test
   void everyRuleOfFailoverDecides() {
     Coverage coverage = everyMode();
     Set<Rule> never = EnumSet.allOf(Rule.class);
     never.removeIf(each -> each.retired() || coverage.count(each) > 0);
-    never.remove(Rule.FEWEST_LEASES);
+    never.removeAll(Set.of(Rule.FEWEST_LEASES, Rule.RESTORED, Rule.OLD_COPY));
 
     assertThat(never).as(coverage.toString()).isEmpty();
   }

@@ -41,7 +41,7 @@ final class WireTest {
 
   @Test
   void theFirstWordArrives() {
-    byte[] said = Wire.agentSays(new Outbound.Open("a", 2, 3, "c"));
+    byte[] said = Wire.agentSays(new Outbound.Open("a", 2, 3, "c", 4));
 
     assertThat(Wire.coordinatorHearsOpen(said)).isEqualTo(new Open("a", 2, 3, "c"));
   }

@@ -206,9 +206,9 @@ public final class AgentBuilder {
   }
 
   /**
-   * Whether peers may be listened to on an address that other machines can reach. What members say
-   * to each other is not encrypted, and who can connect can keep a member from becoming active. Off
-   * by default.
+   * Whether peers may be listened to on an address that other machines can reach, though this
+   * process has no certificate. Who can connect can then keep a member from becoming active. Off by
+   * default.
    */
   public AgentBuilder insecurePeers(boolean insecure) {
     insecurePeers = insecure;

@@ -1,5 +1,7 @@
 package io.baton.http;
 
+import io.baton.tls.Credentials;
+import io.baton.tls.TlsOrPlain;
 import io.grpc.netty.shaded.io.netty.bootstrap.ServerBootstrap;
 import io.grpc.netty.shaded.io.netty.channel.Channel;
 import io.grpc.netty.shaded.io.netty.channel.ChannelFuture;
@@ -9,6 +11,7 @@ import io.grpc.netty.shaded.io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.grpc.netty.shaded.io.netty.channel.nio.NioIoHandler;
 import io.grpc.netty.shaded.io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.grpc.netty.shaded.io.netty.handler.codec.http.HttpServerCodec;
+import io.grpc.netty.shaded.io.netty.handler.ssl.SslContext;
 import io.grpc.netty.shaded.io.netty.util.concurrent.DefaultThreadFactory;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -19,11 +22,15 @@ import java.util.LinkedHashSet;
 import java.util.Set;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 
 /**
  * A port for short questions, one a connection. One thread serves all, and none can keep it: a
  * connection ends with its answer, after a time, or as the oldest when there are too many, so that
  * whoever comes next is heard, however many are slow.
+ *
+ * <p>Where its process speaks TLS, an answer's status is for anybody, since probes and balancers
+ * have no certificates, and its body for who shows one that is trusted.
  */
 public final class HttpPort implements AutoCloseable {
   /** Connections at a time. */
@@ -56,6 +63,8 @@ public final class HttpPort implements AutoCloseable {
 
   private final Duration limit;
   private final Pages pages;
+  private final Credentials credentials;
+  private final Supplier<SslContext> tls;
   private final Channel port;
 
   /**
@@ -64,7 +73,10 @@ public final class HttpPort implements AutoCloseable {
    * @param limit from the connection to its answer
    * @throws IOException it can't be bound
    */
-  public HttpPort(InetSocketAddress bind, Duration limit, Pages pages) throws IOException {
+  public HttpPort(InetSocketAddress bind, Duration limit, Credentials credentials, Pages pages)
+      throws IOException {
+    this.credentials = credentials;
+    this.tls = credentials.following(keys -> TlsOrPlain.server(keys).build());
     this.limit = limit;
     this.pages = pages;
     ChannelFuture bound =
@@ -89,9 +101,9 @@ public final class HttpPort implements AutoCloseable {
         admit(connection);
         connection
             .pipeline()
-            .addLast(new NoTls())
+            .addLast(new FirstByte(credentials, tls))
             .addLast(new HttpServerCodec(LONGEST_LINE, LARGEST_HEADERS, LARGEST_HEADERS))
-            .addLast(new OneRequest(pages));
+            .addLast(new OneRequest(pages, credentials));
       }
     };
   }

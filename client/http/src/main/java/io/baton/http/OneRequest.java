@@ -1,5 +1,6 @@
 package io.baton.http;
 
+import io.baton.tls.Credentials;
 import io.grpc.netty.shaded.io.netty.buffer.ByteBuf;
 import io.grpc.netty.shaded.io.netty.buffer.Unpooled;
 import io.grpc.netty.shaded.io.netty.channel.ChannelFutureListener;
@@ -13,17 +14,26 @@ import io.grpc.netty.shaded.io.netty.handler.codec.http.HttpRequest;
 import io.grpc.netty.shaded.io.netty.handler.codec.http.HttpResponseStatus;
 import io.grpc.netty.shaded.io.netty.handler.codec.http.HttpVersion;
 import io.grpc.netty.shaded.io.netty.handler.codec.http.LastHttpContent;
+import io.grpc.netty.shaded.io.netty.handler.ssl.SslHandler;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
+import java.security.cert.CertificateException;
 import org.jspecify.annotations.Nullable;
 
 /** A connection's one request, which is answered once it is there as a whole. */
 final class OneRequest extends SimpleChannelInboundHandler<HttpObject> {
+  private static final String WITHHELD =
+      "{\"reason\":\"more is told to who shows a certificate\"}\n";
+  private static final HttpPort.Answer UNTRUSTED =
+      new HttpPort.Answer(403, "{\"reason\":\"the certificate has expired, or is not trusted\"}\n");
+
   private final HttpPort.Pages pages;
+  private final Credentials credentials;
   private @Nullable HttpRequest request;
   private boolean answered;
 
-  OneRequest(HttpPort.Pages pages) {
+  OneRequest(HttpPort.Pages pages, Credentials credentials) {
+    this.credentials = credentials;
     this.pages = pages;
   }
 
@@ -34,7 +44,19 @@ final class OneRequest extends SimpleChannelInboundHandler<HttpObject> {
     }
     if (part instanceof LastHttpContent && request != null && !answered) {
       answered = true;
-      send(context, answer(request));
+      HttpPort.Answer whole = answer(request);
+      send(context, credentials.isSecure() ? shown(context, whole) : whole);
+    }
+  }
+
+  private HttpPort.Answer shown(ChannelHandlerContext context, HttpPort.Answer whole) {
+    SslHandler tls = context.pipeline().get(SslHandler.class);
+    try {
+      boolean proven =
+          tls != null && credentials.keys().proven(tls.engine().getSession()).isPresent();
+      return proven ? whole : new HttpPort.Answer(whole.status(), WITHHELD);
+    } catch (CertificateException e) {
+      return UNTRUSTED;
     }
   }
 

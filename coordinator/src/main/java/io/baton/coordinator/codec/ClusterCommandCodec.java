@@ -6,7 +6,9 @@ import io.baton.disk.v1.FoundCommand;
 import io.baton.disk.v1.LogRequest;
 import io.baton.disk.v1.RaiseLevelCommand;
 import io.baton.disk.v1.RegisterCoordinatorCommand;
+import io.baton.disk.v1.RestoreCommand;
 import io.baton.disk.v1.RetireCoordinatorCommand;
+import io.baton.disk.v1.WitnessCommand;
 import org.jspecify.annotations.Nullable;
 
 /** Commands about the cluster itself, in the request that carries them. */
@@ -43,6 +45,22 @@ record ClusterCommandCodec(LogRequest.Builder request)
         RaiseLevelCommand.newBuilder().setLevel(command.level()).setVersion(command.version()));
   }
 
+  @Override
+  public LogRequest.Builder restore(ClusterCommand.Restore command) {
+    RestoreCommand.Builder restore =
+        RestoreCommand.newBuilder()
+            .setClusterId(command.clusterId())
+            .setUnixSeconds(command.unixSeconds());
+    command.coordinators().forEach(c -> restore.addCoordinators(Types.encode(c)));
+    return request.setRestore(restore);
+  }
+
+  @Override
+  public LogRequest.Builder witness(ClusterCommand.Witness command) {
+    return request.setWitness(
+        WitnessCommand.newBuilder().setRevision(command.revision()).addAllGroups(command.groups()));
+  }
+
   /** The command, or null: it is of another family. */
   static @Nullable Command decode(LogRequest request) throws CorruptDataException {
     return switch (request.getCommandCase()) {
@@ -65,6 +83,16 @@ record ClusterCommandCodec(LogRequest.Builder request)
         Levels.requireKnown(c.getLevel(), c.getVersion());
         yield new ClusterCommand.RaiseLevel(c.getLevel(), c.getVersion());
       }
+      case RESTORE -> {
+        var c = request.getRestore();
+        yield new ClusterCommand.Restore(
+            c.getClusterId(),
+            c.getUnixSeconds(),
+            c.getCoordinatorsList().stream().map(Types::decode).toList());
+      }
+      case WITNESS ->
+          new ClusterCommand.Witness(
+              request.getWitness().getRevision(), request.getWitness().getGroupsList());
       default -> null;
     };
   }

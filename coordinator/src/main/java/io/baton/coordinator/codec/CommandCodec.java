@@ -13,7 +13,8 @@ final class CommandCodec {
           GroupCommandCodec::decode,
           OperatorCommandCodec::decode,
           AgentCommandCodec::decode,
-          DutyCommandCodec::decode);
+          DutyCommandCodec::decode,
+          AccessCodec::decode);
 
   private CommandCodec() {}
 
@@ -30,7 +31,8 @@ final class CommandCodec {
             new GroupCommandCodec(request),
             new OperatorCommandCodec(request),
             new AgentCommandCodec(request),
-            new DutyCommandCodec(request)));
+            new DutyCommandCodec(request),
+            new AccessCodec(request)));
   }
 
   /** Takes the command out of the request that carries it. */

@@ -46,6 +46,7 @@ final class EntityKeys {
       case HOST_DRAIN -> 9;
       case AGREEMENT -> 10;
       case CHRONICLE -> 11;
+      case ACCESS -> 12;
     };
   }
 }

@@ -1,6 +1,7 @@
 package io.baton.coordinator.codec;
 
 import com.google.protobuf.InvalidProtocolBufferException;
+import io.baton.coordinator.state.Access;
 import io.baton.coordinator.state.Actor;
 import io.baton.coordinator.state.Agreement;
 import io.baton.coordinator.state.Chronicle;
@@ -64,6 +65,7 @@ public final class ImageCodec {
       case HOST_DRAIN -> image.setHostDrain(encode((HostDrain) entity));
       case AGREEMENT -> image.setAgreement(AgreementCodec.encode((Agreement) entity));
       case CHRONICLE -> image.setChronicle(encode((Chronicle) entity));
+      case ACCESS -> image.setAccess(AccessCodec.encode((Access) entity));
     }
     return image.build().toByteArray();
   }
@@ -94,6 +96,7 @@ public final class ImageCodec {
           new HostDrain(image.getHostDrain().getHost(), drain(image.getHostDrain().getDrain()));
       case AGREEMENT -> AgreementCodec.decode(image.getAgreement());
       case CHRONICLE -> decode(image.getChronicle());
+      case ACCESS -> AccessCodec.decode(image.getAccess());
       case ENTITY_NOT_SET -> throw new CorruptDataException("an entity of an unknown kind");
     };
   }

@@ -1,5 +1,6 @@
 package io.baton.coordinator.config;
 
+import io.baton.coordinator.security.ClientLimits;
 import io.baton.files.Spelling;
 import java.util.Arrays;
 import java.util.List;
@@ -18,6 +19,11 @@ enum ConfigKey {
   NODE_ID("node.id", null),
   NODE_DATA_DIR("node.data-dir", null),
   INSECURE("insecure", "false"),
+  TLS_CA("tls.ca", ""),
+  TLS_CERT("tls.cert", ""),
+  TLS_KEY("tls.key", ""),
+  TLS_MODE("tls.mode", "require"),
+  TLS_COORDINATOR_NAMES("tls.coordinator-names", "coordinator-*"),
   ELECTION_TIMEOUT(TimingConfig.ELECTION, "300ms..600ms"),
   MAX_TTL(LeaseConfig.MAX, "60s"),
   DEFAULT_TTL(LeaseConfig.DEFAULT, "5s"),
@@ -28,7 +34,16 @@ enum ConfigKey {
   SEGMENT_SIZE(AdvancedConfig.SEGMENT, "8MB"),
   DISK_WATERMARK(AdvancedConfig.WATERMARK, "256MB"),
   DISK_FLOOR(AdvancedConfig.FLOOR, "64MB"),
-  CORE_QUEUE("advanced.core-queue", "20000");
+  CORE_QUEUE("advanced.core-queue", "20000"),
+  BACKUP_DIR("backup.dir", ""),
+  BACKUP_INTERVAL("backup.interval", "1h"),
+  BACKUP_KEEP("backup.keep", "48"),
+  MOST_CONNECTIONS("limits.connections", Integer.toString(ClientLimits.DEFAULT.connections())),
+  MOST_STREAMS("limits.streams", Integer.toString(ClientLimits.DEFAULT.streams())),
+  MOST_RATE("limits.rate", Integer.toString(ClientLimits.DEFAULT.rate())),
+  MOST_SESSIONS("limits.sessions", Integer.toString(ClientLimits.DEFAULT.sessions())),
+  MOST_GROUPS("limits.groups", Integer.toString(ClientLimits.DEFAULT.groups())),
+  MOST_MEMBERS("limits.members", Integer.toString(ClientLimits.DEFAULT.members()));
 
   /** The list of coordinators. */
   static final String COORDINATORS = "coordinators";

@@ -1,5 +1,7 @@
 package io.baton.coordinator.config;
 
+import io.baton.coordinator.security.ClientLimits;
+import io.baton.coordinator.security.TlsMode;
 import io.baton.coordinator.state.Limits;
 import io.baton.files.InvalidSettingsException;
 import io.baton.files.Located;
@@ -7,12 +9,15 @@ import io.baton.files.Mistakes;
 import io.baton.files.Quantities;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Reads a configuration from its sources and finds everything that is wrong with it. */
 public final class ConfigLoader {
@@ -67,6 +72,16 @@ public final class ConfigLoader {
         values.value(ConfigKey.ELECTION_TIMEOUT, Function.identity()).flatMap(this::timing);
     Optional<LeaseConfig> lease = lease();
     Optional<AdvancedConfig> advanced = advanced();
+    Optional<TlsConfig> tls = tls();
+    Optional<BackupConfig> backup = backup();
+    ClientLimits limits =
+        new ClientLimits(
+            limit(ConfigKey.MOST_CONNECTIONS),
+            limit(ConfigKey.MOST_STREAMS),
+            limit(ConfigKey.MOST_RATE),
+            limit(ConfigKey.MOST_SESSIONS),
+            limit(ConfigKey.MOST_GROUPS),
+            limit(ConfigKey.MOST_MEMBERS));
     if (!values.listsCoordinators() && mistakes.none()) {
       mistakes.add(sources.fileName(), "coordinators: the list is missing");
     }
@@ -82,7 +97,10 @@ public final class ConfigLoader {
                 values.coordinators(),
                 timing.orElseThrow(),
                 lease.orElseThrow(),
-                advanced.orElseThrow()));
+                advanced.orElseThrow(),
+                tls,
+                backup,
+                limits));
   }
 
   private Optional<TimingConfig> timing(String range) {
@@ -150,6 +168,65 @@ public final class ConfigLoader {
     return watermark.isPresent() && floor.isPresent()
         ? related(() -> new AdvancedConfig.Disk(watermark.get(), floor.get()))
         : Optional.empty();
+  }
+
+  /** Whoever sets one of its keys expects TLS, and must not get plaintext. */
+  private Optional<TlsConfig> tls() {
+    List<ConfigKey> files = List.of(ConfigKey.TLS_CA, ConfigKey.TLS_CERT, ConfigKey.TLS_KEY);
+    Optional<ConfigKey> said =
+        Stream.concat(
+                files.stream(), Stream.of(ConfigKey.TLS_MODE, ConfigKey.TLS_COORDINATOR_NAMES))
+            .filter(values::isSaid)
+            .findFirst();
+    if (said.isEmpty()) {
+      return Optional.empty();
+    }
+    List<Path> paths = new ArrayList<>();
+    for (ConfigKey file : files) {
+      path(file)
+          .ifPresentOrElse(
+              paths::add,
+              () ->
+                  mistakes.add(
+                      values.located(said.get()).origin(),
+                      file.path() + ": is not set, and TLS needs it"));
+    }
+    List<String> names =
+        List.of(values.located(ConfigKey.TLS_COORDINATOR_NAMES).value().strip().split("\\s*,\\s*"));
+    return values
+        .value(ConfigKey.TLS_MODE, ConfigLoader::mode)
+        .filter(mode -> paths.size() == files.size())
+        .map(mode -> new TlsConfig(paths.get(0), paths.get(1), paths.get(2), mode, names));
+  }
+
+  private static TlsMode mode(String text) {
+    return Arrays.stream(TlsMode.values())
+        .filter(mode -> mode.name().equalsIgnoreCase(text))
+        .findFirst()
+        .orElseThrow(
+            () ->
+                new IllegalArgumentException("'" + text + "' is none of accept, prefer, require"));
+  }
+
+  private Optional<BackupConfig> backup() {
+    Optional<Duration> interval = values.value(ConfigKey.BACKUP_INTERVAL, Quantities::duration);
+    int keep = limit(ConfigKey.BACKUP_KEEP);
+    return path(ConfigKey.BACKUP_DIR)
+        .flatMap(
+            directory ->
+                interval.flatMap(every -> related(() -> new BackupConfig(directory, every, keep))));
+  }
+
+  private Optional<Path> path(ConfigKey key) {
+    return values.located(key).value().isBlank()
+        ? Optional.empty()
+        : values.value(
+            key, text -> DataPath.of(text, values.isOfFile(key), sources.places()).path());
+  }
+
+  /** Any number where it is a mistake, which ends the loading. */
+  private int limit(ConfigKey key) {
+    return values.value(key, ConfigLoader::positive).orElse(MOST);
   }
 
   private static String name(String text) {

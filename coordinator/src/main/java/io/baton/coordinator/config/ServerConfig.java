@@ -1,11 +1,16 @@
 package io.baton.coordinator.config;
 
+import io.baton.coordinator.security.ClientLimits;
+import io.baton.coordinator.security.TlsMode;
+import io.baton.coordinator.security.Trust;
+import java.io.IOException;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * The whole configuration of one coordinator.
  *
- * @param insecure accepts ports that others can reach although nothing protects them yet
+ * @param insecure accepts ports that others can reach although nothing protects them
  * @param coordinators all of them, this one included; on the first start only, later the replicated
  *     membership counts
  */
@@ -16,11 +21,14 @@ public record ServerConfig(
     List<CoordinatorEntry> coordinators,
     TimingConfig timing,
     LeaseConfig lease,
-    AdvancedConfig advanced) {
+    AdvancedConfig advanced,
+    Optional<TlsConfig> tls,
+    Optional<BackupConfig> backup,
+    ClientLimits limits) {
   public ServerConfig {
     coordinators = List.copyOf(coordinators);
     CoordinatorEntry own = entry(coordinators, node.id());
-    if (!insecure) {
+    if (!insecure && !requiresTls(tls)) {
       requireLoopback(own, "api", own.api().bind());
       requireLoopback(own, "http", own.http().bind());
       requireLoopback(own, "raft", own.raft().bind());
@@ -32,8 +40,20 @@ public record ServerConfig(
     return entry(coordinators, node.id());
   }
 
-  /** Whether others than this machine can reach it. */
+  private static boolean requiresTls(Optional<TlsConfig> tls) {
+    return tls.filter(set -> set.mode() == TlsMode.REQUIRE).isPresent();
+  }
+
+  /** Whom it believes; reads the files of TLS, if it has any. */
+  public Trust readTrust() throws IOException {
+    return tls.isPresent() ? tls.get().read() : Trust.NONE;
+  }
+
+  /** Whether others than this machine are served without a proof of who they are. */
   public boolean exposed() {
+    if (requiresTls(tls)) {
+      return false;
+    }
     CoordinatorEntry own = own();
     return !own.api().bind().isLoopback()
         || !own.http().bind().isLoopback()
@@ -54,7 +74,7 @@ public record ServerConfig(
                     ConfigKey.NODE_ID.path()));
   }
 
-  /** No TLS yet means no exposure. */
+  /** No TLS means no exposure. */
   private static void requireLoopback(CoordinatorEntry own, String port, HostPort bind) {
     if (!bind.isLoopback()) {
       throw new RelationException(
@@ -63,7 +83,7 @@ public record ServerConfig(
               + ": "
               + bind
               + " is not a loopback address, and nothing protects the port yet: whoever reaches it"
-              + " controls the cluster; set 'insecure: true' to accept that",
+              + " controls the cluster; require TLS, or set 'insecure: true' to accept that",
           CoordinatorList.originKey(own.id(), port));
     }
   }

@@ -191,6 +191,11 @@ final class Values {
     return value;
   }
 
+  /** Whether somebody has set it. */
+  boolean isSaid(ConfigKey key) {
+    return inFile.contains(key) || !located(key).origin().equals("default");
+  }
+
   /** Whether its value is the file's own. */
   boolean isOfFile(ConfigKey key) {
     return located(key).origin().startsWith(sources.fileName() + ":");

@@ -1,5 +1,6 @@
 package io.baton.coordinator.disk;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.nio.file.StandardOpenOption.CREATE;
 import static java.nio.file.StandardOpenOption.WRITE;
 
@@ -23,14 +24,18 @@ import java.util.stream.Stream;
  */
 public final class DataDirectory implements Closeable {
   private static final String MARKER = "baton.marker";
+  private static final String ORIGIN = "baton.restored";
+  private static final String ASIDE = "before-restore-";
   private static final String LOCK = "baton.lock";
   private static final Set<String> HARMLESS = Set.of(LOCK, MARKER + ".tmp", "lost+found");
 
   private final Path path;
   private final FileChannel lock;
   private volatile Marker marker;
+  private volatile List<String> origin;
 
-  private DataDirectory(Path path, FileChannel lock, Marker marker) {
+  private DataDirectory(Path path, FileChannel lock, Marker marker) throws IOException {
+    this.origin = readOrigin(path.resolve(ORIGIN));
     this.path = path;
     this.lock = lock;
     this.marker = marker;
@@ -54,7 +59,55 @@ public final class DataDirectory implements Closeable {
     }
   }
 
-  private static FileChannel lock(Path path) throws IOException {
+  /** Whether anything is there that a restore would have to move. */
+  public static boolean holdsData(Path path) throws IOException {
+    return Files.isDirectory(path) && !data(path).isEmpty();
+  }
+
+  /** Whether a coordinator has ever worked there. */
+  public static boolean wasUsed(Path path) {
+    return Files.exists(path.resolve(MARKER)) || Files.exists(path.resolve(LOCK));
+  }
+
+  /**
+   * Moves all data into a directory within it, which it returns; the marker first, so that half of
+   * it never starts.
+   */
+  public static Path setAside(Path path) throws IOException {
+    FileChannel lock = lock(path);
+    try (lock) {
+      Path aside = Files.createDirectory(path.resolve(ASIDE + System.currentTimeMillis()));
+      if (Files.exists(path.resolve(MARKER))) {
+        DurableFiles.move(path.resolve(MARKER), aside.resolve(MARKER));
+      }
+      for (Path file : data(path)) {
+        DurableFiles.move(file, aside.resolve(path.relativize(file)));
+      }
+      DurableFiles.sync(path);
+      return aside;
+    }
+  }
+
+  private static List<Path> data(Path path) throws IOException {
+    try (Stream<Path> files = Files.list(path)) {
+      return files.filter(file -> isData(String.valueOf(file.getFileName()))).toList();
+    }
+  }
+
+  private static boolean isData(String name) {
+    return !HARMLESS.contains(name) && !name.startsWith(ASIDE);
+  }
+
+  private static List<String> readOrigin(Path file) throws IOException {
+    List<String> lines = Files.exists(file) ? Files.readAllLines(file) : List.of("", "");
+    if (lines.size() != 2) {
+      throw new RefusedDirectoryException(file + " is damaged. " + rejoin());
+    }
+    return lines;
+  }
+
+  /** Keeps every coordinator out until it is closed, whatever the directory holds. */
+  public static FileChannel lock(Path path) throws IOException {
     FileChannel channel = FileChannel.open(path.resolve(LOCK), CREATE, WRITE);
     try {
       if (channel.tryLock() != null) {
@@ -92,10 +145,7 @@ public final class DataDirectory implements Closeable {
       throws IOException {
     try (Stream<Path> files = Files.list(path)) {
       List<String> foreign =
-          files
-              .map(f -> String.valueOf(f.getFileName()))
-              .filter(name -> !HARMLESS.contains(name))
-              .toList();
+          files.map(f -> String.valueOf(f.getFileName())).filter(name -> isData(name)).toList();
       if (!foreign.isEmpty()) {
         throw new RefusedDirectoryException(
             path
@@ -144,6 +194,22 @@ public final class DataDirectory implements Closeable {
   public synchronized void decide(UUID group, SortedMap<String, String> founders)
       throws IOException {
     become(marker.decided(group, founders));
+  }
+
+  /** Notes, durably, that it begins with that backup of that cluster. */
+  public synchronized void restoring(String checksum, String clusterId) throws IOException {
+    DurableFiles.write(path.resolve(ORIGIN), (checksum + "\n" + clusterId + "\n").getBytes(UTF_8));
+    origin = List.of(checksum, clusterId);
+  }
+
+  /** The checksum of the backup that it began with; empty: it began empty. */
+  public String restoredFrom() {
+    return origin.get(0);
+  }
+
+  /** The id of that backup's cluster. */
+  public String restoredCluster() {
+    return origin.get(1);
   }
 
   /** Notes, durably, that log and vote are there from now on. */

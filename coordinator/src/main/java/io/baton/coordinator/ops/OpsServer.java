@@ -1,6 +1,7 @@
 package io.baton.coordinator.ops;
 
 import io.baton.http.HttpPort;
+import io.baton.tls.Credentials;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.URI;
@@ -33,12 +34,13 @@ public final class OpsServer implements AutoCloseable {
       String cluster,
       String id,
       String version,
+      Credentials credentials,
       Supplier<Optional<String>> obstacle)
       throws IOException {
     this.identity =
         "\"cluster\":\"" + cluster + "\",\"id\":\"" + id + "\",\"version\":\"" + version + "\"";
     this.obstacle = obstacle;
-    this.port = new HttpPort(bind, LIMIT, this::answer);
+    this.port = new HttpPort(bind, LIMIT, credentials, this::answer);
   }
 
   /** The port it listens on. */

@@ -10,6 +10,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -28,6 +29,7 @@ public final class Bootstrap {
   private final DataDirectory directory;
   private final PeerService service;
   private final PeerClients peers;
+  private final Map<String, String> troubles = new ConcurrentHashMap<>();
 
   /** The service must be served already: the others ask, too. */
   public Bootstrap(
@@ -53,6 +55,9 @@ public final class Bootstrap {
     while (directory.marker().phase() == Marker.Phase.EMPTY) {
       Map<String, Optional<Description>> answers = askAll();
       Founding.Verdict verdict = new Founding(config, directory.marker()).judge(answers);
+      if (verdict instanceof Founding.Verdict.Found || !directory.restoredFrom().isEmpty()) {
+        verdict = Founding.ofOtherBackup(directory.restoredFrom(), answers).orElse(verdict);
+      }
       if (verdict instanceof Founding.Verdict.Refuse refuse) {
         throw new RefusedDirectoryException(refuse.why());
       } else if (verdict instanceof Founding.Verdict.Found found) {
@@ -92,7 +97,10 @@ public final class Bootstrap {
     try {
       return Optional.of(peers.to(peer).describe(config.self()));
     } catch (IOException e) {
-      LOG.debug("{} does not answer", peer.id(), e);
+      String why = String.valueOf(e.getMessage());
+      if (!why.equals(troubles.put(peer.id(), why))) {
+        LOG.info("{} does not answer: {}", peer.id(), why);
+      }
       return Optional.empty();
     }
   }

@@ -5,8 +5,8 @@ import java.util.function.LongSupplier;
 
 /**
  * Notices that the core thread does nothing any more, as when it waits for a disk: it then answers
- * nobody and can't step down itself. One that applies what has piled up, entry upon entry, is busy
- * and not stuck. One thread.
+ * nobody and can't step down itself. One that applies what has piled up, or takes in the agents of
+ * a former leader, is busy and not stuck. One thread.
  *
  * <p>It counts its own ticks and not the time, so that a process that was stopped as a whole is not
  * mistaken for one whose core thread is stuck.
@@ -27,7 +27,8 @@ final class CoreWatch {
   /**
    * A watch over one thread.
    *
-   * @param work grows by 1 with each small entry that it applies, and by more with a large one
+   * @param work grows by 1 with each small entry or message that it takes, and by more with a large
+   *     one
    * @param patience ticks that may pass without an answer
    * @param stuck called each time that they passed
    */

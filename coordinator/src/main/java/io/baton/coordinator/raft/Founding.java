@@ -90,6 +90,18 @@ public final class Founding {
       long maxTtlMillis,
       long defaultTtlMillis,
       List<Coordinator> configured) {
+    List<Coordinator> founders = founders(marker, configured);
+    boolean first = level == FeatureLevel.FIRST;
+    ClusterCommand found =
+        new ClusterCommand.Found(
+            clusterId, maxTtlMillis, defaultTtlMillis, founders, first ? 0 : nowMillis);
+    return first
+        ? List.of(found)
+        : List.of(found, new ClusterCommand.RaiseLevel(level, FeatureLevel.version(level)));
+  }
+
+  /** Those of the configured ones that founded, with their directories. */
+  public static List<Coordinator> founders(Marker marker, List<Coordinator> configured) {
     List<Coordinator> founders = new ArrayList<>();
     for (Coordinator c : configured) {
       String directory = marker.founders().get(c.id());
@@ -99,13 +111,24 @@ public final class Founding {
                 c.id(), directory, c.apiAddress(), c.raftAddress(), c.httpAddress(), false));
       }
     }
-    boolean first = level == FeatureLevel.FIRST;
-    ClusterCommand found =
-        new ClusterCommand.Found(
-            clusterId, maxTtlMillis, defaultTtlMillis, founders, first ? 0 : nowMillis);
-    return first
-        ? List.of(found)
-        : List.of(found, new ClusterCommand.RaiseLevel(level, FeatureLevel.version(level)));
+    return founders;
+  }
+
+  /** Founders that began with different states would never agree. */
+  static Optional<Verdict> ofOtherBackup(String own, Map<String, Optional<Description>> answers) {
+    return new TreeMap<>(answers)
+        .values().stream()
+            .flatMap(Optional::stream)
+            .filter(answer -> !answer.getBackup().equals(own))
+            .findFirst()
+            .map(
+                other ->
+                    new Verdict.Later(
+                        "the same backup everywhere: %s was restored from %s, this one from %s"
+                            .formatted(
+                                other.getCoordinator(),
+                                other.getBackup().isEmpty() ? "none" : other.getBackup(),
+                                own.isEmpty() ? "none" : own)));
   }
 
   /** What a coordinator says of itself. */

@@ -1,5 +1,6 @@
 package io.baton.coordinator.raft;
 
+import com.google.common.base.Throwables;
 import io.baton.coordinator.service.Snapshots;
 import io.baton.coordinator.service.Snapshots.Position;
 import io.baton.internal.v1.AdmitReply;
@@ -20,6 +21,8 @@ import java.io.IOException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.zip.CRC32C;
+import javax.net.ssl.SSLException;
+import org.jspecify.annotations.Nullable;
 
 /** One other coordinator's peer service. Every call blocks, for a bounded time. */
 final class PeerClient {
@@ -144,7 +147,15 @@ final class PeerClient {
   /** Without the cause, which may be a whole stack trace: people read this. */
   private static IOException failed(Status status, Exception e) {
     String said = status.getDescription();
-    return new IOException(status.getCode() + (said == null ? "" : ": " + said), e);
+    return new IOException(
+        status.getCode() + (said == null ? "" : ": " + said) + ofTls(status.getCause()), e);
+  }
+
+  /** gRPC says "io exception" of whatever is wrong with a certificate. */
+  private static String ofTls(@Nullable Throwable cause) {
+    return cause instanceof SSLException
+        ? " (" + Throwables.getRootCause(cause).getMessage() + ")"
+        : "";
   }
 
   private PeerBlockingStub answering() {

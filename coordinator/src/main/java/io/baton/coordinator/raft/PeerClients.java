@@ -1,11 +1,20 @@
 package io.baton.coordinator.raft;
 
+import io.baton.coordinator.security.Trust;
+import io.baton.internal.v1.Description;
 import io.baton.internal.v1.PeerGrpc;
-import io.grpc.InsecureChannelCredentials;
+import io.baton.tls.Dialer;
+import io.grpc.ConnectivityState;
 import io.grpc.ManagedChannel;
+import io.grpc.Status;
 import io.grpc.netty.shaded.io.grpc.netty.NettyChannelBuilder;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import javax.net.ssl.SSLException;
 
 /** Channels to the peer services of the other coordinators. Thread-safe. */
 public final class PeerClients implements AutoCloseable {
@@ -16,13 +25,58 @@ public final class PeerClients implements AutoCloseable {
   private static final int WINDOW_BYTES = 256 << 10;
 
   private final RaftConfig config;
+  private final Trust trust;
+  private final Dialer dialer;
   private final Map<String, ManagedChannel> channels = new ConcurrentHashMap<>();
 
   /**
    * Channels are opened when they are asked for, at this coordinator's own addresses for its peers.
    */
-  public PeerClients(RaftConfig config) {
+  public PeerClients(RaftConfig config, Trust trust) {
+    this.trust = trust;
+    this.dialer = new Dialer(trust.outward());
     this.config = config;
+  }
+
+  /** By which coordinators know each other. */
+  Trust trust() {
+    return trust;
+  }
+
+  /**
+   * Those addresses, each given with an id, at which a coordinator has that cluster's state, or
+   * will not say. Blocks for seconds.
+   */
+  public List<String> serving(String clusterId, Map<String, String> idByAddress) {
+    List<String> found = new ArrayList<>();
+    idByAddress.forEach(
+        (address, id) -> {
+          try {
+            if (at(id, address).describe(config.self()).getClusterId().equals(clusterId)) {
+              found.add(address);
+            }
+          } catch (IOException e) {
+            if (isRefusal(Status.fromThrowable(e))) {
+              found.add(address + " (" + e.getMessage() + ")");
+            }
+          }
+        });
+    return found;
+  }
+
+  private static boolean isRefusal(Status status) {
+    return status.getCause() instanceof SSLException
+        || status.getCode() == Status.Code.UNAUTHENTICATED
+        || status.getCode() == Status.Code.PERMISSION_DENIED;
+  }
+
+  /** Empty: it does not answer. */
+  Optional<Description> describe(String id, String advertised) {
+    try {
+      return Optional.of(at(id, advertised).describe(config.self()));
+    } catch (IOException silent) {
+      return Optional.empty();
+    }
   }
 
   PeerClient to(RaftConfig.Addresses peer) {
@@ -31,17 +85,21 @@ public final class PeerClients implements AutoCloseable {
 
   PeerClient at(String id, String advertised) {
     String address = config.dialApi().getOrDefault(id, advertised);
-    ManagedChannel channel = channels.computeIfAbsent(address, PeerClients::open);
-    channel.resetConnectBackoff(); // up to two minutes otherwise, after as long without an answer
+    ManagedChannel channel = channels.computeIfAbsent(address, this::open);
+    // After a failure gRPC fails every call until it has connected, which it tries ever more
+    // seldom.
+    if (channel.getState(false) == ConnectivityState.TRANSIENT_FAILURE) {
+      channel.enterIdle();
+    }
     return new PeerClient(config.clusterName(), PeerGrpc.newBlockingStub(channel));
   }
 
   /** A proxy that the machine has for the web knows no way to coordinators. */
-  private static ManagedChannel open(String address) {
-    return NettyChannelBuilder.forTarget(address, InsecureChannelCredentials.create())
-        .proxyDetector(target -> null)
-        .flowControlWindow(WINDOW_BYTES)
-        .build();
+  private ManagedChannel open(String address) {
+    return dialer.open(
+        NettyChannelBuilder.forTarget(address)
+            .proxyDetector(target -> null)
+            .flowControlWindow(WINDOW_BYTES));
   }
 
   @Override

@@ -112,7 +112,10 @@ public final class PeerService extends PeerGrpc.PeerImplBase {
 
   private Description description(Registry.Entry entry) {
     Description.Builder description = Founding.describe(config, directory.marker());
-    description.setClusterId(entry.clusterId());
+    description
+        .setClusterId(entry.clusterId())
+        .setRevision(entry.revision())
+        .setBackup(directory.restoredFrom());
     Optional<Coordinator> known = entry.coordinator();
     if (known.isPresent()) {
       description.setRegisteredDirectory(known.get().directory()).setRetired(known.get().retired());
@@ -151,7 +154,7 @@ public final class PeerService extends PeerGrpc.PeerImplBase {
                   + marker.directory())
           .asRuntimeException();
     }
-    if (marker.phase() == Marker.Phase.EMPTY) {
+    if (marker.phase() == Marker.Phase.EMPTY && directory.restoredFrom().isEmpty()) {
       directory.decide(group(request), new TreeMap<>());
     } else if (!marker.group().equals(request.getGroup())) {
       throw Status.FAILED_PRECONDITION

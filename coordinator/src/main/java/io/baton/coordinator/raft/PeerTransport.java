@@ -1,13 +1,16 @@
 package io.baton.coordinator.raft;
 
+import io.baton.tls.Credentials;
 import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
 import org.apache.ratis.RaftConfigKeys;
 import org.apache.ratis.conf.Parameters;
 import org.apache.ratis.conf.RaftProperties;
+import org.apache.ratis.grpc.GrpcConfigKeys;
 import org.apache.ratis.grpc.GrpcFactory;
 import org.apache.ratis.grpc.server.GrpcServices;
+import org.apache.ratis.grpc.server.GrpcServicesImpl;
 import org.apache.ratis.rpc.RpcFactory;
 import org.apache.ratis.rpc.RpcType;
 import org.apache.ratis.server.RaftServer;
@@ -34,6 +37,8 @@ final class PeerTransport implements RpcType {
    */
   private static final int LOOPS = 16;
 
+  private static final String CREDENTIALS = "baton.credentials";
+
   private static final Executor ELSEWHERE =
       Executors.newCachedThreadPool(Threads.named("raft-call"));
 
@@ -41,6 +46,11 @@ final class PeerTransport implements RpcType {
   static void use(RaftProperties properties) {
     RaftConfigKeys.Rpc.setType(properties, new PeerTransport());
     Connections.prepare();
+  }
+
+  /** Has the server of these parameters connect to others with these credentials. */
+  static void dialWith(Parameters parameters, Credentials credentials) {
+    parameters.put(CREDENTIALS, credentials, Credentials.class);
   }
 
   /**
@@ -71,7 +81,16 @@ final class PeerTransport implements RpcType {
 
       @Override
       public GrpcServices newRaftServerRpc(RaftServer server) {
-        return super.newRaftServerRpc(RepeatedEntries.keptFrom(server));
+        Credentials credentials =
+            parameters == null ? null : parameters.get(CREDENTIALS, Credentials.class);
+        RaftServer kept = RepeatedEntries.keptFrom(server);
+        return credentials == null || !credentials.isSecure()
+            ? super.newRaftServerRpc(kept)
+            : GrpcServicesImpl.newBuilder()
+                .setServer(kept)
+                .setCustomizer(GrpcConfigKeys.Server.servicesCustomizer(parameters))
+                .setServerSslContextForClient(new RaftClientContext(credentials))
+                .build();
       }
     };
   }

@@ -1,10 +1,17 @@
 package io.baton.coordinator.raft;
 
+import io.baton.coordinator.security.Audit;
+import io.baton.coordinator.security.Trust;
+import io.baton.tls.Keys;
+import java.security.cert.CertificateException;
+import java.security.cert.X509Certificate;
 import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
+import javax.net.ssl.SSLSession;
 import org.apache.ratis.conf.Parameters;
 import org.apache.ratis.grpc.GrpcConfigKeys;
 import org.apache.ratis.thirdparty.io.grpc.ForwardingServerCallListener.SimpleForwardingServerCallListener;
+import org.apache.ratis.thirdparty.io.grpc.Grpc;
 import org.apache.ratis.thirdparty.io.grpc.Metadata;
 import org.apache.ratis.thirdparty.io.grpc.MethodDescriptor;
 import org.apache.ratis.thirdparty.io.grpc.ServerCall;
@@ -15,17 +22,20 @@ import org.apache.ratis.thirdparty.io.grpc.Status;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps Ratis's port to Raft. Its client and admin services, which it serves there as well, would
- * let whoever reaches the port write, change members or delete the group with its files (trap 21);
- * we have no use for either.
+ * Keeps Ratis's port to Raft, and to coordinators. Its client and admin services, which it serves
+ * there as well, would let whoever reaches the port write, change members or delete the group with
+ * its files (trap 21); we have no use for either.
  */
 final class RaftPort implements ServerInterceptor {
   private static final String RAFT = "ratis.grpc.RaftServerProtocolService";
   private static final String APPEND_ENTRIES = RAFT + "/appendEntries";
 
   private final Runnable entriesEnded;
+  private final Trust trust;
+  private final Audit audit = new Audit();
 
-  private RaftPort(Runnable entriesEnded) {
+  private RaftPort(Trust trust, Runnable entriesEnded) {
+    this.trust = trust;
     this.entriesEnded = entriesEnded;
   }
 
@@ -36,12 +46,19 @@ final class RaftPort implements ServerInterceptor {
    * @param entriesEnded called when a stream ends on which a leader has sent entries; on an event
    *     loop, so it must not block
    */
-  static Parameters parameters(BooleanSupplier follows, Runnable entriesEnded) {
+  static Parameters parameters(Trust trust, BooleanSupplier follows, Runnable entriesEnded) {
     Parameters parameters = new Parameters();
     GrpcConfigKeys.Server.setServicesCustomizer(
         parameters,
-        (builder, types) ->
-            builder.intercept(new RaftPort(entriesEnded)).callExecutor(new Entries(follows)));
+        (builder, types) -> {
+          if (trust.credentials().isSecure()) {
+            builder.protocolNegotiator(new RaftNegotiator(trust.credentials()));
+          }
+          return builder
+              .intercept(new RaftPort(trust, entriesEnded))
+              .callExecutor(new Entries(follows));
+        });
+    PeerTransport.dialWith(parameters, trust.outward());
     return parameters;
   }
 
@@ -62,6 +79,17 @@ final class RaftPort implements ServerInterceptor {
   public <Q, A> ServerCall.Listener<Q> interceptCall(
       ServerCall<Q, A> call, Metadata headers, ServerCallHandler<Q, A> next) {
     MethodDescriptor<Q, A> method = call.getMethodDescriptor();
+    String name = name(call.getAttributes().get(Grpc.TRANSPORT_ATTR_SSL_SESSION));
+    if (name.isEmpty() ? trust.requiresProof() : !trust.isCoordinator(name)) {
+      String why = "this port serves only who shows a coordinator's certificate";
+      audit.refused(
+          name,
+          String.valueOf(call.getAttributes().get(Grpc.TRANSPORT_ATTR_REMOTE_ADDR)),
+          method.getFullMethodName(),
+          why);
+      call.close(Status.PERMISSION_DENIED.withDescription(why), new Metadata());
+      return new ServerCall.Listener<>() {};
+    }
     if (APPEND_ENTRIES.equals(method.getFullMethodName())) {
       return new Ending<>(next.startCall(call, headers));
     }
@@ -71,6 +99,16 @@ final class RaftPort implements ServerInterceptor {
     call.close(
         Status.PERMISSION_DENIED.withDescription("this port serves Raft only"), new Metadata());
     return new ServerCall.Listener<>() {};
+  }
+
+  /** In the certificate that the handshake has verified; empty where there is none. */
+  private static String name(@Nullable SSLSession session) {
+    X509Certificate[] shown = Keys.shown(session);
+    try {
+      return shown.length == 0 ? "" : Keys.name(shown[0]);
+    } catch (CertificateException nameless) {
+      return "";
+    }
   }
 
   private final class Ending<Q> extends SimpleForwardingServerCallListener<Q> {

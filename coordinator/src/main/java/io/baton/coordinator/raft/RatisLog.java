@@ -23,6 +23,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.apache.ratis.conf.RaftProperties;
@@ -113,9 +114,11 @@ public final class RatisLog implements Log, AutoCloseable {
    * blocks for some seconds.
    *
    * @param state the applied state; asked on the core thread before a snapshot
+   * @param served grows with each message of a client that the core thread has taken
    * @throws IOException it can't start; the message says why
    */
-  public void start(LogListener listener, Supplier<Stream<Entity>> state) throws IOException {
+  public void start(LogListener listener, Supplier<Stream<Entity>> state, LongSupplier served)
+      throws IOException {
     RatisProcess.keepOurs();
     RaftProperties properties = RaftSettings.of(config);
     RaftDirectory.prepare(config, directory, properties, snapshots.newest());
@@ -129,7 +132,7 @@ public final class RatisLog implements Log, AutoCloseable {
             .setGroup(RaftGroup.valueOf(group, Peers.founders(config, directory.marker())))
             .setOption(StartupOption.RECOVER)
             .setProperties(properties)
-            .setParameters(RaftPort.parameters(this::follows, this::entriesEnded))
+            .setParameters(RaftPort.parameters(peers.trust(), this::follows, this::entriesEnded))
             .setStateMachine(machine)
             .build();
     // Before Ratis sees any other address of theirs: it keeps the first for each id (trap 24).
@@ -152,7 +155,7 @@ public final class RatisLog implements Log, AutoCloseable {
             groupName,
             server,
             division,
-            machine::work,
+            () -> machine.work() + served.getAsLong(),
             mark,
             schedule,
             listener,

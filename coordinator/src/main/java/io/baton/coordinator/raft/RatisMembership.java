@@ -164,7 +164,7 @@ public final class RatisMembership implements Membership, AutoCloseable {
               .formatted(
                   wanted.apiAddress(), description.getCoordinator(), description.getClusterName()));
     }
-    if (description.getPhase() != Phase.PHASE_EMPTY
+    if ((description.getPhase() != Phase.PHASE_EMPTY || !description.getBackup().isEmpty())
         && !description.getGroup().equals(directory.marker().group())) {
       throw refused(
           Code.PRECONDITION, "api_address", wanted.id() + " " + PeerService.ANOTHER_CLUSTER);

@@ -17,8 +17,8 @@ public interface Registry {
    *
    * @param clusterId empty until the cluster is founded
    */
-  record Entry(String clusterId, Optional<Coordinator> coordinator) {
+  record Entry(long revision, String clusterId, Optional<Coordinator> coordinator) {
     /** Nothing. */
-    public static final Entry UNKNOWN = new Entry("", Optional.empty());
+    public static final Entry UNKNOWN = new Entry(0, "", Optional.empty());
   }
 }

@@ -65,12 +65,17 @@ final class SegmentRecords {
 
   /** Whether a whole record with an entry in it begins anywhere behind this place. */
   boolean anyWholeAfter(int start) {
+    return nextWhole(start) >= 0;
+  }
+
+  /** Where the first of them begins, or -1. */
+  int nextWhole(int start) {
     for (int i = start + 1; i < bytes.length; i++) {
       if (holdsEntry(i) && isWhole(i)) {
-        return true;
+        return i;
       }
     }
-    return false;
+    return -1;
   }
 
   boolean zeros(int from, int to) {

@@ -71,9 +71,12 @@ final class AdminEndpoint extends AdminServiceGrpc.AdminServiceImplBase {
   private final LeaseQueries leases;
   private final CoordinatorChanges coordinators;
   private final LevelRaise level;
+  private final GroupLimit limit;
   private final RateLimit walks = new RateLimit(Duration.ofSeconds(1), System::nanoTime);
 
-  AdminEndpoint(Api api, CoreQueue core, Membership membership, ClusterQueries cluster) {
+  AdminEndpoint(
+      Api api, CoreQueue core, Membership membership, ClusterQueries cluster, int mostGroups) {
+    this.limit = new GroupLimit(api, mostGroups);
     this.api = api;
     this.core = core;
     this.cluster = cluster;
@@ -194,7 +197,7 @@ final class AdminEndpoint extends AdminServiceGrpc.AdminServiceImplBase {
     parse(
         out,
         () -> {
-          GroupsApply apply = new GroupsApply(api, cluster.safeTtlMillis(), request, out);
+          GroupsApply apply = new GroupsApply(limit, cluster.safeTtlMillis(), request, out);
           enqueue(out, apply::start);
         });
   }
@@ -379,7 +382,7 @@ final class AdminEndpoint extends AdminServiceGrpc.AdminServiceImplBase {
   }
 
   private void submit(Request request, StreamObserver<?> out, Consumer<Outcome.Applied> taken) {
-    enqueue(out, () -> api.submit(request, Answer.applied(out, taken)));
+    enqueue(out, () -> limit.submit(request, Answer.applied(out, taken)));
   }
 
   /** The group as it is now that the command is applied; it may be gone again already. */

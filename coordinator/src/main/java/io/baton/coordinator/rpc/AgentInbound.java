@@ -3,13 +3,17 @@ package io.baton.coordinator.rpc;
 import io.baton.coordinator.service.Api;
 import io.baton.coordinator.service.FromAgent;
 import io.baton.coordinator.service.Open;
+import io.baton.coordinator.service.Refusal;
+import io.baton.coordinator.service.ReplyTo;
 import io.baton.coordinator.service.View;
 import io.baton.coordinator.state.Outcome;
 import io.baton.coordinator.state.Validation;
 import io.baton.proto.v1.AgentMessage;
 import io.baton.proto.v1.CoordinatorMessage;
+import io.grpc.StatusRuntimeException;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * before and wants another, so that a stream never has more than one in the queue: a flood waits
  * with its sender.
  *
- * <p>gRPC calls it, one call at a time; {@code connection}, {@code session} and {@code ended}
+ * <p>gRPC calls it, one call at a time; {@code connection}, {@code resumed} and {@code ended}
  * belong to the core thread.
  */
 final class AgentInbound implements StreamObserver<AgentMessage> {
@@ -25,15 +29,19 @@ final class AgentInbound implements StreamObserver<AgentMessage> {
   private final CoreQueue core;
   private final ServerCallStreamObserver<CoordinatorMessage> call;
   private final AgentOutbound outbound;
+  private final SessionGuard guard;
   private boolean opened;
   private Api.@Nullable AgentConnection connection;
+  private long resumed;
   private boolean ended;
 
   AgentInbound(
       Api api,
       CoreQueue core,
       ServerCallStreamObserver<CoordinatorMessage> call,
-      AgentOutbound outbound) {
+      AgentOutbound outbound,
+      SessionGuard guard) {
+    this.guard = guard;
     this.api = api;
     this.core = core;
     this.call = call;
@@ -47,12 +55,10 @@ final class AgentInbound implements StreamObserver<AgentMessage> {
       opened = true;
       Runnable work = first ? opening(message) : received(AgentMessageCodec.decode(message));
       if (!core.offer(work)) {
-        outbound.fail(Errors.overloaded());
-        end();
+        cutOff(Errors.overloaded());
       }
     } catch (InvalidRequest invalid) {
-      outbound.fail(Errors.of(invalid));
-      end();
+      cutOff(Errors.of(invalid));
     }
   }
 
@@ -81,17 +87,48 @@ final class AgentInbound implements StreamObserver<AgentMessage> {
 
   private Runnable opening(AgentMessage message) {
     Open open = AgentMessageCodec.open(message);
-    return () -> {
-      if (!ended) {
-        connection = api.open(open, outbound);
-        call.request(1);
-      }
-    };
+    long seen = Checks.number("open.seen_revision", message.getOpen().getSeenRevision());
+    return () ->
+        guard.witness(
+            open,
+            seen,
+            new ReplyTo<>() {
+              @Override
+              public void answer(Boolean oldCopy) {
+                if (oldCopy) {
+                  cutOff(Errors.oldCopy(seen));
+                } else {
+                  guard.ofOpen(open).ifPresentOrElse(AgentInbound.this::cutOff, () -> open(open));
+                }
+              }
+
+              @Override
+              public void refuse(Refusal why) {
+                outbound.close(why);
+              }
+            });
+  }
+
+  private void open(Open open) {
+    if (!ended) {
+      resumed = open.session();
+      connection = api.open(open, outbound);
+      call.request(1);
+    }
+  }
+
+  private void cutOff(StatusRuntimeException why) {
+    outbound.fail(why);
+    end();
   }
 
   private Runnable received(FromAgent message) {
     return () -> {
-      if (connection != null) {
+      Optional<StatusRuntimeException> denied =
+          guard.ofSession(Math.max(resumed, outbound.session()));
+      if (denied.isPresent()) {
+        cutOff(denied.get());
+      } else if (connection != null) {
         take(connection, message);
         connection.whenReady(() -> call.request(1));
       }
@@ -104,7 +141,8 @@ final class AgentInbound implements StreamObserver<AgentMessage> {
    */
   private void take(Api.AgentConnection to, FromAgent message) {
     if (message instanceof FromAgent.Join join) {
-      Outcome.Rejected refused = Validation.join(join.command(0));
+      Outcome.Rejected invalid = Validation.join(join.command(0));
+      Outcome.Rejected refused = invalid != null ? invalid : guard.ofJoin(join);
       if (refused != null) {
         outbound.refuse(
             join, refused, LocalRead.of(api, (View view) -> view.state().revision(), 0L));

@@ -63,6 +63,11 @@ final class AgentOutbound implements AgentStream {
     fail(Errors.overloaded());
   }
 
+  /** 0 before its welcome. Core thread. */
+  long session() {
+    return session;
+  }
+
   /** The agent has read what waited for it. */
   synchronized void ready() {
     if (!ended) {

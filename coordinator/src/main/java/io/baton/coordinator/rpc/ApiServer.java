@@ -1,11 +1,13 @@
 package io.baton.coordinator.rpc;
 
 import io.baton.coordinator.service.Api;
+import io.baton.coordinator.service.Backups;
 import io.baton.coordinator.service.Membership;
 import io.baton.coordinator.state.ClusterState;
 import io.baton.proto.v1.AdminServiceGrpc;
 import io.baton.proto.v1.SessionServiceGrpc;
 import io.baton.proto.v1.WatchServiceGrpc;
+import io.baton.tls.TlsOrPlain;
 import io.grpc.BindableService;
 import io.grpc.Metadata;
 import io.grpc.Server;
@@ -30,9 +32,9 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The API's port: our three services, gRPC's health service and reflection. Asked without a name,
- * the health service says whether the process lives; asked for a service, whether this coordinator
- * is ready. Thread-safe; {@link #close} blocks for at most a second.
+ * The API's port: our services, gRPC's health service and reflection. Asked without a name, the
+ * health service says whether the process lives; asked for a service, whether this coordinator is
+ * ready. Thread-safe; {@link #close} blocks for at most a second.
  */
 public final class ApiServer implements AutoCloseable {
   /** Largest message taken from a client, in bytes. */
@@ -43,10 +45,13 @@ public final class ApiServer implements AutoCloseable {
 
   private final ExecutorService threads;
   private final StartingGate gate;
+  private final AccessGate access;
   private final HealthStatusManager health = new HealthStatusManager();
   private final Server server;
 
-  private ApiServer(ExecutorService threads, StartingGate gate, NettyServerBuilder builder) {
+  private ApiServer(
+      ExecutorService threads, StartingGate gate, AccessGate access, NettyServerBuilder builder) {
+    this.access = access;
     this.threads = threads;
     this.gate = gate;
     this.server = builder.addService(health.getHealthService()).build();
@@ -64,9 +69,11 @@ public final class ApiServer implements AutoCloseable {
   public static ApiServer start(
       InetSocketAddress bind,
       Identity identity,
+      AccessGate access,
       Api api,
       CoreQueue core,
       Membership membership,
+      Backups backups,
       LongSupplier wallMillis,
       Function<ClusterState, String> stateHash,
       List<BindableService> unguarded)
@@ -75,7 +82,9 @@ public final class ApiServer implements AutoCloseable {
     ExecutorService threads = Executors.newFixedThreadPool(THREADS, ApiServer::thread);
     ClusterQueries cluster = new ClusterQueries(identity, wallMillis, stateHash);
     NettyServerBuilder builder =
-        NettyServerBuilder.forAddress(bind)
+        TlsOrPlain.at(bind, access.trust().credentials())
+            .addTransportFilter(access)
+            .intercept(access)
             .directExecutor()
             .callExecutor(new Blocking(threads))
             .maxInboundMessageSize(MAX_MESSAGE_BYTES)
@@ -84,12 +93,16 @@ public final class ApiServer implements AutoCloseable {
             .permitKeepAliveTime(SMALLEST_CLIENT_KEEPALIVE_MILLIS, TimeUnit.MILLISECONDS)
             .keepAliveTime(10, TimeUnit.SECONDS)
             .keepAliveTimeout(20, TimeUnit.SECONDS)
-            .addService(gate.guard(new AdminEndpoint(api, core, membership, cluster)))
-            .addService(gate.guard(new SessionEndpoint(api, core)))
+            .addService(
+                gate.guard(
+                    new AdminEndpoint(api, core, membership, cluster, access.limits().groups())))
+            .addService(gate.guard(new AccessEndpoint(api, core, access)))
+            .addService(gate.guard(new SessionEndpoint(api, core, access)))
             .addService(gate.guard(new WatchEndpoint(api, core)))
+            .addService(gate.guard(new BackupEndpoint(api, core, access, backups)))
             .addService(ProtoReflectionServiceV1.newInstance());
     unguarded.forEach(builder::addService);
-    ApiServer server = new ApiServer(threads, gate, builder);
+    ApiServer server = new ApiServer(threads, gate, access, builder);
     server.health.setStatus(HealthStatusManager.SERVICE_NAME_ALL_SERVICES, ServingStatus.SERVING);
     server.ready(false);
     server.open();
@@ -143,6 +156,9 @@ public final class ApiServer implements AutoCloseable {
 
   /** What the health service says of every service by its name. */
   public void ready(boolean ready) {
+    if (ready) {
+      access.caughtUp();
+    }
     ServingStatus status = ready ? ServingStatus.SERVING : ServingStatus.NOT_SERVING;
     for (ServerServiceDefinition service : server.getServices()) {
       health.setStatus(service.getServiceDescriptor().getName(), status);

@@ -7,6 +7,7 @@ import io.baton.coordinator.state.FeatureLevel;
 import io.baton.coordinator.state.Group;
 import io.baton.coordinator.state.Member;
 import io.baton.coordinator.state.PauseNote;
+import io.baton.coordinator.state.Wait;
 import io.baton.proto.v1.Coordinator;
 import io.baton.proto.v1.GetStatusRequest;
 import io.baton.proto.v1.GetStatusResponse;
@@ -85,6 +86,12 @@ final class ClusterQueries {
             .setReadOnly(view.readOnly())
             .addAllDrainedHosts(state.hostDrains().keySet())
             .setFeatureLevel(state.cluster().featureLevel())
+            .setGroupsOfOldCopy(
+                (int)
+                    state.waits().stream()
+                        .filter(
+                            wait -> wait.kind() == Wait.Kind.OLD_COPY && !wait.group().isEmpty())
+                        .count())
             .setLatestLevel(FeatureLevel.LATEST);
     if (request.getLocal() && log.leaderId().isEmpty()) {
       status.setKnownAtMillis(view.knownAtMillis());

@@ -7,6 +7,7 @@ import io.baton.proto.v1.ErrorCode;
 import io.baton.proto.v1.ErrorDetail;
 import io.baton.proto.v1.LeaderAddress;
 import io.grpc.Metadata;
+import io.grpc.ServerCall;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.grpc.protobuf.ProtoUtils;
@@ -30,7 +31,9 @@ final class Errors {
       case ERROR_CODE_PRECONDITION, ERROR_CODE_STALE_REQUEST, ERROR_CODE_WRONG_CLUSTER ->
           Status.Code.FAILED_PRECONDITION;
       case ERROR_CODE_CONFLICT -> Status.Code.ABORTED;
-      case ERROR_CODE_OVERLOADED -> Status.Code.RESOURCE_EXHAUSTED;
+      case ERROR_CODE_UNAUTHENTICATED -> Status.Code.UNAUTHENTICATED;
+      case ERROR_CODE_DENIED -> Status.Code.PERMISSION_DENIED;
+      case ERROR_CODE_OVERLOADED, ERROR_CODE_LIMIT -> Status.Code.RESOURCE_EXHAUSTED;
       case ERROR_CODE_NOT_LEADER, ERROR_CODE_READ_ONLY -> Status.Code.UNAVAILABLE;
       case ERROR_CODE_OUTCOME_UNKNOWN -> Status.Code.UNKNOWN;
       case ERROR_CODE_COMPACTED -> Status.Code.OUT_OF_RANGE;
@@ -57,11 +60,30 @@ final class Errors {
   }
 
   static StatusRuntimeException of(Outcome.Rejected rejected) {
-    return of(detail(code(rejected.code()), rejected.field(), rejected.message()));
+    return of(detail(rejected));
+  }
+
+  static ErrorDetail detail(Outcome.Rejected rejected) {
+    return detail(code(rejected.code()), rejected.field(), rejected.message());
   }
 
   static StatusRuntimeException of(Refusal refusal) {
     return of(detail(refusal));
+  }
+
+  static void close(ServerCall<?, ?> call, StatusRuntimeException error) {
+    Metadata trailers = error.getTrailers();
+    call.close(error.getStatus(), trailers == null ? new Metadata() : trailers);
+  }
+
+  static StatusRuntimeException oldCopy(long seen) {
+    return of(
+        detail(
+            ErrorCode.ERROR_CODE_PRECONDITION,
+            "open.seen_revision",
+            "the cluster has not reached revision "
+                + seen
+                + ", so it runs on an older copy of its data: see baton recover --help"));
   }
 
   static StatusRuntimeException overloaded() {
@@ -85,6 +107,8 @@ final class Errors {
       case ALREADY_EXISTS -> ErrorCode.ERROR_CODE_ALREADY_EXISTS;
       case PRECONDITION -> ErrorCode.ERROR_CODE_PRECONDITION;
       case CONFLICT -> ErrorCode.ERROR_CODE_CONFLICT;
+      case DENIED -> ErrorCode.ERROR_CODE_DENIED;
+      case LIMIT -> ErrorCode.ERROR_CODE_LIMIT;
       case STALE_REQUEST -> ErrorCode.ERROR_CODE_STALE_REQUEST;
     };
   }

@@ -32,6 +32,7 @@ final class GroupsApply {
   private static final int MOST = 500;
 
   private final Api api;
+  private final GroupLimit limit;
   private final long safeTtlMillis;
   private final ApplyGroupsRequest request;
   private final RequestId id;
@@ -45,11 +46,12 @@ final class GroupsApply {
 
   /** Throws {@link InvalidRequest}; what is wrong with a single group is said in its result. */
   GroupsApply(
-      Api api,
+      GroupLimit limit,
       long safeTtlMillis,
       ApplyGroupsRequest request,
       StreamObserver<ApplyGroupsResponse> out) {
-    this.api = api;
+    this.api = limit.api();
+    this.limit = limit;
     this.safeTtlMillis = safeTtlMillis;
     this.request = request;
     this.id = RequestCodec.id(request.getId());
@@ -146,7 +148,7 @@ final class GroupsApply {
       if (command != null) {
         waiting++;
         submitted++;
-        api.submit(new Request(idOf(i), actor, command), new Reply(i));
+        limit.submit(new Request(idOf(i), actor, command), new Reply(i));
       }
       if (ended) {
         return;

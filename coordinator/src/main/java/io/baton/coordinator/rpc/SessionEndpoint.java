@@ -13,9 +13,11 @@ import io.grpc.stub.StreamObserver;
 final class SessionEndpoint extends SessionServiceGrpc.SessionServiceImplBase {
   private final Api api;
   private final CoreQueue core;
+  private final AccessGate gate;
   private final CoordinatorMessageCodec codec;
 
-  SessionEndpoint(Api api, CoreQueue core) {
+  SessionEndpoint(Api api, CoreQueue core, AccessGate gate) {
+    this.gate = gate;
     this.api = api;
     this.core = core;
     this.codec = new CoordinatorMessageCodec(api);
@@ -26,7 +28,9 @@ final class SessionEndpoint extends SessionServiceGrpc.SessionServiceImplBase {
     ServerCallStreamObserver<CoordinatorMessage> call =
         (ServerCallStreamObserver<CoordinatorMessage>) out;
     AgentOutbound outbound = new AgentOutbound(call, codec);
-    AgentInbound inbound = new AgentInbound(api, core, call, outbound);
+    AgentInbound inbound =
+        new AgentInbound(
+            api, core, call, outbound, new SessionGuard(api, gate, AccessGate.caller()));
     call.disableAutoRequest();
     call.setOnReadyHandler(outbound::ready);
     call.setOnCancelHandler(inbound::end);

@@ -34,8 +34,7 @@ final class StartingGate implements ServerInterceptor {
                 ErrorCode.ERROR_CODE_NOT_LEADER,
                 "",
                 "this coordinator is starting; nothing was done: try again, or another one"));
-    Metadata trailers = starting.getTrailers();
-    call.close(starting.getStatus(), trailers == null ? new Metadata() : trailers);
+    Errors.close(call, starting);
     return new ServerCall.Listener<>() {};
   }
 }

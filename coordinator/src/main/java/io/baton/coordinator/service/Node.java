@@ -1,5 +1,6 @@
 package io.baton.coordinator.service;
 
+import io.baton.coordinator.state.Access;
 import io.baton.coordinator.state.ClusterState;
 import io.baton.coordinator.state.Command;
 import io.baton.coordinator.state.Outcome;
@@ -43,6 +44,7 @@ public final class Node implements Api, LogListener {
   private final Leadership leadership = new Leadership();
   private final News news;
   private ClusterState state;
+  private volatile Access access;
   private ShortestTtl shortestTtl;
   private long readyTerm;
   private long roundAtMillis;
@@ -75,6 +77,7 @@ public final class Node implements Api, LogListener {
     this.settings = settings;
     this.ports = ports;
     this.state = loaded;
+    this.access = loaded.access();
     this.shortestTtl = new ShortestTtl(loaded);
     this.timing = new Timing(settings.driftPermille());
     this.clock = new LeaseClock(ports.ticker().nanos());
@@ -141,7 +144,9 @@ public final class Node implements Api, LogListener {
     if (state.cluster().id().isEmpty() && !founding && everyLogHasBegun()) {
       found();
     }
-    duties.run(state, now, clock.nanos(), readyLeaseNanos);
+    if (!state.cluster().id().isEmpty()) {
+      duties.run(state, now, clock.nanos(), readyLeaseNanos);
+    }
     takeovers.tick(state, clock.nanos(), readyLeaseNanos);
     rounds.propose(now, gatherNanos());
   }
@@ -217,6 +222,7 @@ public final class Node implements Api, LogListener {
     long lease = advance(now);
     RoundResult result = state.apply(round);
     roundAtMillis = round.atMillis();
+    access = state.access();
     ports
         .store()
         .write(
@@ -302,6 +308,7 @@ public final class Node implements Api, LogListener {
   @Override
   public void stateReplaced(ClusterState replaced) {
     state = replaced;
+    access = replaced.access();
     roundAtMillis = 0;
     shortestTtl = new ShortestTtl(replaced);
     notes.adopt(replaced, advance(ports.ticker().nanos()));
@@ -375,6 +382,11 @@ public final class Node implements Api, LogListener {
       rounds.read(() -> reply.answer(query.apply(view())), reply::refuse);
       proposeNow();
     }
+  }
+
+  /** Who may do what, by the applied state. The one method that any thread may call. */
+  public Access access() {
+    return access;
   }
 
   private View view() {

@@ -1,6 +1,8 @@
 package io.baton.coordinator.service;
 
+import io.baton.coordinator.state.AccessCommand;
 import io.baton.coordinator.state.AgentCommand;
+import io.baton.coordinator.state.ClusterCommand;
 import io.baton.coordinator.state.Command;
 import io.baton.coordinator.state.GroupCommand;
 import io.baton.coordinator.state.GroupSpec;
@@ -46,6 +48,12 @@ final class RequestSize {
     }
     if (command instanceof GroupCommand.UpdateGroup update) {
       return textOf(update.spec());
+    }
+    if (command instanceof AccessCommand.GrantAccess grant) {
+      return grant.account().toString().length();
+    }
+    if (command instanceof ClusterCommand.Witness witness) {
+      return witness.groups().toString().length();
     }
     if (command instanceof AgentCommand.OpenSession open) {
       return open.agent().length();

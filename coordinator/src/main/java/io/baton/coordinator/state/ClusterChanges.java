@@ -66,6 +66,40 @@ final class ClusterChanges {
     changes.forget(event.group());
   }
 
+  /** Watches and retries from before can't go on: what they have seen may be lost. */
+  void clusterRestored(ClusterEvent.ClusterRestored event) {
+    ClusterInfo info = state.cluster();
+    state.cluster(
+        info.founded(
+                event.clusterId(), info.maxTtlMillis(), info.defaultTtlMillis(), info.revision())
+            .compactedAt(info.revision() - 1)
+            .answersFrom(info.revision()));
+    changes.beginWait("", Wait.Kind.RESTORE, 0, event.holdMillis());
+  }
+
+  void oldCopyNoticed(ClusterEvent.OldCopyNoticed event) {
+    event
+        .groups()
+        .forEach(group -> changes.beginWait(group, Wait.Kind.OLD_COPY, 0, Wait.FOR_EVER_MILLIS));
+  }
+
+  void accessGranted(ClusterEvent.AccessGranted event) {
+    put(state.access().with(event.account()));
+  }
+
+  void accessRevoked(ClusterEvent.AccessRevoked event) {
+    put(state.access().without(event.name()));
+  }
+
+  void accessSwitched(ClusterEvent.AccessSwitched event) {
+    put(new Access(event.enforced(), state.access().accounts()));
+  }
+
+  private void put(Access access) {
+    state.put(access);
+    changes.touch(access.key());
+  }
+
   void levelRaised(ClusterEvent.LevelRaised event) {
     state.cluster(state.cluster().raised(event.level(), event.version()));
     state.answers().order();

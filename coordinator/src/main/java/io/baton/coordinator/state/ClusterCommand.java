@@ -79,6 +79,48 @@ public sealed interface ClusterCommand extends Command {
     }
   }
 
+  /**
+   * The first command of a cluster that begins with a backup (rule 20): see {@link Restoration}.
+   */
+  record Restore(String clusterId, long unixSeconds, List<Coordinator> coordinators)
+      implements ClusterCommand {
+    public Restore {
+      coordinators = List.copyOf(coordinators);
+    }
+
+    @Override
+    public int neededLevel() {
+      return FeatureLevel.SECOND;
+    }
+
+    @Override
+    public <R> R accept(Handler<R> handler) {
+      return handler.restore(this);
+    }
+  }
+
+  /**
+   * Somebody knew a revision before the cluster had reached it: its data is an older copy, and its
+   * next epochs may have been granted before.
+   *
+   * @param groups patterns of those for which the witness's word counts
+   */
+  record Witness(long revision, List<String> groups) implements ClusterCommand {
+    public Witness {
+      groups = List.copyOf(groups);
+    }
+
+    @Override
+    public int neededLevel() {
+      return FeatureLevel.SECOND;
+    }
+
+    @Override
+    public <R> R accept(Handler<R> handler) {
+      return handler.witness(this);
+    }
+  }
+
   /** One method a command, so that javac finds the forgotten one. */
   interface Handler<R> {
     R found(Found command);
@@ -88,5 +130,9 @@ public sealed interface ClusterCommand extends Command {
     R retireCoordinator(RetireCoordinator command);
 
     R raiseLevel(RaiseLevel command);
+
+    R restore(Restore command);
+
+    R witness(Witness command);
   }
 }

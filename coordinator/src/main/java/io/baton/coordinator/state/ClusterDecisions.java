@@ -3,6 +3,7 @@ package io.baton.coordinator.state;
 import io.baton.coordinator.state.Outcome.Code;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Decides the commands about the cluster itself. Reads the state, changes nothing. */
@@ -28,6 +29,39 @@ final class ClusterDecisions implements ClusterCommand.Handler<Decision> {
             command.firstRevision()));
     command.coordinators().forEach(c -> events.add(new ClusterEvent.CoordinatorRegistered(c)));
     return Decision.accept(Outcome.Done.DONE, events);
+  }
+
+  @Override
+  public Decision restore(ClusterCommand.Restore command) {
+    if (!state.cluster().id().isEmpty()) {
+      return Decision.overtaken("the cluster is restored already");
+    }
+    List<Event> events = new ArrayList<>();
+    events.add(
+        new ClusterEvent.ClusterRestored(
+            command.clusterId(),
+            Restoration.firstRevision(state.revision(), command.unixSeconds()),
+            Restoration.holdMillis(state)));
+    command.coordinators().forEach(c -> events.add(new ClusterEvent.CoordinatorRegistered(c)));
+    return Decision.accept(Outcome.Done.DONE, events);
+  }
+
+  /**
+   * Only a witness for all groups fits the empty name, which stands for those that are yet to be
+   * made.
+   */
+  @Override
+  public Decision witness(ClusterCommand.Witness command) {
+    List<String> groups =
+        Stream.concat(Stream.of(""), state.groups().keySet().stream())
+            .filter(
+                group ->
+                    NamePattern.anyMatches(command.groups(), group)
+                        && !Restoration.isOldCopy(state, group))
+            .toList();
+    return groups.isEmpty()
+        ? Decision.nothing()
+        : Decision.accept(new ClusterEvent.OldCopyNoticed(command.revision(), groups));
   }
 
   @Override

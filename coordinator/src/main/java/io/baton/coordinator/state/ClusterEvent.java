@@ -1,5 +1,7 @@
 package io.baton.coordinator.state;
 
+import java.util.List;
+
 /** A change of the cluster itself. */
 sealed interface ClusterEvent extends Event {
   /** Changes the state by it. */
@@ -143,6 +145,87 @@ sealed interface ClusterEvent extends Event {
     @Override
     public void change(ClusterChanges changes) {
       changes.historyForgotten(this);
+    }
+  }
+
+  record ClusterRestored(String clusterId, long firstRevision, long holdMillis)
+      implements ClusterEvent {
+    @Override
+    public HistoryLine line(ClusterState before) {
+      return HistoryLine.of(HistoryEvent.Type.CLUSTER_RESTORED)
+          .cause(Cause.REQUESTED)
+          .detail("from_revision", Long.toString(before.revision()))
+          .detail("millis", Long.toString(holdMillis));
+    }
+
+    @Override
+    public void change(ClusterChanges changes) {
+      changes.clusterRestored(this);
+    }
+  }
+
+  record OldCopyNoticed(long witnessed, List<String> groups) implements ClusterEvent {
+    @Override
+    public HistoryLine line(ClusterState before) {
+      return HistoryLine.of(HistoryEvent.Type.OLD_COPY_NOTICED)
+          .detail("witnessed", Long.toString(witnessed))
+          .detail("groups", groups.contains("") ? "all" : Integer.toString(groups.size()));
+    }
+
+    @Override
+    public void change(ClusterChanges changes) {
+      changes.oldCopyNoticed(this);
+    }
+  }
+
+  record AccessGranted(Account account) implements ClusterEvent {
+    @Override
+    public HistoryLine line(ClusterState before) {
+      return HistoryLine.of(HistoryEvent.Type.ACCESS_GRANTED)
+          .cause(Cause.REQUESTED)
+          .detail("account", account.name())
+          .detail("role", account.role().word())
+          .detail("groups", String.join(",", account.groups()))
+          .detail("members", account.members())
+          .detail(
+              "token",
+              account.tokenHash().isEmpty()
+                      || before.access().ofToken(account.tokenHash()).isPresent()
+                  ? ""
+                  : "new");
+    }
+
+    @Override
+    public void change(ClusterChanges changes) {
+      changes.accessGranted(this);
+    }
+  }
+
+  record AccessRevoked(String name) implements ClusterEvent {
+    @Override
+    public HistoryLine line(ClusterState before) {
+      return HistoryLine.of(HistoryEvent.Type.ACCESS_REVOKED)
+          .cause(Cause.REQUESTED)
+          .detail("account", name);
+    }
+
+    @Override
+    public void change(ClusterChanges changes) {
+      changes.accessRevoked(this);
+    }
+  }
+
+  record AccessSwitched(boolean enforced) implements ClusterEvent {
+    @Override
+    public HistoryLine line(ClusterState before) {
+      return HistoryLine.of(HistoryEvent.Type.ACCESS_SWITCHED)
+          .cause(Cause.REQUESTED)
+          .detail("to", enforced ? "on" : "off");
+    }
+
+    @Override
+    public void change(ClusterChanges changes) {
+      changes.accessSwitched(this);
     }
   }
 

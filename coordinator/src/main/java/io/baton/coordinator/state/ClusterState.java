@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * new state by itself ({@link Consequences}) is found and applied in the same round.
  *
  * <p>Not thread-safe: one thread, the apply thread, owns it; others look at it only within a query
- * that runs there.
+ * that runs there. Long, since it has a short method for each kind of entity.
  */
 public final class ClusterState {
   private final TreeMap<String, Coordinator> coordinators = new TreeMap<>();
@@ -36,9 +36,11 @@ public final class ClusterState {
           new GroupDecisions(this),
           new OperatorDecisions(this),
           new AgentDecisions(this),
-          new DutyDecisions(this));
+          new DutyDecisions(this),
+          new AccessDecisions(this));
   private final Consequences consequences = new Consequences(this);
   private ClusterInfo cluster = ClusterInfo.UNFOUNDED;
+  private Access access = Access.NONE;
 
   private ClusterState() {}
 
@@ -180,6 +182,11 @@ public final class ClusterState {
     return cluster;
   }
 
+  /** Who may do what. */
+  public Access access() {
+    return access;
+  }
+
   /** Revision of the last change. */
   public long revision() {
     return cluster.revision();
@@ -241,6 +248,10 @@ public final class ClusterState {
   }
 
   // ------------------------------------------------------------------ for this package
+
+  void put(Access next) {
+    access = next;
+  }
 
   void put(Wait wait) {
     waits.put(wait.key(), wait);
@@ -336,6 +347,7 @@ public final class ClusterState {
       case WAIT -> waits.get(key);
       case HOST_DRAIN -> hostDrains.get(key.name());
       case AGREEMENT -> agreements.get(key.name());
+      case ACCESS -> access.equals(Access.NONE) ? null : access;
       case CHRONICLE -> chronicles.get(key.name());
     };
   }

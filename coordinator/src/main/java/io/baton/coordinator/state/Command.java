@@ -2,7 +2,12 @@ package io.baton.coordinator.state;
 
 /** What a round can ask of the state machine: a family each for who asks. */
 public sealed interface Command
-    permits ClusterCommand, GroupCommand, OperatorCommand, AgentCommand, DutyCommand {
+    permits ClusterCommand,
+        GroupCommand,
+        OperatorCommand,
+        AgentCommand,
+        DutyCommand,
+        AccessCommand {
   /** Hands this command to its case of the handler of its family. */
   <R> R accept(Handlers<R> handlers);
 
@@ -17,5 +22,6 @@ public sealed interface Command
       GroupCommand.Handler<R> groups,
       OperatorCommand.Handler<R> operators,
       AgentCommand.Handler<R> agents,
-      DutyCommand.Handler<R> duties) {}
+      DutyCommand.Handler<R> duties,
+      AccessCommand.Handler<R> access) {}
 }

@@ -49,6 +49,9 @@ final class Consequences {
     if (group.info().deleting()) {
       return group.hasLeases() ? List.of() : List.of(new GroupEvent.GroupRemoved(groupName));
     }
+    if (Restoration.holdingBack(state, groupName) != null) {
+      return List.of();
+    }
     GroupRules rules = new GroupRules(state, group, hostOnTurn);
     if (rules.spec().mode().sharesOut()) {
       return new SlotSharing(rules).next();

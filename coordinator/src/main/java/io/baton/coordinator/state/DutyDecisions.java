@@ -155,7 +155,7 @@ final class DutyDecisions implements DutyCommand.Handler<Decision> {
   private List<Event> events(Wait wait) {
     Event passed = new GroupEvent.WaitPassed(wait);
     return switch (wait.kind()) {
-      case LOCK_DELAY, COOL_DOWN, FLAP, CALM, GATHER, RETURN -> List.of(passed);
+      case LOCK_DELAY, COOL_DOWN, FLAP, CALM, GATHER, RETURN, RESTORE, OLD_COPY -> List.of(passed);
       case PAUSE ->
           List.of(
               wait.group().isEmpty()

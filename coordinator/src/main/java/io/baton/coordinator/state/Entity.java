@@ -15,7 +15,8 @@ public sealed interface Entity
         Wait,
         HostDrain,
         Agreement,
-        Chronicle {
+        Chronicle,
+        Access {
   /** The key under which this entity stands. */
   Key key();
 
@@ -31,7 +32,8 @@ public sealed interface Entity
     WAIT,
     HOST_DRAIN,
     AGREEMENT,
-    CHRONICLE
+    CHRONICLE,
+    ACCESS
   }
 
   /**

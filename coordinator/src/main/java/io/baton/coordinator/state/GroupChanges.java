@@ -26,6 +26,9 @@ final class GroupChanges {
     Group group = new Group(info);
     state.put(group);
     changes.touch(info.key());
+    if (Restoration.isOldCopy(state, "")) {
+      changes.beginWait(event.group(), Wait.Kind.OLD_COPY, 0, Wait.FOR_EVER_MILLIS);
+    }
     addSlots(group);
   }
 
@@ -127,6 +130,8 @@ final class GroupChanges {
     for (long failover : group.info().operating().failovers()) {
       changes.endWait(Wait.keyOf(event.group(), Wait.Kind.FLAP, failover));
     }
+    changes.endWait(Wait.keyOf(event.group(), Wait.Kind.OLD_COPY, 0));
+    changes.endWait(Wait.keyOf("", Wait.Kind.OLD_COPY, 0));
     changes.operating(event.group(), OperatingState::acknowledge);
   }
 
@@ -141,6 +146,9 @@ final class GroupChanges {
     }
     if (wait.kind() == Wait.Kind.CALM) {
       changes.operating(wait.group(), OperatingState::calm);
+    }
+    if (wait.kind() == Wait.Kind.RESTORE) {
+      changes.unsettleAllGroups();
     }
     changes.unsettle(wait.group());
   }

@@ -148,6 +148,10 @@ final class GroupRules {
 
   /** Why a free slot is not simply granted to the best candidate, or null. */
   @Nullable Rule heldBack(Slot slot) {
+    Rule all = Restoration.holdingBack(state, group.info().name());
+    if (all != null) {
+      return all;
+    }
     if (lockDelayed(slot.index())) {
       return Rule.LOCK_DELAY;
     }

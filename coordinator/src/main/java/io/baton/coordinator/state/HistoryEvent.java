@@ -111,7 +111,14 @@ public record HistoryEvent(
         "Member {member} of group {group} leaves and comes back: its slots are kept for it."),
     HISTORY_FORGOTTEN(
         "The oldest events that were kept, from revision {from_revision} on, are forgotten: their time"
-            + " has passed.");
+            + " has passed."),
+    CLUSTER_RESTORED(
+        "The cluster was restored from revision {from_revision}; nothing is granted for {millis} ms."),
+    OLD_COPY_NOTICED(
+        "Somebody knows revision {witnessed}, so the data is an older copy; groups that grant nothing now: {groups}."),
+    ACCESS_GRANTED("Account {account} has the role {role}."),
+    ACCESS_REVOKED("Account {account} was removed."),
+    ACCESS_SWITCHED("Access control was switched {to}.");
 
     private final PicturePart picture;
     private final String sentence;

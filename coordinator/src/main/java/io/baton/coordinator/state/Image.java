@@ -41,6 +41,7 @@ final class Image {
     all.addAll(state.hostDrains().values());
     all.addAll(state.agreements().values());
     all.addAll(state.chronicles().values());
+    state.entity(Access.KEY).ifPresent(all::add);
     return all.stream();
   }
 
@@ -68,6 +69,8 @@ final class Image {
             state.put(agreement);
           } else if (entity instanceof Chronicle chronicle) {
             state.put(chronicle);
+          } else if (entity instanceof Access access) {
+            state.put(access);
           } else if (entity instanceof Slot slot) {
             slots.add(slot);
           } else if (entity instanceof Member member) {

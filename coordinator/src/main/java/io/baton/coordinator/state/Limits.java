@@ -104,6 +104,9 @@ public final class Limits {
   /** Candidates named in the event of a grant. */
   public static final int CANDIDATES_NAMED = 32;
 
+  /** Accounts of a cluster. */
+  public static final int MAX_ACCOUNTS = 10_000;
+
   private Limits() {}
 
   /** Whether {@code name} may name a group, a member or a coordinator. */

@@ -20,6 +20,9 @@ final class OperatorDecisions implements OperatorCommand.Handler<Decision> {
 
   @Override
   public Decision switchover(OperatorCommand.Switchover command) {
+    if (state.group(command.group()) != null && Restoration.isOldCopy(state, command.group())) {
+      return Decision.refuse(Code.PRECONDITION, "group", Rule.OLD_COPY.text());
+    }
     Decision noSlot = noSlot(command.group(), command.slot());
     if (noSlot != null) {
       return noSlot;
@@ -347,6 +350,7 @@ final class OperatorDecisions implements OperatorCommand.Handler<Decision> {
       return noGroup;
     }
     return state.groupThatExists(command.group()).info().operating().flapping()
+            || Restoration.isOldCopy(state, command.group())
         ? Decision.accept(new GroupEvent.GroupAcknowledged(command.group()))
         : Decision.nothing();
   }

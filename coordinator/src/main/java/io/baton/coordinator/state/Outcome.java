@@ -19,7 +19,9 @@ public sealed interface Outcome {
     ALREADY_EXISTS,
     PRECONDITION,
     CONFLICT,
-    STALE_REQUEST
+    STALE_REQUEST,
+    DENIED,
+    LIMIT
   }
 
   /** What an applied command gives back. */

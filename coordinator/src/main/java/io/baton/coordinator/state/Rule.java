@@ -21,6 +21,9 @@ public enum Rule {
   LAGS(Kind.EXCLUDES, "its position is further behind than max-lag allows"),
 
   // ------------------------------------------------------------------ when nobody gets it
+  OLD_COPY(
+      Kind.HOLDS_BACK, "the coordinators run on an older copy of their data: epochs could repeat"),
+  RESTORED(Kind.HOLDS_BACK, "the cluster was restored: every earlier lease has to run out"),
   LOCK_DELAY(
       Kind.HOLDS_BACK, "the last holder did not say that it stopped: lock-delay has to pass"),
   FLAPPING(

@@ -12,6 +12,9 @@ package io.baton.coordinator.state;
 public record Wait(String group, Kind kind, long number, long revision, long millis)
     implements Entity {
 
+  /** A century: it fits into nanoseconds. */
+  static final long FOR_EVER_MILLIS = 36_500 * Limits.DAY_MILLIS;
+
   /** What is over then. */
   public enum Kind {
     /** The slot may be granted again. */
@@ -29,7 +32,11 @@ public record Wait(String group, Kind kind, long number, long revision, long mil
     /** The first members of a new group have had time to join. */
     GATHER,
     /** A member that said that it comes back has had time to. */
-    RETURN
+    RETURN,
+    /** Every lease from before a restore has run out. */
+    RESTORE,
+    /** The group's data is an older copy; no time ends that, but an operator or a restore. */
+    OLD_COPY
   }
 
   @Override

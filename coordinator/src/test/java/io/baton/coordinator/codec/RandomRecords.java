@@ -1,5 +1,7 @@
 package io.baton.coordinator.codec;
 
+import io.baton.coordinator.state.Access;
+import io.baton.coordinator.state.Account;
 import io.baton.coordinator.state.FeatureLevel;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.ParameterizedType;
@@ -11,6 +13,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.TreeMap;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
@@ -28,6 +31,11 @@ final class RandomRecords {
 
   /** A record of this type, or of one of the records that a sealed interface permits. */
   <T> T of(Class<T> type) {
+    if (type == Access.class) {
+      Account account = of(Account.class);
+      return type.cast(
+          new Access(random.nextBoolean(), new TreeMap<>(Map.of(account.name(), account))));
+    }
     if (type.isSealed()) {
       Class<?>[] permitted = type.getPermittedSubclasses();
       return type.cast(of(permitted[random.nextInt(permitted.length)]));

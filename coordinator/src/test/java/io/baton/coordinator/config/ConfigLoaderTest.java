@@ -54,6 +54,17 @@ class ConfigLoaderTest {
   }
 
   @Test
+  void onlyTlsThatIsWholeAndRequiredTakesThePlaceOfInsecure() throws InvalidSettingsException {
+    String secured = GOOD.replace("insecure: true", "tls: {ca: /a, cert: /b, key: /c}");
+
+    assertThat(load(secured, Map.of(), Map.of()).config().exposed()).isFalse();
+    assertThat(problems(secured, Map.of(), Map.of("tls.mode", "prefer")))
+        .anyMatch(problem -> problem.contains("not a loopback address"));
+    assertThat(problems(GOOD + "tls: {mode: require}"))
+        .anyMatch(problem -> problem.contains("tls.cert: is not set"));
+  }
+
+  @Test
   void readsEverythingTheFileSays() throws InvalidSettingsException {
     ServerConfig config = load(GOOD, Map.of(), Map.of()).config();
 

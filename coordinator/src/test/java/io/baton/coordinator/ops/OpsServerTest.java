@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import io.baton.coordinator.rpc.FakeApi;
 import io.baton.coordinator.service.LeaderHint;
 import io.baton.coordinator.service.LogStatus;
+import io.baton.tls.Credentials;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -35,7 +36,7 @@ class OpsServerTest {
   @BeforeEach
   void start() throws IOException {
     InetSocketAddress bind = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
-    server = new OpsServer(bind, "prod", "n1", "1.2", readiness::obstacle);
+    server = new OpsServer(bind, "prod", "n1", "1.2", Credentials.NONE, readiness::obstacle);
   }
 
   @AfterEach

@@ -112,6 +112,15 @@ class FoundingTest {
     assertThat(List.of(three.group(), alone.group(), wiped.group())).doesNotHaveDuplicates();
   }
 
+  @Test
+  void foundersBeginWithTheSameBackupOrWithNone() {
+    var answers = Map.of("b", Optional.of(empty("b").setBackup("one").build()));
+
+    assertThat(Founding.ofOtherBackup("one", answers)).isEmpty();
+    assertThat(Founding.ofOtherBackup("other", answers)).containsInstanceOf(Verdict.Later.class);
+    assertThat(Founding.ofOtherBackup("", answers)).containsInstanceOf(Verdict.Later.class);
+  }
+
   private static Verdict judge(Description.Builder b, Description.Builder c) {
     return founding("dir-a")
         .judge(Map.of("b", Optional.of(b.build()), "c", Optional.of(c.build())));

@@ -2,6 +2,7 @@ package io.baton.coordinator.raft;
 
 import io.baton.coordinator.disk.DataDirectory;
 import io.baton.coordinator.disk.Disks;
+import io.baton.coordinator.security.Trust;
 import io.baton.coordinator.service.FaultHandler;
 import io.baton.coordinator.state.Actor;
 import io.baton.coordinator.state.Command;
@@ -64,13 +65,14 @@ final class TestNode {
     directory = DataDirectory.open(config.directory(), config.clusterName(), config.self());
     store = new RocksStore(config.directory(), Disks.ROOMY, handler);
     replica = new Replica(store);
-    peers = new PeerClients(config);
+    peers = new PeerClients(config, Trust.NONE);
     service = new PeerService(config, directory, store);
     service.serve(
         id ->
             CompletableFuture.supplyAsync(
                 () ->
                     new Registry.Entry(
+                        0,
                         replica.state.cluster().id(),
                         Optional.ofNullable(replica.state.coordinators().get(id))),
                 core));
@@ -97,7 +99,7 @@ final class TestNode {
                 () -> {
                   try {
                     new Bootstrap(config, directory, service, peers).await();
-                    log.start(replica, () -> replica.state.unorderedEntities());
+                    log.start(replica, () -> replica.state.unorderedEntities(), () -> 0);
                     started = true;
                   } catch (IOException | RuntimeException | InterruptedException e) {
                     LOG.info("{} doesn't start", config.self(), e);

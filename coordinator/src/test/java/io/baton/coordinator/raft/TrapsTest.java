@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.baton.coordinator.security.Trust;
 import io.grpc.CallOptions;
 import io.grpc.ManagedChannel;
 import io.grpc.ManagedChannelBuilder;
@@ -136,7 +137,7 @@ class TrapsTest {
         new RoundMachine(
             node.replica,
             node.store,
-            new SnapshotFetcher("", node.store, new PeerClients(node.config)),
+            new SnapshotFetcher("", node.store, new PeerClients(node.config, Trust.NONE)),
             Runnable::run,
             (what, cause) -> {
               faults.add(what);

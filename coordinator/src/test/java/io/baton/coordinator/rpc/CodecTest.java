@@ -70,6 +70,9 @@ class CodecTest {
             Map.entry(ErrorCode.ERROR_CODE_COMPACTED, Status.Code.OUT_OF_RANGE),
             Map.entry(ErrorCode.ERROR_CODE_STALE_REQUEST, Status.Code.FAILED_PRECONDITION),
             Map.entry(ErrorCode.ERROR_CODE_WRONG_CLUSTER, Status.Code.FAILED_PRECONDITION),
+            Map.entry(ErrorCode.ERROR_CODE_UNAUTHENTICATED, Status.Code.UNAUTHENTICATED),
+            Map.entry(ErrorCode.ERROR_CODE_DENIED, Status.Code.PERMISSION_DENIED),
+            Map.entry(ErrorCode.ERROR_CODE_LIMIT, Status.Code.RESOURCE_EXHAUSTED),
             Map.entry(ErrorCode.ERROR_CODE_READ_ONLY, Status.Code.UNAVAILABLE));
   }
 

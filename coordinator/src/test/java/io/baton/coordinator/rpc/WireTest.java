@@ -3,6 +3,7 @@ package io.baton.coordinator.rpc;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
+import io.baton.coordinator.backup.LiveBackups;
 import io.baton.proto.v1.AdminServiceGrpc;
 import io.baton.proto.v1.ErrorDetail;
 import io.baton.proto.v1.SessionServiceGrpc;
@@ -45,9 +46,11 @@ abstract class WireTest {
         ApiServer.start(
             new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
             IDENTITY,
+            AccessGate.open(),
             api,
             new TestQueue(),
             membership,
+            new LiveBackups("prod", api, new TestQueue()),
             () -> 42L,
             state -> "abc",
             List.of());

@@ -21,7 +21,15 @@ import org.junit.jupiter.api.Test;
 final class RecordedLogTest {
   private static final String FILE = "recorded/level-1.log";
   private static final Set<Class<?>> SINCE_LEVEL_2 =
-      Set.of(ClusterCommand.RaiseLevel.class, AgentCommand.Returns.class, DutyCommand.Forget.class);
+      Set.of(
+          ClusterCommand.RaiseLevel.class,
+          AgentCommand.Returns.class,
+          DutyCommand.Forget.class,
+          ClusterCommand.Restore.class,
+          ClusterCommand.Witness.class,
+          AccessCommand.GrantAccess.class,
+          AccessCommand.RevokeAccess.class,
+          AccessCommand.EnforceAccess.class);
 
   @Test
   void theRecordedLogIsDecidedAsItWas() throws Exception {

@@ -157,6 +157,10 @@ final class Scenario {
       case "pause" -> new OperatorCommand.Pause(words.wordOr(1, ""), words.option("millis", 0));
       case "resume" -> new OperatorCommand.Resume(words.wordOr(1, ""));
       case "over" -> over(words);
+      case "restore" -> new ClusterCommand.Restore("c", words.option("seconds", 0), List.of());
+      case "witness" -> new ClusterCommand.Witness(words.option("revision", 0), List.of("*"));
+      case "hold-over" ->
+          new DutyCommand.WaitOver("", Wait.Kind.RESTORE, 0, words.option("revision", 0));
       case "raise" -> new ClusterCommand.RaiseLevel(FeatureLevel.SECOND, "0.2.0");
       case "force" -> force(words);
       case "expire-session" ->

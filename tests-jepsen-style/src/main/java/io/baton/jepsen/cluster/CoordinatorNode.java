@@ -1,5 +1,7 @@
 package io.baton.jepsen.cluster;
 
+import io.baton.tls.Credentials;
+import io.baton.tls.Dialer;
 import io.grpc.ManagedChannel;
 import io.grpc.netty.shaded.io.grpc.netty.NettyChannelBuilder;
 import java.nio.file.Path;
@@ -13,18 +15,29 @@ final class CoordinatorNode implements AutoCloseable {
   private final Site site;
   private final Path dataDirectory;
   private final Path log;
-  private final ManagedChannel channel;
+  private volatile ManagedChannel channel;
 
   CoordinatorNode(String id, Site site, Path directory) {
     this.id = id;
     this.site = site;
     this.dataDirectory = directory.resolve(id);
     this.log = directory.resolve(id + ".log");
-    this.channel =
-        NettyChannelBuilder.forAddress(site.harnessHost(), site.apiPort())
-            .usePlaintext()
-            .maxInboundMessageSize(64 << 20)
-            .build();
+    this.channel = connect(site);
+  }
+
+  /** Its certificate has the name by which the other processes know it. */
+  private static ManagedChannel connect(Site site) {
+    return new Dialer(Credentials.ofThisProcess())
+        .open(
+            NettyChannelBuilder.forAddress(site.harnessHost(), site.apiPort())
+                .overrideAuthority(site.advertisedHost())
+                .maxInboundMessageSize(64 << 20));
+  }
+
+  /** With the credentials that this process has now. */
+  void reconnect() {
+    channel.shutdownNow();
+    channel = connect(site);
   }
 
   String id() {

@@ -39,6 +39,7 @@ public final class LocalCluster implements AutoCloseable {
   private final List<CoordinatorNode> nodes = new CopyOnWriteArrayList<>();
   private final Map<Integer, ChildProcess> processes = new ConcurrentHashMap<>();
   private final Map<Integer, Path> homes = new ConcurrentHashMap<>();
+  private final Map<Integer, List<String>> flags = new ConcurrentHashMap<>();
   private boolean keepFiles;
 
   private LocalCluster(ClusterPlan plan, Path directory) {
@@ -114,6 +115,16 @@ public final class LocalCluster implements AutoCloseable {
     homes.put(index, home);
   }
 
+  /** From its next start on a coordinator has these flags, beside those of all. */
+  public void configure(int index, List<String> own) {
+    flags.put(index, own);
+  }
+
+  /** The harness connects anew, with the credentials that this process has now. */
+  public void reconnect() {
+    nodes.forEach(CoordinatorNode::reconnect);
+  }
+
   /** Starts a coordinator that does not run; does not wait for it. */
   public void start(int index) {
     if (isRunning(index)) {
@@ -125,6 +136,7 @@ public final class LocalCluster implements AutoCloseable {
     command.addAll(List.of("server", "--config", config().toString()));
     command.addAll(List.of("--node.id=" + node.id(), "--node.data-dir=" + node.dataDirectory()));
     command.addAll(plan.flags());
+    command.addAll(flags.getOrDefault(index, List.of()));
     ProcessBuilder builder = new ProcessBuilder(command).directory(directory.toFile());
     List<String> options = new ArrayList<>(plan.jvmOptions());
     options.add("-Djava.io.tmpdir=" + temporaryDirectory());

@@ -1,6 +1,8 @@
 package io.baton.jepsen.inprocess;
 
+import io.baton.coordinator.backup.LiveBackups;
 import io.baton.coordinator.codec.StateHash;
+import io.baton.coordinator.rpc.AccessGate;
 import io.baton.coordinator.rpc.ApiServer;
 import io.baton.coordinator.rpc.CoreQueue;
 import io.baton.coordinator.rpc.Identity;
@@ -60,9 +62,11 @@ public final class TimelessCoordinator implements AutoCloseable {
         ApiServer.start(
             new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
             new Identity("test", ID, "test", 3_500),
+            AccessGate.open(),
             node,
             new Queue(),
             new NobodyElse(),
+            new LiveBackups("test", node, core),
             System::currentTimeMillis,
             state -> StateHash.of(state.entities()),
             List.of());

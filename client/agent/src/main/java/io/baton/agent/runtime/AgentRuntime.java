@@ -1,11 +1,15 @@
 package io.baton.agent.runtime;
 
 import io.baton.agent.internal.runtime.SharedRuntime;
+import java.nio.file.Path;
 
 /**
  * The threads, connections and clock that the agents of a process share: a watchdog, two network
  * threads, two for I/O, two spare ones, and threads that come on demand and go when idle for
  * callbacks and for what may block, such as look-ups of names and writes to disks.
+ *
+ * <p>Its connections use the credentials in the directory that the system property {@code
+ * baton.credentials} or else {@code BATON_CREDENTIALS} names; without one they are plaintext.
  */
 public final class AgentRuntime extends SharedRuntime {
   /** How many callbacks may run at once by default. */
@@ -22,6 +26,16 @@ public final class AgentRuntime extends SharedRuntime {
    */
   public AgentRuntime(int callbackThreads) {
     super(callbackThreads);
+  }
+
+  /**
+   * A runtime with the credentials in that directory: {@code ca.crt}, and {@code tls.crt} with
+   * {@code tls.key}, or {@code token}. They are read again when they change.
+   *
+   * @throws IllegalArgumentException they can't be used; the message names the file
+   */
+  public AgentRuntime(int callbackThreads, Path credentials) {
+    super(callbackThreads, credentials);
   }
 
   /**

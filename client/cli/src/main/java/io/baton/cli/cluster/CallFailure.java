@@ -8,7 +8,9 @@ import io.baton.proto.v1.ErrorDetail;
 import io.grpc.Metadata;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
+import io.grpc.netty.shaded.io.netty.handler.ssl.NotSslRecordException;
 import java.util.Map;
+import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,13 +29,26 @@ record CallFailure(
 
   private static final Map<String, String> OPTIONS =
       Map.of(
-          "spec.ttl_millis", "--ttl (in ms)",
-          "spec.promote_millis", "--promote-deadline (in ms)",
-          "spec.demote_millis", "--demote-deadline (in ms)",
-          "wait_millis", "--deadline (in ms)",
-          "raft_address", "--raft",
-          "api_address", "--api",
-          "http_address", "--http");
+          "spec.ttl_millis",
+          "--ttl (in ms)",
+          "spec.promote_millis",
+          "--promote-deadline (in ms)",
+          "spec.demote_millis",
+          "--demote-deadline (in ms)",
+          "wait_millis",
+          "--deadline (in ms)",
+          "raft_address",
+          "--raft",
+          "api_address",
+          "--api",
+          "http_address",
+          "--http",
+          "grant.groups",
+          "--groups",
+          "grant.members",
+          "--members",
+          "grant.name",
+          "NAME");
 
   static CallFailure of(Endpoint by, StatusRuntimeException failure, boolean handedOver) {
     return of(by, failure.getStatus(), failure.getTrailers(), handedOver);
@@ -43,6 +58,13 @@ record CallFailure(
       Endpoint by, Status status, @Nullable Metadata trailers, boolean handedOver) {
     byte[] bytes = trailers == null ? null : trailers.get(TRAILER);
     return new CallFailure(by, status.getCode(), parse(bytes), text(status), handedOver);
+  }
+
+  /** Whether the request's id is older than what the cluster remembers. */
+  static boolean isStale(StatusRuntimeException failure) {
+    Metadata trailers = failure.getTrailers();
+    return trailers != null
+        && parse(trailers.get(TRAILER)).getCode() == ErrorCode.ERROR_CODE_STALE_REQUEST;
   }
 
   private static ErrorDetail parse(byte @Nullable [] bytes) {
@@ -63,6 +85,12 @@ record CallFailure(
       cause = cause.getCause();
     }
     String text = cause == null ? status.getDescription() : cause.getMessage();
+    if (status.getCause() instanceof SSLException) {
+      text =
+          cause instanceof NotSslRecordException
+              ? "it does not speak TLS"
+              : "its certificate is not accepted: " + text;
+    }
     return text == null ? status.getCode().name() : text.lines().findFirst().orElse("");
   }
 
@@ -131,7 +159,9 @@ record CallFailure(
           new Failure(
               ExitCode.FAILED,
               "the cluster is read-only: a disk is nearly full (" + by + "); free space there");
-      case ERROR_CODE_UNSPECIFIED, UNRECOGNIZED -> withoutDetail();
+      case ERROR_CODE_LIMIT -> new Failure(ExitCode.FAILED, inField());
+      case ERROR_CODE_UNAUTHENTICATED, ERROR_CODE_DENIED, ERROR_CODE_UNSPECIFIED, UNRECOGNIZED ->
+          withoutDetail();
     };
   }
 
@@ -155,6 +185,9 @@ record CallFailure(
 
   /** Only a coordinator goes by a plain id. */
   private String listing() {
+    if (detail.getField().equals("revoke")) {
+      return "baton access list";
+    }
     return detail.getField().equals("id")
         ? "baton coordinator list"
         : "baton groups, baton members";

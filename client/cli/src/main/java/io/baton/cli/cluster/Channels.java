@@ -1,5 +1,7 @@
 package io.baton.cli.cluster;
 
+import io.baton.tls.Credentials;
+import io.baton.tls.Dialer;
 import io.grpc.ManagedChannel;
 import io.grpc.netty.shaded.io.grpc.netty.NettyChannelBuilder;
 import java.util.HashMap;
@@ -14,24 +16,31 @@ final class Channels implements AutoCloseable {
   private static final int MAX_REPLY_BYTES = 64 << 20;
 
   private final Map<Endpoint, ManagedChannel> channels = new HashMap<>();
+  private final Credentials credentials;
+  private final Dialer dialer;
+
+  Channels(Credentials credentials) {
+    this.credentials = credentials;
+    dialer = new Dialer(credentials);
+  }
 
   /** Never blocks; a connection that failed a moment ago is tried again at once. */
   synchronized ManagedChannel to(Endpoint endpoint) {
-    ManagedChannel channel = channels.computeIfAbsent(endpoint, Channels::open);
+    ManagedChannel channel = channels.computeIfAbsent(endpoint, this::open);
     channel.resetConnectBackoff();
     return channel;
   }
 
-  private static ManagedChannel open(Endpoint endpoint) {
-    return NettyChannelBuilder.forAddress(endpoint.host(), endpoint.port())
-        .usePlaintext()
-        .proxyDetector(target -> null)
-        .maxInboundMessageSize(MAX_REPLY_BYTES)
-        .build();
+  private ManagedChannel open(Endpoint endpoint) {
+    return dialer.open(
+        NettyChannelBuilder.forAddress(endpoint.host(), endpoint.port())
+            .proxyDetector(target -> null)
+            .maxInboundMessageSize(MAX_REPLY_BYTES));
   }
 
   @Override
   public synchronized void close() {
     channels.values().forEach(ManagedChannel::shutdownNow);
+    credentials.close();
   }
 }

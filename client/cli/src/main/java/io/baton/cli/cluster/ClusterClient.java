@@ -10,6 +10,7 @@ import io.baton.proto.v1.HelloRequest;
 import io.baton.proto.v1.HelloResponse;
 import io.baton.proto.v1.ListEventsRequest;
 import io.baton.proto.v1.RequestId;
+import io.baton.tls.Credentials;
 import io.grpc.StatusRuntimeException;
 import java.time.Duration;
 import java.util.Collection;
@@ -31,7 +32,8 @@ import org.jspecify.annotations.Nullable;
  * command keeps its request id through all of that, so it runs at most once.
  *
  * <p>Methods block for at most the timeout (plus a second, to say who is there if nobody was of
- * use) and throw {@link Failure}. One thread.
+ * use) and throw {@link Failure}. One thread. Long, since each kind of request has its own rule for
+ * asking again.
  */
 public final class ClusterClient implements AutoCloseable {
   /** A frozen coordinator accepts connections; another one may know better. */
@@ -55,13 +57,16 @@ public final class ClusterClient implements AutoCloseable {
     ONCE
   }
 
-  private final Channels channels = new Channels();
+  private final Channels channels;
   private final Route route;
   private final Duration timeout;
   private final Consumer<String> notices;
   private final String client = UUID.randomUUID().toString();
   private long sequence;
   private @Nullable Deadline end;
+
+  /** The last attempt at the present request that may have been carried out. */
+  private @Nullable CallFailure inDoubt;
 
   /**
    * Opens nothing yet.
@@ -71,6 +76,16 @@ public final class ClusterClient implements AutoCloseable {
    * @param notices takes a line for people when something is worth knowing on the way
    */
   public ClusterClient(List<Endpoint> endpoints, Duration timeout, Consumer<String> notices) {
+    this(endpoints, Credentials.ofThisProcess(), timeout, notices);
+  }
+
+  /** The same with other credentials than this process's. */
+  public ClusterClient(
+      List<Endpoint> endpoints,
+      Credentials credentials,
+      Duration timeout,
+      Consumer<String> notices) {
+    this.channels = new Channels(credentials);
     this.route = new Route(endpoints);
     this.timeout = timeout;
     this.notices = notices;
@@ -99,9 +114,26 @@ public final class ClusterClient implements AutoCloseable {
 
   /** The same where one request stands for several commands. */
   <T> T commands(int count, BiFunction<AdminServiceBlockingStub, RequestId, T> request) {
-    RequestId id = nextId();
+    RequestId.Builder id = nextId().toBuilder();
     sequence += count - 1;
-    return ask(Kind.COMMAND, stub -> request.apply(stub, id));
+    return ask(
+        Kind.COMMAND,
+        stub -> {
+          try {
+            return request.apply(stub, id.build());
+          } catch (StatusRuntimeException failure) {
+            if (inDoubt != null || !CallFailure.isStale(failure)) {
+              throw failure;
+            }
+            // The greeting was of a coordinator that is far behind, and nobody can have run the
+            // command.
+            long base = stub.hello(HelloRequest.getDefaultInstance()).getRevision();
+            if (base <= id.getBaseRevision()) {
+              throw failure;
+            }
+            return request.apply(stub, id.setBaseRevision(base).build());
+          }
+        });
   }
 
   /** A command that is only to be tried: whatever is heard of it, nothing was done. */
@@ -154,13 +186,18 @@ public final class ClusterClient implements AutoCloseable {
   }
 
   private boolean answers(String address) {
+    return revisionAt(address) >= 0;
+  }
+
+  /** What the coordinator there has applied; -1 where it does not answer within a second. */
+  public long revisionAt(String address) {
     try {
-      AdminServiceGrpc.newBlockingStub(channels.to(Endpoint.parse(address)))
+      return AdminServiceGrpc.newBlockingStub(channels.to(Endpoint.parse(address)))
           .withDeadlineAfter(HELLO.toMillis(), TimeUnit.MILLISECONDS)
-          .hello(HelloRequest.getDefaultInstance());
-      return true;
+          .hello(HelloRequest.getDefaultInstance())
+          .getRevision();
     } catch (StatusRuntimeException | Failure silent) {
-      return false;
+      return -1;
     }
   }
 
@@ -214,7 +251,7 @@ public final class ClusterClient implements AutoCloseable {
     Deadline deadline = deadline();
     CallFailure last;
     CallFailure lastWord = null;
-    CallFailure inDoubt = null;
+    inDoubt = null;
     do {
       Endpoint endpoint = kind == Kind.LOCAL_READ ? route.any() : route.leaderOrAny();
       HandedOver handedOver = new HandedOver();

@@ -66,6 +66,8 @@ record HeldSlots(
   private static String next(
       GetStatusResponse status, Group group, SortedSet<Integer> slots, String rule) {
     return switch (rule) {
+      case "OLD_COPY" -> "the coordinators run on an older copy of their data";
+      case "RESTORED" -> "the cluster was restored: every earlier lease has to run out";
       case "LOCK_DELAY" -> "its last holder did not say that it stopped: lock-delay has to pass";
       case "FLAPPING" -> "the flap budget is used up. Try: baton ack " + group.getName();
       case "PAUSED" ->

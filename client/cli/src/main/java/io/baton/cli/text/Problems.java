@@ -36,6 +36,12 @@ final class Problems {
       problems.add(leaderless(status));
       return problems;
     }
+    if (status.getGroupsOfOldCopy() > 0) {
+      problems.add(
+          "the coordinators run on an older copy of their data, and grant nothing in "
+              + status.getGroupsOfOldCopy()
+              + " of the groups. Try: baton recover --help");
+    }
     if (status.getReadOnly()) {
       problems.add("read-only: a disk is nearly full. Try: free space on the coordinators' disks");
     }

@@ -113,6 +113,7 @@ final class Replay {
       case "LEASE_GRANTED" -> granted(event);
       case "LEASE_REVOKED" -> revocations.put(event.getEpoch(), event.getCause());
       case "LEASE_ENDED" -> ended(event);
+      case "CLUSTER_RESTORED" -> restored();
       default -> {}
     }
     members.forEach((id, member) -> member.drained(isDrained(id)));
@@ -151,6 +152,19 @@ final class Replay {
     slot.freedMillis = now;
     slot.why = revoked == null ? event.getCause() : revoked;
     member(event.getMember()).gaveUp(event.getSlot());
+  }
+
+  /** It drops all leases and members without an event for each. */
+  private void restored() {
+    slots.forEach(
+        (index, slot) -> {
+          if (!slot.holder.isEmpty()) {
+            member(slot.holder).gaveUp(index);
+            slot.last = slot.holder;
+            slot.holder = "";
+          }
+        });
+    members.values().forEach(member -> member.is(MemberState.GONE));
   }
 
   private SlotTrack slot(Event event) {

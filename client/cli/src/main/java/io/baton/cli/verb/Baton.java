@@ -26,6 +26,7 @@ import picocli.CommandLine.ScopeType;
           + "4 no leader or quorum, 5 precondition failed, 6 not found, "
           + "7 waiting ran out of time, 8 permission denied, 130/143 interrupted; "
           + "of status --check: 10 WARNING, 11 DOWN.",
+      "$BATON_CREDENTIALS names the directory of a certificate or token.",
       "All times are UTC. \"baton VERB --help\" says more."
     })
 public final class Baton implements Runnable {
@@ -53,6 +54,10 @@ public final class Baton implements Runnable {
           "explain",
           "coordinator",
           "cluster",
+          "access",
+          "certs",
+          "snapshot",
+          "recover",
           "run",
           "proxy",
           "lb",
@@ -155,6 +160,10 @@ public final class Baton implements Runnable {
       case "explain" -> new ExplainVerb(context);
       case "coordinator" -> coordinator(context);
       case "cluster" -> cluster(context);
+      case "access" -> access(context);
+      case "certs" -> certs(context);
+      case "snapshot" -> snapshot(context);
+      case "recover" -> new RecoverVerb(context);
       case "run" -> new RunVerb(context);
       case "proxy" -> new ProxyVerb(context);
       case "lb" -> balancer(context);
@@ -179,12 +188,35 @@ public final class Baton implements Runnable {
     return new CommandLine(new CoordinatorVerb())
         .addSubcommand("list", new CoordinatorListVerb(context))
         .addSubcommand("add", new CoordinatorAddVerb(context))
+        .addSubcommand("replace", new CoordinatorReplaceVerb(context))
         .addSubcommand("remove", new CoordinatorRemoveVerb(context));
   }
 
   private static CommandLine cluster(Context context) {
     return new CommandLine(new ClusterVerb())
         .addSubcommand("raise-level", new RaiseLevelVerb(context));
+  }
+
+  private static CommandLine access(Context context) {
+    return new CommandLine(new AccessVerb())
+        .addSubcommand("list", new AccessListVerb(context))
+        .addSubcommand("grant", new AccessGrantVerb(context))
+        .addSubcommand("revoke", new AccessChange.Revoke(context))
+        .addSubcommand("enable", new AccessChange.Enable(context))
+        .addSubcommand("disable", new AccessChange.Disable(context));
+  }
+
+  private static CommandLine certs(Context context) {
+    return new CommandLine(new CertsVerb())
+        .addSubcommand("init", new CertsInitVerb(context))
+        .addSubcommand("issue", new CertsIssueVerb(context));
+  }
+
+  private static CommandLine snapshot(Context context) {
+    return new CommandLine(new SnapshotVerb())
+        .addSubcommand("save", new SnapshotSaveVerb(context))
+        .addSubcommand("verify", new SnapshotVerifyVerb(context))
+        .addSubcommand("restore", new SnapshotRestoreVerb(context));
   }
 
   private static CommandLine balancer(Context context) {

@@ -4,6 +4,8 @@ import com.google.gson.JsonElement;
 import com.google.protobuf.Message;
 import io.baton.cli.cluster.ClusterClient;
 import io.baton.cli.cluster.Endpoint;
+import io.baton.cli.exit.ExitCode;
+import io.baton.cli.exit.Failure;
 import io.baton.cli.spec.SpecText;
 import io.baton.cli.text.Display;
 import io.baton.cli.text.Lines;
@@ -11,6 +13,7 @@ import io.baton.files.Spelling;
 import io.baton.proto.v1.Actor;
 import io.baton.proto.v1.Group;
 import io.baton.proto.v1.HelloResponse;
+import io.baton.tls.Credentials;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Function;
@@ -67,7 +70,16 @@ final class Context {
           .ifPresent(
               name -> notice("warning: " + name + " is ignored (did you mean " + ENDPOINTS + "?)"));
     }
-    return new ClusterClient(Endpoint.parseList(endpoints()), timeout, this::notice);
+    return new ClusterClient(Endpoint.parseList(endpoints()), credentials(), timeout, this::notice);
+  }
+
+  private Credentials credentials() {
+    try {
+      return Credentials.named(shell.environment().get(Credentials.VARIABLE))
+          .renewing(renewed -> {}, this::notice);
+    } catch (IllegalArgumentException e) {
+      throw new Failure(ExitCode.USAGE, e.getMessage() + "; see " + Credentials.VARIABLE);
+    }
   }
 
   /** Of coordinators, with commas in between. */

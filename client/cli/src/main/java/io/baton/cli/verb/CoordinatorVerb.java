@@ -6,7 +6,7 @@ import picocli.CommandLine.Command;
 /** Holds the verbs about the coordinators themselves. */
 @Command(
     name = "coordinator",
-    description = "List, add or remove coordinators.",
+    description = "List, add, replace or remove coordinators.",
     synopsisSubcommandLabel = "VERB")
 final class CoordinatorVerb implements Runnable {
   @CommandLine.Spec CommandLine.Model.CommandSpec spec = CommandLine.Model.CommandSpec.create();
@@ -14,6 +14,6 @@ final class CoordinatorVerb implements Runnable {
   @Override
   public void run() {
     throw new CommandLine.ParameterException(
-        spec.commandLine(), "a verb is missing: list, add or remove");
+        spec.commandLine(), "a verb is missing: list, add, replace or remove");
   }
 }

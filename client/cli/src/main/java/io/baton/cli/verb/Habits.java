@@ -17,6 +17,8 @@ public final class Habits {
   /** How others call what a verb of ours does. */
   private static final Map<String, String> MEANT =
       Map.ofEntries(
+          Map.entry("auth", "access"),
+          Map.entry("backup", "snapshot save"),
           Map.entry("config", "server --check"),
           Map.entry("cordon", "drain"),
           Map.entry("create", "group create"),
@@ -38,6 +40,7 @@ public final class Habits {
           Map.entry("nodes", "members"),
           Map.entry("promote", "switchover"),
           Map.entry("ps", "members"),
+          Map.entry("restore", "snapshot restore"),
           Map.entry("show", "status"),
           Map.entry("show-config", "group describe"),
           Map.entry("uncordon", "undrain"),

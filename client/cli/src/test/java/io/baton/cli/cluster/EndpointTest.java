@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.baton.cli.exit.Failure;
+import io.baton.tls.Credentials;
 import io.grpc.ManagedChannel;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -26,7 +27,7 @@ class EndpointTest {
     Endpoint endpoint = Endpoint.parse(text);
 
     assertThat(endpoint).hasToString(read);
-    try (Channels channels = new Channels()) {
+    try (Channels channels = new Channels(Credentials.NONE)) {
       ManagedChannel channel = channels.to(endpoint);
       assertThat(channel.authority()).isEqualTo(read);
     }

@@ -64,6 +64,21 @@ class TimelineTest {
   }
 
   @Test
+  void aRestoreEndsEveryLease() {
+    created();
+    joined("a", "READY").granted("a", "", Cause.CAUSE_FREE_SLOT, 0);
+    events.add(
+        Event.newBuilder()
+            .setType("CLUSTER_RESTORED")
+            .setRevision(events.size() + 1)
+            .setAtMillis(START + 10 * MINUTE)
+            .build());
+    at(20).joined("a", "READY");
+
+    assertThat(row("a", cells(new long[] {10, 20, 30}))).isEqualTo(".-");
+  }
+
+  @Test
   void aColumnShowsWhatWasForMostOfItsTime() {
     created();
     joined("a", "READY");

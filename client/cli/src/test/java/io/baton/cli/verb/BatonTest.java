@@ -18,8 +18,8 @@ class BatonTest {
 
   @Test
   void whoNamesNoVerbOrAsksForHelpIsOfferedAll() {
-    assertThat(verbs("stauts")).contains("status", "members", "group", "server").hasSize(26);
-    assertThat(verbs("--help", "status")).hasSize(26);
+    assertThat(verbs("stauts")).contains("status", "members", "group", "server").hasSize(30);
+    assertThat(verbs("--help", "status")).hasSize(30);
   }
 
   @Test

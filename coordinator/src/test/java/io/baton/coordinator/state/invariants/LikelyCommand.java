@@ -1,5 +1,7 @@
 package io.baton.coordinator.state.invariants;
 
+import io.baton.coordinator.state.AccessCommand;
+import io.baton.coordinator.state.Account;
 import io.baton.coordinator.state.AgentCommand;
 import io.baton.coordinator.state.Agreement;
 import io.baton.coordinator.state.Cause;
@@ -87,6 +89,10 @@ final class LikelyCommand {
         new ClusterCommand.RegisterCoordinator(coordinator),
         new ClusterCommand.RegisterCoordinator(coordinator),
         new ClusterCommand.RetireCoordinator(id),
+        dice.of(
+            new AccessCommand.GrantAccess(new Account("a", Account.Role.VIEWER, List.of(), "", id)),
+            new AccessCommand.RevokeAccess("a"),
+            new AccessCommand.EnforceAccess(!state.access().enforced())),
         new ClusterCommand.RaiseLevel(1 + dice.below(FeatureLevel.LATEST), "0.2.0"),
         new DutyCommand.SuspectSelf(id, state.cluster().suspectedTerm() + dice.below(2), 12, 20));
   }

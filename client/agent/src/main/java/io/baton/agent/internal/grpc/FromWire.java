@@ -196,7 +196,8 @@ public final class FromWire {
         switch (error.getCode()) {
           case ERROR_CODE_NOT_FOUND -> Reason.NOT_FOUND;
           case ERROR_CODE_ALREADY_EXISTS -> Reason.ALREADY_EXISTS;
-          case ERROR_CODE_INVALID, ERROR_CODE_PRECONDITION -> Reason.INVALID;
+          case ERROR_CODE_INVALID, ERROR_CODE_PRECONDITION, ERROR_CODE_DENIED, ERROR_CODE_LIMIT ->
+              Reason.INVALID;
           default -> Reason.TRANSIENT;
         };
     return new Inbound.JoinRefused(reason, describe(error));
@@ -237,7 +238,8 @@ public final class FromWire {
     return switch (detail.getCode()) {
       case ERROR_CODE_NOT_LEADER -> new StreamEnd.NotLeader(hint(detail.getLeader()));
       case ERROR_CODE_WRONG_CLUSTER, ERROR_CODE_INVALID -> new StreamEnd.Refused(describe(detail));
-      case ERROR_CODE_OVERLOADED -> new StreamEnd.Overloaded(describe(detail));
+      case ERROR_CODE_OVERLOADED, ERROR_CODE_LIMIT, ERROR_CODE_DENIED, ERROR_CODE_UNAUTHENTICATED ->
+          new StreamEnd.Overloaded(describe(detail));
       default -> new StreamEnd.Broken(describe(detail));
     };
   }

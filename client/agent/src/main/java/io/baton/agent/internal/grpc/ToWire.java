@@ -37,7 +37,8 @@ public final class ToWire implements Outbound.Handler<AgentMessage> {
                 .setAgentId(message.agentId())
                 .setStreamNumber(message.streamNumber())
                 .setSession(message.session())
-                .setClusterId(message.clusterId()))
+                .setClusterId(message.clusterId())
+                .setSeenRevision(message.seenRevision()))
         .build();
   }
 

@@ -44,7 +44,7 @@ public final class AgentCore {
             random,
             config.haltWhenStuck(),
             config.comesBack());
-    session = new Session(config.agentId());
+    session = new Session(config.agentId(), gate);
     link = new Link(core, session, new Leaders(config.endpoints(), random));
     closing = new Closing(config.closeNanos());
     for (MemberConfig member : config.members()) {

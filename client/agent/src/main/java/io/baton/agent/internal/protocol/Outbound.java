@@ -18,7 +18,7 @@ public sealed interface Outbound {
    * @param session 0: open a new one
    * @param clusterId empty until a Welcome told it
    */
-  record Open(String agentId, long streamNumber, long session, String clusterId)
+  record Open(String agentId, long streamNumber, long session, String clusterId, long seenRevision)
       implements Outbound {
     @Override
     public <R> R accept(Handler<R> handler) {

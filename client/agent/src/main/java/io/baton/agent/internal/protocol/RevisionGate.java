@@ -7,6 +7,10 @@ package io.baton.agent.internal.protocol;
 final class RevisionGate {
   private long highest;
 
+  long highest() {
+    return highest;
+  }
+
   void note(long revision) {
     highest = Math.max(highest, revision);
   }

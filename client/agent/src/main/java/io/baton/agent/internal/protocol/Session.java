@@ -3,16 +3,18 @@ package io.baton.agent.internal.protocol;
 /** What the agent knows of its session and its cluster. */
 final class Session {
   private final String agentId;
+  private final RevisionGate revisions;
   private String clusterId = "";
   private long id;
   private long defaultTtlMillis = 5_000;
 
-  Session(String agentId) {
+  Session(String agentId, RevisionGate revisions) {
+    this.revisions = revisions;
     this.agentId = agentId;
   }
 
   Outbound.Open open(long streamNumber) {
-    return new Outbound.Open(agentId, streamNumber, id, clusterId);
+    return new Outbound.Open(agentId, streamNumber, id, clusterId, revisions.highest());
   }
 
   /** Takes the session a Welcome names. */

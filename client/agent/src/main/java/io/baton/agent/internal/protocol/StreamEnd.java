@@ -16,7 +16,7 @@ public sealed interface StreamEnd {
    */
   record Refused(String message) implements StreamEnd {}
 
-  /** The coordinator had too much to take, or was sent too much at once. */
+  /** The coordinator had too much to take, or does not let this agent in: haste helps nobody. */
   record Overloaded(String message) implements StreamEnd {}
 
   /** The connection failed, or the stream ended for a reason that a new one may cure. */

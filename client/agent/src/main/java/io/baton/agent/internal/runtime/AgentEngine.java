@@ -112,7 +112,8 @@ final class AgentEngine {
     this.peers =
         settings.peers() == null
             ? null
-            : PeerServer.start(settings.peers(), runtime.io(), this::asked);
+            : PeerServer.start(
+                settings.peers(), runtime.channels().credentials(), runtime.io(), this::asked);
     this.http = pages == null ? null : openHttp(pages);
   }
 
@@ -121,6 +122,7 @@ final class AgentEngine {
       return new HttpPort(
           new InetSocketAddress(bind.host(), bind.port()),
           HTTP_LIMIT,
+          runtime.channels().credentials(),
           new RolePages(seats.names(), this::look)::answer);
     } catch (IOException e) {
       if (peers != null) {

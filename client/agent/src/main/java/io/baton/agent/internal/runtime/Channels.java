@@ -1,5 +1,7 @@
 package io.baton.agent.internal.runtime;
 
+import io.baton.tls.Credentials;
+import io.baton.tls.Dialer;
 import io.grpc.ConnectivityState;
 import io.grpc.ManagedChannel;
 import io.grpc.netty.shaded.io.grpc.netty.NettyChannelBuilder;
@@ -30,22 +32,40 @@ class Channels implements AutoCloseable {
 
   private static final int PING_TIMEOUT_SECONDS = 2;
 
+  /** Less than any stream is given. */
+  private static final long DISTRUST_NANOS = TimeUnit.MILLISECONDS.toNanos(300);
+
   private final Map<String, ManagedChannel> channels = new ConcurrentHashMap<>();
   private final Set<ManagedChannel> dropped = ConcurrentHashMap.newKeySet();
   private final EventLoopGroup network =
       new MultiThreadIoEventLoopGroup(
           NETWORK_THREADS, new DefaultThreadFactory("baton-net", true), NioIoHandler.newFactory());
+  private final Map<String, Long> distrusted = new ConcurrentHashMap<>();
   private final Executor executor;
   private final Executor lookUps;
+  private final Credentials credentials;
+  private final Dialer dialer;
+  private final Set<ManagedChannel> plain = ConcurrentHashMap.newKeySet();
   private volatile boolean closed;
+
+  /** In plaintext. */
+  Channels(Executor executor, Executor lookUps) {
+    this(executor, lookUps, Credentials.NONE);
+  }
 
   /**
    * @param executor for what calls bring; must not be held up
    * @param lookUps for names, whose server may be slow
    */
-  Channels(Executor executor, Executor lookUps) {
+  Channels(Executor executor, Executor lookUps, Credentials credentials) {
+    this.credentials = credentials;
+    this.dialer = new Dialer(credentials);
     this.executor = executor;
     this.lookUps = lookUps;
+  }
+
+  Credentials credentials() {
+    return credentials;
   }
 
   /**
@@ -54,6 +74,10 @@ class Channels implements AutoCloseable {
    */
   ManagedChannel to(String address) {
     ManagedChannel channel = channels.computeIfAbsent(address, this::open);
+    if (credentials.isSecure() && plain.remove(channel)) {
+      drop(address);
+      return to(address);
+    }
     if (closed) {
       return channel.shutdownNow();
     }
@@ -63,8 +87,25 @@ class Channels implements AutoCloseable {
     return channel;
   }
 
+  /**
+   * A stream to that address was silent. Where many agents find that at once, they get one new
+   * connection, and not one each: the coordinator may only be busy with them.
+   */
+  void distrust(String address) {
+    ManagedChannel channel = channels.get(address);
+    if (channel == null
+        || (credentials.isSecure() && channel.getState(false) == ConnectivityState.CONNECTING)) {
+      return; // a handshake that begins anew on a busy machine never ends
+    }
+    long now = System.nanoTime();
+    if (distrusted.merge(address, now, (last, next) -> next - last < DISTRUST_NANOS ? last : next)
+        == now) {
+      connectAfresh(address);
+    }
+  }
+
   /** Later calls to that address get a new connection; present ones stay on theirs. */
-  void connectAfresh(String address) {
+  private void connectAfresh(String address) {
     ManagedChannel channel = channels.get(address);
     if (channel != null) {
       channel.enterIdle();
@@ -96,9 +137,11 @@ class Channels implements AutoCloseable {
 
   /** Ends the connection once the last of its present calls is over. */
   void drop(String address) {
+    distrusted.remove(address);
     dropped.removeIf(ManagedChannel::isTerminated);
     ManagedChannel channel = channels.remove(address);
     if (channel != null) {
+      plain.remove(channel);
       dropped.add(channel);
       channel.shutdown();
     }
@@ -106,26 +149,32 @@ class Channels implements AutoCloseable {
 
   private ManagedChannel open(String address) {
     Endpoint endpoint = Endpoint.parse(address);
-    return NettyChannelBuilder.forAddress(endpoint.host(), endpoint.port())
-        .usePlaintext()
-        .proxyDetector(target -> null)
-        .eventLoopGroup(network)
-        .channelType(NioSocketChannel.class)
-        .withOption(ChannelOption.CONNECT_TIMEOUT_MILLIS, CONNECT_TIMEOUT_MILLIS)
-        .maxInboundMessageSize(LARGEST_MESSAGE_BYTES)
-        .executor(executor)
-        .offloadExecutor(lookUps)
-        .keepAliveTime(PING_SECONDS, TimeUnit.SECONDS)
-        .keepAliveTimeout(PING_TIMEOUT_SECONDS, TimeUnit.SECONDS)
-        .keepAliveWithoutCalls(true)
-        .disableRetry()
-        .build();
+    boolean secure = credentials.isSecure();
+    NettyChannelBuilder builder =
+        NettyChannelBuilder.forAddress(endpoint.host(), endpoint.port())
+            .proxyDetector(target -> null)
+            .eventLoopGroup(network)
+            .channelType(NioSocketChannel.class)
+            .withOption(ChannelOption.CONNECT_TIMEOUT_MILLIS, CONNECT_TIMEOUT_MILLIS)
+            .maxInboundMessageSize(LARGEST_MESSAGE_BYTES)
+            .executor(executor)
+            .offloadExecutor(lookUps)
+            .keepAliveTime(PING_SECONDS, TimeUnit.SECONDS)
+            .keepAliveTimeout(PING_TIMEOUT_SECONDS, TimeUnit.SECONDS)
+            .keepAliveWithoutCalls(true)
+            .disableRetry();
+    ManagedChannel channel = dialer.open(builder);
+    if (!secure) {
+      plain.add(channel);
+    }
+    return channel;
   }
 
   /** Ends every call, and waits a moment for those who are told of it: interrupted or not. */
   @Override
   public void close() {
     closed = true;
+    credentials.close();
     boolean interrupted = Thread.interrupted();
     Set<ManagedChannel> all = new HashSet<>(channels.values());
     all.addAll(dropped);

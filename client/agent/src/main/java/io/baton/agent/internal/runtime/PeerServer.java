@@ -5,12 +5,20 @@ import io.baton.agent.internal.protocol.Promise;
 import io.baton.proto.v1.AgreeRequest;
 import io.baton.proto.v1.AgreeResponse;
 import io.baton.proto.v1.PeerServiceGrpc;
+import io.baton.tls.Credentials;
+import io.baton.tls.TlsOrPlain;
+import io.grpc.Grpc;
+import io.grpc.Metadata;
 import io.grpc.Server;
-import io.grpc.netty.shaded.io.grpc.netty.NettyServerBuilder;
+import io.grpc.ServerCall;
+import io.grpc.ServerCallHandler;
+import io.grpc.ServerInterceptor;
+import io.grpc.Status;
 import io.grpc.stub.StreamObserver;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
+import java.security.cert.CertificateException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
@@ -32,11 +40,24 @@ final class PeerServer implements AutoCloseable {
    *
    * @throws UncheckedIOException it can't listen there
    */
-  static PeerServer start(PeerSettings settings, Executor executor, Function<Ask, Promise> core) {
+  static PeerServer start(
+      PeerSettings settings,
+      Credentials credentials,
+      Executor executor,
+      Function<Ask, Promise> core) {
+    if (credentials.isSecure() && !credentials.canServe()) {
+      throw new IllegalArgumentException(
+          "peers: other members speak TLS, so this one needs a certificate for "
+              + settings.address());
+    }
+    if (!credentials.isSecure()) {
+      settings.requirePlaintextAllowed();
+    }
     Endpoint bind = Endpoint.parse(settings.bind());
     try {
       return new PeerServer(
-          NettyServerBuilder.forAddress(new InetSocketAddress(bind.host(), bind.port()))
+          TlsOrPlain.at(new InetSocketAddress(bind.host(), bind.port()), credentials)
+              .intercept(new Proven(credentials))
               .maxInboundMessageSize(LARGEST_MESSAGE_BYTES)
               .maxConcurrentCallsPerConnection(CALLS_A_CONNECTION)
               .permitKeepAliveTime(PING_SECONDS, TimeUnit.SECONDS)
@@ -47,6 +68,28 @@ final class PeerServer implements AutoCloseable {
               .start());
     } catch (IOException e) {
       throw new UncheckedIOException("peers: can't listen on " + settings.bind(), e);
+    }
+  }
+
+  /** Once this process speaks TLS, only who shows a trusted certificate is answered. */
+  private record Proven(Credentials credentials) implements ServerInterceptor {
+    @Override
+    public <Q, A> ServerCall.Listener<Q> interceptCall(
+        ServerCall<Q, A> call, Metadata headers, ServerCallHandler<Q, A> next) {
+      String why = "a certificate is needed";
+      try {
+        if (!credentials.isSecure()
+            || credentials
+                .keys()
+                .proven(call.getAttributes().get(Grpc.TRANSPORT_ATTR_SSL_SESSION))
+                .isPresent()) {
+          return next.startCall(call, headers);
+        }
+      } catch (CertificateException e) {
+        why = String.valueOf(e.getMessage());
+      }
+      call.close(Status.UNAUTHENTICATED.withDescription(why), new Metadata());
+      return new ServerCall.Listener<>() {};
     }
   }
 

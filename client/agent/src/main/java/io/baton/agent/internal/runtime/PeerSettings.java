@@ -14,6 +14,10 @@ public record PeerSettings(String bind, String address, boolean insecure) {
   public PeerSettings {
     Endpoint.parse(bind);
     Endpoint.parse(address);
+  }
+
+  /** Throws unless it may listen without a certificate. */
+  void requirePlaintextAllowed() {
     if (!insecure && !isLoopback(Endpoint.parse(bind).host())) {
       throw new IllegalArgumentException(
           "peers: "

@@ -1,5 +1,7 @@
 package io.baton.agent.internal.runtime;
 
+import io.baton.tls.Credentials;
+import java.nio.file.Path;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -35,24 +37,34 @@ public class SharedRuntime implements AutoCloseable {
    * meanwhile. One a group is always enough.
    */
   public SharedRuntime(int callbackThreads) {
-    this(callbackThreads, startLog());
+    this(callbackThreads, Credentials.ofThisProcess(), startLog());
   }
 
-  private SharedRuntime(int callbackThreads, LogLane log) {
-    this(callbackThreads, SuspendAwareClock.ofThisMachine(log::warn), log);
+  /** The same with the credentials in that directory. */
+  protected SharedRuntime(int callbackThreads, Path credentials) {
+    this(callbackThreads, Credentials.in(credentials), startLog());
+  }
+
+  private SharedRuntime(int callbackThreads, Credentials credentials, LogLane log) {
+    this(
+        SuspendAwareClock.ofThisMachine(log::warn),
+        credentials,
+        log,
+        RuntimeThreads.start(callbackThreads));
   }
 
   SharedRuntime(int callbackThreads, AgentClock clock) {
-    this(callbackThreads, clock, startLog());
+    this(clock, Credentials.NONE, startLog(), RuntimeThreads.start(callbackThreads));
   }
 
-  private SharedRuntime(int callbackThreads, AgentClock clock, LogLane log) {
+  private SharedRuntime(
+      AgentClock clock, Credentials credentials, LogLane log, RuntimeThreads threads) {
     this(
         clock,
         log,
         new Watchdog(clock, log).start(),
-        RuntimeThreads.start(callbackThreads),
-        null,
+        threads,
+        new Channels(threads.io(), threads.blocking(), credentials.renewing(log::info, log::warn)),
         (end, millis) -> {
           boolean unused = end.await(millis, TimeUnit.MILLISECONDS);
         });

@@ -1,0 +1,88 @@
+package io.baton.cli.verb;
+
+import io.baton.cli.cluster.ClusterClient;
+import io.baton.cli.exit.ExitCode;
+import io.baton.proto.v1.AccessServiceGrpc;
+import io.baton.proto.v1.AdminServiceGrpc;
+import io.baton.proto.v1.ChangeAccessRequest;
+import io.baton.proto.v1.ChangeAccessResponse;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** A verb that changes who may do what. */
+abstract class AccessChange extends Verb {
+  @Option(names = "--reason", paramLabel = "TEXT", description = "Kept in the history.")
+  String reason = "";
+
+  AccessChange(Context context) {
+    super(context);
+  }
+
+  /** At the same coordinator, and with the same patience. */
+  static AccessServiceGrpc.AccessServiceBlockingStub beside(
+      AdminServiceGrpc.AdminServiceBlockingStub admin) {
+    return AccessServiceGrpc.newBlockingStub(admin.getChannel())
+        .withDeadline(admin.getCallOptions().getDeadline());
+  }
+
+  final ChangeAccessResponse change(ClusterClient cluster, ChangeAccessRequest.Builder request) {
+    return cluster.command(
+        (stub, id) ->
+            beside(stub).changeAccess(request.setId(id).setActor(context.actor(reason)).build()));
+  }
+
+  final ExitCode tell(ChangeAccessResponse reply, String text) {
+    context.print(reply, () -> text);
+    return ExitCode.OK;
+  }
+
+  @Command(name = "revoke", description = "Remove an account, with its token. Its streams end.")
+  static final class Revoke extends AccessChange {
+    @Parameters(paramLabel = "NAME", description = "The account.")
+    String name = "";
+
+    Revoke(Context context) {
+      super(context);
+    }
+
+    @Override
+    ExitCode run(ClusterClient cluster) {
+      return tell(
+          change(cluster, ChangeAccessRequest.newBuilder().setRevoke(name)),
+          "The account " + name + " was removed.");
+    }
+  }
+
+  @Command(
+      name = "enable",
+      description = "Refuse whatever no account allows. Give all agents their roles first.")
+  static final class Enable extends AccessChange {
+    Enable(Context context) {
+      super(context);
+    }
+
+    @Override
+    ExitCode run(ClusterClient cluster) {
+      return tell(
+          change(cluster, ChangeAccessRequest.newBuilder().setEnforce(true)),
+          "Access control is on.");
+    }
+  }
+
+  @Command(
+      name = "disable",
+      description = "Let everybody do everything who proves a name. Accounts are kept.")
+  static final class Disable extends AccessChange {
+    Disable(Context context) {
+      super(context);
+    }
+
+    @Override
+    ExitCode run(ClusterClient cluster) {
+      return tell(
+          change(cluster, ChangeAccessRequest.newBuilder().setEnforce(false)),
+          "Access control is off.");
+    }
+  }
+}

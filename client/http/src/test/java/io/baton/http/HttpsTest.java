@@ -1,0 +1,66 @@
+package io.baton.http;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.baton.tls.Credentials;
+import io.baton.tls.Keys;
+import io.baton.tls.authority.Authority;
+import io.grpc.netty.shaded.io.netty.handler.ssl.JdkSslContext;
+import io.grpc.netty.shaded.io.netty.handler.ssl.SslContextBuilder;
+import io.grpc.netty.shaded.io.netty.handler.ssl.SslProvider;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import javax.net.SocketFactory;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+@Timeout(60)
+final class HttpsTest {
+  @Test
+  void theStatusIsForAnybodyAndTheBodyForATrustedCertificate(@TempDir Path directory)
+      throws Exception {
+    Instant end = Instant.now().plusSeconds(3_600);
+    Authority.create(directory.resolve("ca"), end)
+        .issue("own", List.of("127.0.0.1"), end, directory.resolve("own"));
+    Authority.create(directory.resolve("other"), end)
+        .issue("own", List.of(), end, directory.resolve("foreign"));
+    Credentials own = Credentials.in(directory.resolve("own"));
+    Keys foreign = Credentials.in(directory.resolve("foreign")).keys();
+
+    try (HttpPort port =
+        new HttpPort(
+            new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
+            Duration.ofMinutes(1),
+            own,
+            (method, uri) -> new HttpPort.Answer(503, "members"))) {
+      assertThat(ask(port, SocketFactory.getDefault())).contains(" 503 ").doesNotContain("members");
+      assertThat(ask(port, tls(own.keys(), List.of()))).contains(" 503 ").doesNotContain("members");
+      assertThat(ask(port, tls(own.keys(), List.of(foreign))))
+          .contains(" 403 ")
+          .doesNotContain("members");
+      assertThat(ask(port, tls(own.keys(), List.of(own.keys())))).contains(" 503 ", "members");
+    }
+  }
+
+  private static SocketFactory tls(Keys server, List<Keys> shown) throws IOException {
+    SslContextBuilder builder =
+        SslContextBuilder.forClient().sslProvider(SslProvider.JDK).trustManager(server.trust());
+    shown.forEach(keys -> builder.keyManager(keys.key().orElseThrow(), keys.chain()));
+    return ((JdkSslContext) builder.build()).context().getSocketFactory();
+  }
+
+  private static String ask(HttpPort port, SocketFactory sockets) throws IOException {
+    try (Socket socket = sockets.createSocket("127.0.0.1", port.number())) {
+      socket.getOutputStream().write("GET /role HTTP/1.1\r\n\r\n".getBytes(UTF_8));
+      return new String(socket.getInputStream().readAllBytes(), UTF_8);
+    }
+  }
+}

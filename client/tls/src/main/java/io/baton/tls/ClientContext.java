@@ -1,0 +1,59 @@
+package io.baton.tls;
+
+import io.grpc.netty.shaded.io.grpc.netty.GrpcSslContexts;
+import io.grpc.netty.shaded.io.netty.buffer.ByteBufAllocator;
+import io.grpc.netty.shaded.io.netty.handler.ssl.ApplicationProtocolNegotiator;
+import io.grpc.netty.shaded.io.netty.handler.ssl.SslContext;
+import io.grpc.netty.shaded.io.netty.handler.ssl.SslContextBuilder;
+import java.util.List;
+import java.util.function.Supplier;
+import javax.net.ssl.SSLEngine;
+import javax.net.ssl.SSLSessionContext;
+
+/** Gives each new connection the present keys, so that no session of older ones is resumed. */
+final class ClientContext extends SslContext {
+  private final Supplier<SslContext> present;
+
+  ClientContext(Credentials credentials) {
+    present =
+        credentials.following(
+            keys -> {
+              SslContextBuilder builder =
+                  GrpcSslContexts.forClient().protocols(Keys.PROTOCOLS).trustManager(keys.trust());
+              keys.key().ifPresent(key -> builder.keyManager(key, keys.chain()));
+              return builder.build();
+            });
+    var unused = present.get(); // the first takes long
+  }
+
+  @Override
+  public boolean isClient() {
+    return true;
+  }
+
+  @Override
+  public List<String> cipherSuites() {
+    return present.get().cipherSuites();
+  }
+
+  @Override
+  @SuppressWarnings("deprecation") // gRPC asks for it
+  public ApplicationProtocolNegotiator applicationProtocolNegotiator() {
+    return present.get().applicationProtocolNegotiator();
+  }
+
+  @Override
+  public SSLEngine newEngine(ByteBufAllocator memory) {
+    return present.get().newEngine(memory);
+  }
+
+  @Override
+  public SSLEngine newEngine(ByteBufAllocator memory, String host, int port) {
+    return present.get().newEngine(memory, host, port);
+  }
+
+  @Override
+  public SSLSessionContext sessionContext() {
+    return present.get().sessionContext();
+  }
+}

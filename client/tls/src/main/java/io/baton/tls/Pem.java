@@ -1,0 +1,126 @@
+package io.baton.tls;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.security.GeneralSecurityException;
+import java.security.KeyException;
+import java.security.KeyFactory;
+import java.security.PrivateKey;
+import java.security.ProviderException;
+import java.security.PublicKey;
+import java.security.Signature;
+import java.security.cert.CertificateException;
+import java.security.cert.CertificateFactory;
+import java.security.cert.X509Certificate;
+import java.security.spec.PKCS8EncodedKeySpec;
+import java.util.Arrays;
+import java.util.Base64;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Certificates and keys as PEM files hold them. Pure. */
+public final class Pem {
+  private static final Pattern KEY =
+      Pattern.compile("-----BEGIN (RSA |EC |)PRIVATE KEY-----([A-Za-z0-9+/=\\s]++)-----END");
+  private static final int SEQUENCE = 0x30;
+  private static final int OCTETS = 0x04;
+  private static final byte[] VERSION = {0x02, 0x01, 0x00};
+
+  private Pem() {}
+
+  /** All certificates of a file, in its order; at least one. */
+  public static List<X509Certificate> certificates(String text) throws GeneralSecurityException {
+    int first = text.indexOf("-----BEGIN CERTIFICATE-----");
+    int last = text.lastIndexOf("-----END CERTIFICATE-----");
+    if (first < 0 || last < first) {
+      throw new CertificateException("holds no certificate in PEM form");
+    }
+    byte[] blocks = (text.substring(first, last) + "-----END CERTIFICATE-----\n").getBytes(UTF_8);
+    List<X509Certificate> all =
+        CertificateFactory.getInstance("X.509")
+            .generateCertificates(new ByteArrayInputStream(blocks))
+            .stream()
+            .map(X509Certificate.class::cast)
+            .toList();
+    if (all.isEmpty()) {
+      throw new CertificateException("holds no certificate");
+    }
+    return all;
+  }
+
+  /** The key of that certificate, from PKCS #8, PKCS #1 or SEC 1. */
+  public static PrivateKey key(String text, X509Certificate of) throws GeneralSecurityException {
+    Matcher block = KEY.matcher(text);
+    if (!block.find()) {
+      throw new KeyException(
+          text.contains("ENCRYPTED")
+              ? "is encrypted: take its password off (openssl pkey)"
+              : "holds no private key in PEM form");
+    }
+    PublicKey known = of.getPublicKey();
+    try {
+      byte[] der = Base64.getMimeDecoder().decode(block.group(2));
+      byte[] pkcs8 =
+          block.group(1).isEmpty()
+              ? der
+              : element(SEQUENCE, VERSION, algorithm(known), element(OCTETS, der));
+      PrivateKey key =
+          KeyFactory.getInstance(known.getAlgorithm())
+              .generatePrivate(new PKCS8EncodedKeySpec(pkcs8));
+      requirePair(key, known);
+      return key;
+    } catch (IllegalArgumentException | ArithmeticException | ProviderException e) {
+      throw new KeyException("holds a damaged key", e);
+    }
+  }
+
+  /** One block of a file. */
+  public static String block(String label, byte[] der) {
+    String lines = Base64.getMimeEncoder(64, new byte[] {'\n'}).encodeToString(der);
+    return "-----BEGIN " + label + "-----\n" + lines + "\n-----END " + label + "-----\n";
+  }
+
+  /** Two files are never replaced at the same instant. */
+  private static void requirePair(PrivateKey key, PublicKey known) throws GeneralSecurityException {
+    Signature signature =
+        Signature.getInstance(
+            switch (known.getAlgorithm()) {
+              case "EC" -> "SHA256withECDSA";
+              case "RSA" -> "SHA256withRSA";
+              default ->
+                  throw new KeyException(
+                      "is of type " + known.getAlgorithm() + "; EC and RSA are taken");
+            });
+    signature.initSign(key);
+    byte[] signed = signature.sign();
+    signature.initVerify(known);
+    if (!signature.verify(signed)) {
+      throw new KeyException("is not the key of the certificate");
+    }
+  }
+
+  /** The older forms of a key leave out what its public half begins with. */
+  private static byte[] algorithm(PublicKey key) {
+    byte[] der = key.getEncoded();
+    int start = 2 + (der[1] < 0 ? der[1] & 0x7f : 0);
+    return Arrays.copyOfRange(der, start, start + 2 + der[start + 1]);
+  }
+
+  private static byte[] element(int tag, byte[]... parts) {
+    int length = Arrays.stream(parts).mapToInt(part -> part.length).sum();
+    ByteArrayOutputStream out = new ByteArrayOutputStream();
+    out.write(tag);
+    if (length > 0xff) {
+      out.write(0x82);
+      out.write(length >> 8);
+    } else if (length > 0x7f) {
+      out.write(0x81);
+    }
+    out.write(length);
+    Arrays.stream(parts).forEach(out::writeBytes);
+    return out.toByteArray();
+  }
+}

@@ -1,0 +1,91 @@
+package io.baton.tls;
+
+import io.grpc.netty.shaded.io.grpc.netty.GrpcHttp2ConnectionHandler;
+import io.grpc.netty.shaded.io.grpc.netty.GrpcSslContexts;
+import io.grpc.netty.shaded.io.grpc.netty.InternalProtocolNegotiationEvent;
+import io.grpc.netty.shaded.io.grpc.netty.InternalProtocolNegotiator;
+import io.grpc.netty.shaded.io.grpc.netty.InternalProtocolNegotiators;
+import io.grpc.netty.shaded.io.grpc.netty.NettyServerBuilder;
+import io.grpc.netty.shaded.io.grpc.netty.ProtocolNegotiationEvent;
+import io.grpc.netty.shaded.io.netty.buffer.ByteBuf;
+import io.grpc.netty.shaded.io.netty.channel.ChannelHandler;
+import io.grpc.netty.shaded.io.netty.channel.ChannelHandlerContext;
+import io.grpc.netty.shaded.io.netty.channel.ChannelInboundHandlerAdapter;
+import io.grpc.netty.shaded.io.netty.handler.ssl.ClientAuth;
+import io.grpc.netty.shaded.io.netty.handler.ssl.SslContext;
+import io.grpc.netty.shaded.io.netty.handler.ssl.SslContextBuilder;
+import io.grpc.netty.shaded.io.netty.handler.ssl.util.InsecureTrustManagerFactory;
+import io.grpc.netty.shaded.io.netty.util.AsciiString;
+import java.net.SocketAddress;
+import java.util.function.Supplier;
+
+/**
+ * Lets a gRPC port speak TLS or plaintext, as each client begins. It admits nobody: whoever serves
+ * there asks {@link Keys#proven}, and so can tell a client why it is refused.
+ */
+public final class TlsOrPlain implements InternalProtocolNegotiator.ProtocolNegotiator {
+  /** The first byte of TLS; no HTTP begins with it. */
+  public static final byte HANDSHAKE = 0x16;
+
+  private final Credentials credentials;
+  private final Supplier<SslContext> tls;
+
+  private TlsOrPlain(Credentials credentials) {
+    this.credentials = credentials;
+    this.tls = credentials.following(keys -> GrpcSslContexts.configure(server(keys)).build());
+  }
+
+  /** A server at that address, which speaks TLS from when on the credentials have a certificate. */
+  public static NettyServerBuilder at(SocketAddress address, Credentials credentials) {
+    NettyServerBuilder builder = NettyServerBuilder.forAddress(address);
+    if (credentials.equals(Credentials.NONE)) {
+      return builder;
+    }
+    TlsOrPlain either = new TlsOrPlain(credentials);
+    if (credentials.canServe()) {
+      var unused = either.tls.get(); // the first takes long, and would on an event loop
+    }
+    return builder.protocolNegotiator(either);
+  }
+
+  /** Its handshake shows that a client holds its certificate's key, and no more. */
+  public static SslContextBuilder server(Keys keys) {
+    return SslContextBuilder.forServer(keys.key().orElseThrow(), keys.chain())
+        .protocols(Keys.PROTOCOLS)
+        .clientAuth(ClientAuth.OPTIONAL)
+        .trustManager(InsecureTrustManagerFactory.INSTANCE);
+  }
+
+  @Override
+  public AsciiString scheme() {
+    return AsciiString.of("https");
+  }
+
+  @Override
+  public ChannelHandler newHandler(GrpcHttp2ConnectionHandler grpc) {
+    return new ChannelInboundHandlerAdapter() {
+      @Override
+      public void userEventTriggered(ChannelHandlerContext context, Object event) {
+        if (!(event instanceof ProtocolNegotiationEvent)) {
+          context.fireUserEventTriggered(event);
+        }
+      }
+
+      @Override
+      public void channelRead(ChannelHandlerContext context, Object message) {
+        ByteBuf bytes = (ByteBuf) message;
+        InternalProtocolNegotiator.ProtocolNegotiator chosen =
+            bytes.getByte(bytes.readerIndex()) == HANDSHAKE && credentials.canServe()
+                ? InternalProtocolNegotiators.serverTls(tls.get())
+                : InternalProtocolNegotiators.serverPlaintext();
+        context.pipeline().addAfter(context.name(), null, chosen.newHandler(grpc));
+        context.fireUserEventTriggered(InternalProtocolNegotiationEvent.getDefault());
+        context.fireChannelRead(bytes);
+        context.pipeline().remove(this);
+      }
+    };
+  }
+
+  @Override
+  public void close() {}
+}

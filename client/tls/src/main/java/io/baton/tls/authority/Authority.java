@@ -1,0 +1,193 @@
+package io.baton.tls.authority;
+
+import io.baton.tls.Keys;
+import io.baton.tls.Pem;
+import io.baton.tls.PrivateFile;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.KeyPair;
+import java.security.KeyPairGenerator;
+import java.security.PrivateKey;
+import java.security.SecureRandom;
+import java.security.cert.X509Certificate;
+import java.security.spec.ECGenParameterSpec;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.Date;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.bouncycastle.asn1.x500.X500Name;
+import org.bouncycastle.asn1.x500.X500NameBuilder;
+import org.bouncycastle.asn1.x500.style.BCStyle;
+import org.bouncycastle.asn1.x509.BasicConstraints;
+import org.bouncycastle.asn1.x509.ExtendedKeyUsage;
+import org.bouncycastle.asn1.x509.Extension;
+import org.bouncycastle.asn1.x509.GeneralName;
+import org.bouncycastle.asn1.x509.GeneralNames;
+import org.bouncycastle.asn1.x509.KeyPurposeId;
+import org.bouncycastle.asn1.x509.KeyUsage;
+import org.bouncycastle.cert.X509v3CertificateBuilder;
+import org.bouncycastle.cert.jcajce.JcaX509ExtensionUtils;
+import org.bouncycastle.cert.jcajce.JcaX509v3CertificateBuilder;
+import org.bouncycastle.operator.OperatorCreationException;
+import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
+import org.bouncycastle.util.IPAddress;
+
+/** A certificate authority in a directory: {@code ca.crt} and {@code ca.key}. Keys are P-256. */
+public final class Authority {
+  /** Leases need no wall clock, so a machine's may be days behind without anybody noticing. */
+  private static final Duration BACKDATED = Duration.ofDays(7);
+
+  private static final Pattern HOST = Pattern.compile("(\\*\\.)?[A-Za-z0-9][A-Za-z0-9.-]*");
+  private static final SecureRandom RANDOM = new SecureRandom();
+
+  private final String trusted;
+  private final X509Certificate certificate;
+  private final PrivateKey key;
+
+  private Authority(Path directory) throws IOException, GeneralSecurityException {
+    trusted = Files.readString(directory.resolve("ca.crt"));
+    certificate = Pem.certificates(trusted).get(0);
+    key = Pem.key(Files.readString(directory.resolve("ca.key")), certificate);
+  }
+
+  /** The one that is there. Further certificates in its {@code ca.crt} are handed on as trusted. */
+  public static Authority in(Path directory) throws IOException, GeneralSecurityException {
+    return new Authority(directory);
+  }
+
+  /** A new one; never in the place of another. */
+  public static Authority create(Path directory, Instant until)
+      throws IOException, GeneralSecurityException {
+    if (Files.exists(directory.resolve("ca.key")) || Files.exists(directory.resolve("ca.crt"))) {
+      throw new FileAlreadyExistsException(directory.toString());
+    }
+    KeyPair pair = pair();
+    X500Name name = named("Baton authority " + HexFormat.of().toHexDigits(RANDOM.nextInt()));
+    X509v3CertificateBuilder draft =
+        draft(name, name, pair, until)
+            .addExtension(Extension.basicConstraints, true, new BasicConstraints(0))
+            .addExtension(Extension.keyUsage, true, new KeyUsage(KeyUsage.keyCertSign));
+    PrivateFile.write(
+        directory.resolve("ca.key"), Pem.block("PRIVATE KEY", pair.getPrivate().getEncoded()));
+    PrivateFile.write(directory.resolve("ca.crt"), signed(draft, pair.getPrivate()));
+    return in(directory);
+  }
+
+  /**
+   * Writes {@code tls.key}, {@code tls.crt} and {@code ca.crt}, in the place of those that are
+   * there.
+   *
+   * @param hosts names and addresses under which it serves; none: it is a client only
+   * @return its end, which is not after the authority's
+   */
+  public Instant issue(String name, List<String> hosts, Instant until, Path into)
+      throws IOException, GeneralSecurityException {
+    certificate.checkValidity();
+    KeyPair pair = pair();
+    Instant end = Collections.min(List.of(until, certificate.getNotAfter().toInstant()));
+    KeyPurposeId[] purposes =
+        hosts.isEmpty()
+            ? new KeyPurposeId[] {KeyPurposeId.id_kp_clientAuth}
+            : new KeyPurposeId[] {KeyPurposeId.id_kp_clientAuth, KeyPurposeId.id_kp_serverAuth};
+    X509v3CertificateBuilder draft =
+        draft(
+                X500Name.getInstance(certificate.getSubjectX500Principal().getEncoded()),
+                named(name),
+                pair,
+                end)
+            .addExtension(Extension.basicConstraints, true, new BasicConstraints(false))
+            .addExtension(Extension.keyUsage, true, new KeyUsage(KeyUsage.digitalSignature))
+            .addExtension(Extension.extendedKeyUsage, false, new ExtendedKeyUsage(purposes))
+            .addExtension(
+                Extension.authorityKeyIdentifier,
+                false,
+                new JcaX509ExtensionUtils()
+                    .createAuthorityKeyIdentifier(certificate.getPublicKey()));
+    if (!hosts.isEmpty()) {
+      draft.addExtension(
+          Extension.subjectAlternativeName,
+          false,
+          new GeneralNames(hosts.stream().map(Authority::host).toArray(GeneralName[]::new)));
+    }
+    String issued = signed(draft, key);
+    PrivateFile.write(
+        into.resolve("tls.key"), Pem.block("PRIVATE KEY", pair.getPrivate().getEncoded()));
+    PrivateFile.write(into.resolve("tls.crt"), issued);
+    PrivateFile.write(into.resolve("ca.crt"), trusted);
+    return end;
+  }
+
+  /** Those of the certificate of that name in a directory, if there is one. */
+  public static List<String> hostsIn(Path directory, String name)
+      throws IOException, GeneralSecurityException {
+    Path file = directory.resolve("tls.crt");
+    if (!Files.exists(file)) {
+      return List.of();
+    }
+    X509Certificate old = Pem.certificates(Files.readString(file)).get(0);
+    return Keys.name(old).equals(name)
+        ? Stream.ofNullable(old.getSubjectAlternativeNames())
+            .flatMap(Collection::stream)
+            .map(host -> String.valueOf(host.get(1)))
+            .toList()
+        : List.of();
+  }
+
+  private static GeneralName host(String host) {
+    if (IPAddress.isValid(host)) {
+      return new GeneralName(GeneralName.iPAddress, host);
+    }
+    if (!HOST.matcher(host).matches()) {
+      throw new IllegalArgumentException(
+          "'" + host + "' is no host name or address; it has no port");
+    }
+    return new GeneralName(GeneralName.dNSName, host);
+  }
+
+  private static X500Name named(String name) {
+    return new X500NameBuilder().addRDN(BCStyle.CN, name).build();
+  }
+
+  private static KeyPair pair() throws GeneralSecurityException {
+    KeyPairGenerator generator = KeyPairGenerator.getInstance("EC");
+    generator.initialize(new ECGenParameterSpec("secp256r1"));
+    return generator.generateKeyPair();
+  }
+
+  private static X509v3CertificateBuilder draft(
+      X500Name issuer, X500Name subject, KeyPair pair, Instant until)
+      throws IOException, GeneralSecurityException {
+    return new JcaX509v3CertificateBuilder(
+            issuer,
+            new BigInteger(127, RANDOM),
+            Date.from(Instant.now().minus(BACKDATED)),
+            Date.from(until),
+            subject,
+            pair.getPublic())
+        .addExtension(
+            Extension.subjectKeyIdentifier,
+            false,
+            new JcaX509ExtensionUtils().createSubjectKeyIdentifier(pair.getPublic()));
+  }
+
+  private static String signed(X509v3CertificateBuilder draft, PrivateKey by)
+      throws IOException, GeneralSecurityException {
+    String algorithm = by.getAlgorithm().equals("RSA") ? "SHA256withRSA" : "SHA256withECDSA";
+    try {
+      return Pem.block(
+          "CERTIFICATE",
+          draft.build(new JcaContentSignerBuilder(algorithm).build(by)).getEncoded());
+    } catch (OperatorCreationException e) {
+      throw new GeneralSecurityException(e);
+    }
+  }
+}

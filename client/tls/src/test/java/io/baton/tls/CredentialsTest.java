@@ -1,0 +1,103 @@
+package io.baton.tls;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.baton.tls.authority.Authority;
+import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import org.bouncycastle.asn1.pkcs.PrivateKeyInfo;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+final class CredentialsTest {
+  private final Instant tomorrow = Instant.now().plus(Duration.ofDays(1));
+
+  private final Path own;
+  private final Authority authority;
+
+  CredentialsTest(@TempDir Path directory) throws Exception {
+    own = Files.createDirectory(directory.resolve("own"));
+    authority = Authority.create(directory.resolve("ca"), tomorrow);
+  }
+
+  private void issue(String name) throws Exception {
+    authority.issue(name, List.of(), tomorrow, own);
+  }
+
+  @Test
+  void halfARenewalChangesNothing() throws Exception {
+    issue("old");
+    Credentials credentials = Credentials.in(own);
+    String old = Files.readString(own.resolve("tls.crt"));
+    issue("new");
+    Files.writeString(own.resolve("tls.crt"), old);
+
+    assertThatThrownBy(credentials::reload).hasMessageContaining("tls.key: is not the key");
+    assertThat(credentials.keys().ownName()).isEqualTo("old");
+
+    issue("new");
+    assertThat(credentials.reload()).isTrue();
+    assertThat(credentials.keys().ownName()).isEqualTo("new");
+  }
+
+  @Test
+  void anEmptyDirectoryIsNoLeaveToSpeakPlaintext() {
+    assertThatThrownBy(() -> Credentials.in(own)).hasMessageContaining("ca.crt is missing");
+  }
+
+  @Test
+  void plaintextEndsForGoodWhenTheAuthorityComes() throws Exception {
+    Files.createFile(own.resolve("insecure"));
+    Credentials credentials = Credentials.in(own);
+    assertThat(credentials.isSecure()).isFalse();
+
+    issue("web");
+    credentials.reload();
+    Files.delete(own.resolve("ca.crt"));
+    credentials.reload();
+
+    assertThat(credentials.isSecure()).isTrue();
+  }
+
+  @Test
+  void aNameCannotSmuggleAnother() throws Exception {
+    issue("x,CN=admin");
+    assertThat(Credentials.in(own).keys().ownName()).startsWith("x\\,");
+  }
+
+  @Test
+  void keysAreReadInTheOlderFormAndAsWindowsSavesThem() throws Exception {
+    issue("web");
+    byte[] pkcs8 = Credentials.in(own).keys().key().orElseThrow().getEncoded();
+    String sec1 =
+        Pem.block("EC PRIVATE KEY", PrivateKeyInfo.getInstance(pkcs8).getPrivateKey().getOctets());
+    Files.writeString(own.resolve("tls.key"), "\uFEFF" + sec1.replace("\n", "\r\n"));
+
+    assertThat(Credentials.in(own).keys().ownName()).isEqualTo("web");
+  }
+
+  @Test
+  void aKeyIsPrivateAndARenewalKeepsWhatWasAllowed() throws Exception {
+    Path key = own.resolve("tls.key");
+    issue("web");
+    assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(key)))
+        .isEqualTo("rw-------");
+
+    Files.setPosixFilePermissions(key, PosixFilePermissions.fromString("rw-r-----"));
+    issue("web");
+    assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(key)))
+        .isEqualTo("rw-r-----");
+  }
+
+  @Test
+  void anAuthorityIsNeverOverwritten() {
+    assertThatThrownBy(() -> Authority.create(own.resolveSibling("ca"), tomorrow))
+        .isInstanceOf(FileAlreadyExistsException.class);
+  }
+}

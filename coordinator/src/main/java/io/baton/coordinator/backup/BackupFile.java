@@ -1,0 +1,139 @@
+package io.baton.coordinator.backup;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.baton.coordinator.codec.CorruptDataException;
+import io.baton.coordinator.codec.HistoryCodec;
+import io.baton.coordinator.codec.ImageCodec;
+import io.baton.coordinator.state.ClusterState;
+import io.baton.coordinator.state.Entity;
+import io.baton.coordinator.state.HistoryEvent;
+import io.baton.coordinator.state.StoredAnswer;
+import io.baton.tls.Tokens;
+import java.io.BufferedInputStream;
+import java.io.BufferedOutputStream;
+import java.io.ByteArrayInputStream;
+import java.io.DataInputStream;
+import java.io.DataOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.security.DigestOutputStream;
+import java.security.MessageDigest;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.zip.GZIPInputStream;
+import java.util.zip.GZIPOutputStream;
+
+/**
+ * The form of a backup: a line that names the format, a gzip stream, and the SHA-256 of both. The
+ * stream holds the cluster's name, a time, then entities and then events as storage encodes them,
+ * each behind its length; a length of 0 ends either list.
+ */
+public final class BackupFile {
+  private static final byte[] HEAD = "baton backup 1\n".getBytes(UTF_8);
+  private static final int CHECKSUM_BYTES = 32;
+
+  /** Where lasting events are read. */
+  interface Pages {
+    /** Some from that revision on; none: there are no more. */
+    List<HistoryEvent> from(long revision) throws IOException;
+  }
+
+  private interface Decoder<T> {
+    T decode(byte[] bytes) throws CorruptDataException;
+  }
+
+  private BackupFile() {}
+
+  /** What is kept of a state: answers to retries are void after a restore. */
+  static List<Entity> entities(ClusterState state) {
+    return state.unorderedEntities().filter(entity -> !(entity instanceof StoredAnswer)).toList();
+  }
+
+  /** Leaves the stream open. */
+  static void write(
+      OutputStream file, String clusterName, long atMillis, List<Entity> entities, Pages history)
+      throws IOException {
+    MessageDigest digest = Tokens.sha256();
+    OutputStream summed =
+        new DigestOutputStream(file, digest) {
+          @Override
+          public void close() {}
+        };
+    summed.write(HEAD);
+    try (DataOutputStream out =
+        new DataOutputStream(new BufferedOutputStream(new GZIPOutputStream(summed, 1 << 14)))) {
+      out.writeUTF(clusterName);
+      out.writeLong(atMillis);
+      for (Entity entity : entities) {
+        item(out, ImageCodec.encode(entity));
+      }
+      out.writeInt(0);
+      for (List<HistoryEvent> page = history.from(0);
+          !page.isEmpty();
+          page = history.from(page.get(page.size() - 1).revision() + 1)) {
+        for (HistoryEvent event : page) {
+          item(out, HistoryCodec.encode(event));
+        }
+      }
+      out.writeInt(0);
+    }
+    file.write(digest.digest());
+  }
+
+  private static void item(DataOutputStream out, byte[] bytes) throws IOException {
+    out.writeInt(bytes.length);
+    out.write(bytes);
+  }
+
+  /**
+   * Reads all of it.
+   *
+   * @throws IOException it is no backup, or not whole
+   */
+  public static Backup read(byte[] file) throws IOException {
+    int end = file.length - CHECKSUM_BYTES;
+    if (end < HEAD.length || !Arrays.equals(file, 0, HEAD.length, HEAD, 0, HEAD.length)) {
+      throw new CorruptDataException("is no backup of Baton, or one of a newer version");
+    }
+    MessageDigest digest = Tokens.sha256();
+    digest.update(file, 0, end);
+    if (!Arrays.equals(digest.digest(), Arrays.copyOfRange(file, end, file.length))) {
+      throw new CorruptDataException("is damaged or cut short: its checksum does not fit");
+    }
+    try (DataInputStream in =
+        new DataInputStream(
+            new BufferedInputStream(
+                new GZIPInputStream(
+                    new ByteArrayInputStream(file, HEAD.length, end - HEAD.length))))) {
+      return new Backup(
+          in.readUTF(),
+          in.readLong(),
+          state(items(in, ImageCodec::decode)),
+          items(in, HistoryCodec::decode),
+          HexFormat.of().formatHex(file, end, file.length));
+    }
+  }
+
+  private static <T> List<T> items(DataInputStream in, Decoder<T> decoder) throws IOException {
+    List<T> items = new ArrayList<>();
+    for (int length = in.readInt(); length > 0; length = in.readInt()) {
+      items.add(decoder.decode(in.readNBytes(length)));
+    }
+    return items;
+  }
+
+  private static ClusterState state(List<Entity> entities) throws CorruptDataException {
+    try {
+      ClusterState state = ClusterState.restore(entities.stream());
+      if (state.cluster().id().isEmpty()) {
+        throw new CorruptDataException("holds no cluster");
+      }
+      return state;
+    } catch (IllegalStateException e) {
+      throw new CorruptDataException("holds parts that don't fit together: " + e.getMessage());
+    }
+  }
+}

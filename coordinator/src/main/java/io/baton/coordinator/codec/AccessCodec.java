@@ -1,0 +1,78 @@
+package io.baton.coordinator.codec;
+
+import io.baton.coordinator.state.Access;
+import io.baton.coordinator.state.AccessCommand;
+import io.baton.coordinator.state.Account;
+import io.baton.coordinator.state.Command;
+import io.baton.disk.v1.AccessImage;
+import io.baton.disk.v1.LogRequest;
+import io.baton.disk.v1.StoredAccount;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/** Accounts in the image, and commands about them in the request that carries them. */
+record AccessCodec(LogRequest.Builder request)
+    implements AccessCommand.Handler<LogRequest.Builder> {
+  private static final EnumCodec<Account.Role, StoredAccount.Role> ROLE =
+      new EnumCodec<>(Account.Role.class, StoredAccount.Role.class, "ROLE_");
+
+  @Override
+  public LogRequest.Builder grant(AccessCommand.GrantAccess command) {
+    return request.setGrantAccess(stored(command.account()));
+  }
+
+  @Override
+  public LogRequest.Builder revoke(AccessCommand.RevokeAccess command) {
+    return request.setRevokeAccess(command.name());
+  }
+
+  @Override
+  public LogRequest.Builder enforce(AccessCommand.EnforceAccess command) {
+    return request.setEnforceAccess(command.enforced());
+  }
+
+  /** The command, or null: it is of another family. */
+  static @Nullable Command decode(LogRequest request) throws CorruptDataException {
+    return switch (request.getCommandCase()) {
+      case GRANT_ACCESS -> new AccessCommand.GrantAccess(account(request.getGrantAccess()));
+      case REVOKE_ACCESS -> new AccessCommand.RevokeAccess(request.getRevokeAccess());
+      case ENFORCE_ACCESS -> new AccessCommand.EnforceAccess(request.getEnforceAccess());
+      default -> null;
+    };
+  }
+
+  static Access decode(AccessImage image) throws CorruptDataException {
+    SortedMap<String, Account> accounts = new TreeMap<>();
+    for (StoredAccount stored : image.getAccountsList()) {
+      accounts.put(stored.getName(), account(stored));
+    }
+    return new Access(image.getEnforced(), accounts);
+  }
+
+  static AccessImage encode(Access access) {
+    return AccessImage.newBuilder()
+        .setEnforced(access.enforced())
+        .addAllAccounts(access.accounts().values().stream().map(AccessCodec::stored).toList())
+        .build();
+  }
+
+  private static StoredAccount stored(Account account) {
+    return StoredAccount.newBuilder()
+        .setName(account.name())
+        .setRole(ROLE.encode(account.role()))
+        .addAllGroups(account.groups())
+        .setMembers(account.members())
+        .setTokenHash(account.tokenHash())
+        .build();
+  }
+
+  private static Account account(StoredAccount stored) throws CorruptDataException {
+    return new Account(
+        stored.getName(),
+        ROLE.decode(stored.getRole()),
+        stored.getGroupsList(),
+        stored.getMembers(),
+        stored.getTokenHash());
+  }
+}

@@ -1,0 +1,64 @@
+package io.baton.coordinator.raft;
+
+import io.baton.tls.Credentials;
+import io.baton.tls.Keys;
+import java.util.List;
+import java.util.function.Supplier;
+import javax.net.ssl.SSLEngine;
+import javax.net.ssl.SSLSessionContext;
+import org.apache.ratis.thirdparty.io.grpc.netty.GrpcSslContexts;
+import org.apache.ratis.thirdparty.io.netty.buffer.ByteBufAllocator;
+import org.apache.ratis.thirdparty.io.netty.handler.ssl.ApplicationProtocolNegotiator;
+import org.apache.ratis.thirdparty.io.netty.handler.ssl.SslContext;
+import org.apache.ratis.thirdparty.io.netty.handler.ssl.SslContextBuilder;
+
+/**
+ * Gives each new connection of Ratis the present keys. Its Netty is a copy under other names, so
+ * that of {@code io.baton.tls} does not fit.
+ */
+final class RaftClientContext extends SslContext {
+  private final Supplier<SslContext> present;
+
+  RaftClientContext(Credentials credentials) {
+    present =
+        credentials.following(
+            keys -> {
+              SslContextBuilder builder =
+                  GrpcSslContexts.forClient().protocols(Keys.PROTOCOLS).trustManager(keys.trust());
+              keys.key().ifPresent(key -> builder.keyManager(key, keys.chain()));
+              return builder.build();
+            });
+    var unused = present.get(); // the first takes long
+  }
+
+  @Override
+  public boolean isClient() {
+    return true;
+  }
+
+  @Override
+  public List<String> cipherSuites() {
+    return present.get().cipherSuites();
+  }
+
+  @Override
+  @SuppressWarnings("deprecation") // gRPC asks for it
+  public ApplicationProtocolNegotiator applicationProtocolNegotiator() {
+    return present.get().applicationProtocolNegotiator();
+  }
+
+  @Override
+  public SSLEngine newEngine(ByteBufAllocator memory) {
+    return present.get().newEngine(memory);
+  }
+
+  @Override
+  public SSLEngine newEngine(ByteBufAllocator memory, String host, int port) {
+    return present.get().newEngine(memory, host, port);
+  }
+
+  @Override
+  public SSLSessionContext sessionContext() {
+    return present.get().sessionContext();
+  }
+}

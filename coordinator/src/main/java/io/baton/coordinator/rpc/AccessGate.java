@@ -1,0 +1,228 @@
+package io.baton.coordinator.rpc;
+
+import io.baton.coordinator.security.Audit;
+import io.baton.coordinator.security.ClientLimits;
+import io.baton.coordinator.security.TlsMode;
+import io.baton.coordinator.security.Trust;
+import io.baton.coordinator.state.Access;
+import io.baton.coordinator.state.Account;
+import io.baton.proto.v1.ErrorCode;
+import io.baton.proto.v1.ErrorDetail;
+import io.baton.tls.Dialer;
+import io.baton.tls.Tokens;
+import io.grpc.Attributes;
+import io.grpc.Context;
+import io.grpc.Contexts;
+import io.grpc.Grpc;
+import io.grpc.Metadata;
+import io.grpc.ServerCall;
+import io.grpc.ServerCallHandler;
+import io.grpc.ServerInterceptor;
+import io.grpc.ServerTransportFilter;
+import io.grpc.StatusRuntimeException;
+import java.net.InetSocketAddress;
+import java.security.cert.CertificateException;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Supplier;
+import javax.net.ssl.SSLSession;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Stands before every service of the API's port: finds out who calls, and counts it against its
+ * limits. A certificate is verified once a connection, as a handshake would. Thread-safe.
+ */
+public final class AccessGate extends ServerTransportFilter implements ServerInterceptor {
+  private static final Attributes.Key<Visit> VISIT = Attributes.Key.create("baton-visit");
+  private static final Context.Key<Caller> CALLER = Context.key("baton-caller");
+
+  /** Where proof is required, who has none can only be a probe. */
+  private static final int CALLS_OF_PROBES = 32;
+
+  private final Trust trust;
+  private final ClientLimits limits;
+  private final Supplier<Access> access;
+  private final Audit audit;
+  private final Quotas quotas;
+  private volatile boolean caughtUp;
+
+  /** One connection. */
+  private static final class Visit {
+    final Caller unproven;
+    volatile @Nullable Caller certified;
+    volatile boolean noted;
+
+    Visit(String address) {
+      unproven = Caller.unproven(address);
+    }
+  }
+
+  /** Judges by what {@code access} says at each moment, on any thread. */
+  public AccessGate(Trust trust, ClientLimits limits, Supplier<Access> access, Audit audit) {
+    this.trust = trust;
+    this.limits = limits;
+    this.access = access;
+    this.audit = audit;
+    this.quotas = new Quotas(limits, System::nanoTime);
+  }
+
+  /** Of a coordinator without TLS and accounts. */
+  public static AccessGate open() {
+    return new AccessGate(Trust.NONE, ClientLimits.DEFAULT, () -> Access.NONE, new Audit());
+  }
+
+  /** Who makes the call whose method runs on this thread. */
+  static Caller caller() {
+    return Objects.requireNonNull(CALLER.get());
+  }
+
+  /** What it throws ends the connection. */
+  @Override
+  public Attributes transportReady(Attributes attributes) {
+    Visit visit =
+        new Visit(
+            attributes.get(Grpc.TRANSPORT_ATTR_REMOTE_ADDR) instanceof InetSocketAddress remote
+                ? remote.getHostString()
+                : "");
+    quotas
+        .connect(visit.unproven.address())
+        .ifPresent(
+            why -> {
+              throw refused(visit.unproven, "connect", why);
+            });
+    return attributes.toBuilder().set(VISIT, visit).build();
+  }
+
+  @Override
+  public void transportTerminated(@Nullable Attributes attributes) {
+    Visit visit = attributes == null ? null : attributes.get(VISIT);
+    if (visit != null) {
+      quotas.disconnect(visit.unproven.address());
+    }
+  }
+
+  @Override
+  public <Q, A> ServerCall.Listener<Q> interceptCall(
+      ServerCall<Q, A> call, Metadata headers, ServerCallHandler<Q, A> next) {
+    String method = call.getMethodDescriptor().getFullMethodName();
+    try {
+      Caller caller = identify(call.getAttributes(), headers, method);
+      String client = caller.isProven() ? caller.name() : "@" + caller.address();
+      Optional<ErrorDetail> tooMuch =
+          quotas.begin(
+              client,
+              caller.isProven() || !trust.requiresProof() ? limits.streams() : CALLS_OF_PROBES);
+      if (tooMuch.isPresent()) {
+        throw refused(caller, method, tooMuch.get());
+      }
+      GuardedCall<Q, A> guarded = new GuardedCall<>(call, this, caller);
+      return guarded.before(
+          Contexts.interceptCall(
+              Context.current().withValue(CALLER, caller), guarded, headers, next),
+          () -> quotas.end(client));
+    } catch (StatusRuntimeException refusal) {
+      Errors.close(call, refusal);
+      return new ServerCall.Listener<>() {};
+    }
+  }
+
+  private Caller identify(Attributes connection, Metadata headers, String method) {
+    Visit visit = Objects.requireNonNull(connection.get(VISIT));
+    SSLSession tls = connection.get(Grpc.TRANSPORT_ATTR_SSL_SESSION);
+    if (!trust.credentials().isSecure() || Permissions.isOpen(method)) {
+      return visit.unproven;
+    }
+    Caller caller = tls == null ? visit.unproven : byCertificate(visit, tls, method);
+    String token = headers.get(Dialer.AUTHORIZATION);
+    if (tls != null && token != null) {
+      return byToken(visit, token, method);
+    }
+    if (!caller.isProven() && trust.requiresProof()) {
+      throw refused(caller, method, Permissions.unproven());
+    }
+    if (!caller.isProven() && trust.mode() == TlsMode.PREFER && !visit.noted) {
+      visit.noted = true;
+      audit.unproven(caller.address(), method);
+    }
+    return caller;
+  }
+
+  private Caller byCertificate(Visit visit, SSLSession tls, String method) {
+    Caller known = visit.certified;
+    if (known == null) {
+      try {
+        known =
+            trust
+                .credentials()
+                .keys()
+                .proven(tls)
+                .map(
+                    name ->
+                        new Caller(name, "", trust.isCoordinator(name), visit.unproven.address()))
+                .orElse(visit.unproven);
+      } catch (CertificateException e) {
+        throw refused(
+            visit.unproven, method, Permissions.unauthenticated(String.valueOf(e.getMessage())));
+      }
+      visit.certified = known;
+    }
+    return known;
+  }
+
+  private Caller byToken(Visit visit, String header, String method) {
+    String hash = Tokens.hash(header.substring(header.indexOf(' ') + 1));
+    Account account =
+        access()
+            .ofToken(hash)
+            .orElseThrow(
+                () ->
+                    caughtUp
+                        ? refused(visit.unproven, method, Permissions.unknownToken())
+                        : notCaughtUp());
+    return new Caller(account.name(), hash, false, visit.unproven.address());
+  }
+
+  /** This coordinator has been in step with a leader, so its accounts are not those of long ago. */
+  void caughtUp() {
+    caughtUp = true;
+  }
+
+  /** Whether access control may be on without this coordinator knowing it. */
+  boolean doubts(Caller caller) {
+    return trust.requiresProof() && !caughtUp && !caller.coordinator() && !access().enforced();
+  }
+
+  static StatusRuntimeException notCaughtUp() {
+    return Errors.of(
+        Errors.detail(
+            ErrorCode.ERROR_CODE_NOT_LEADER,
+            "",
+            "this coordinator does not know all accounts yet; nothing was done: try another one"));
+  }
+
+  /** Writes the audit line; returns what the caller is told. */
+  StatusRuntimeException refused(Caller caller, String what, ErrorDetail why) {
+    StatusRuntimeException error = Errors.of(why);
+    audit.refused(caller.words(), caller.address(), what, String.valueOf(error.getMessage()));
+    return error;
+  }
+
+  /** Writes the audit line of what history keeps without a proven name, or not at all. */
+  void allowed(Caller caller, String what) {
+    if (caller.isProven()) {
+      audit.allowed(caller.words(), caller.address(), what);
+    }
+  }
+
+  Trust trust() {
+    return trust;
+  }
+
+  ClientLimits limits() {
+    return limits;
+  }
+
+  Access access() {
+    return access.get();
+  }
+}

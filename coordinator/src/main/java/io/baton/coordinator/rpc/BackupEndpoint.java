@@ -1,0 +1,117 @@
+package io.baton.coordinator.rpc;
+
+import com.google.protobuf.ByteString;
+import io.baton.coordinator.service.Api;
+import io.baton.coordinator.service.Backups;
+import io.baton.coordinator.service.LeaderHint;
+import io.baton.coordinator.service.Refusal;
+import io.baton.proto.v1.BackupServiceGrpc;
+import io.baton.proto.v1.SaveBackupRequest;
+import io.baton.proto.v1.SaveBackupResponse;
+import io.grpc.Status;
+import io.grpc.stub.ServerCallStreamObserver;
+import io.grpc.stub.StreamObserver;
+import java.io.BufferedOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+
+/** Sends backups, a few at a time, each on a thread of its own that waits for its reader. */
+final class BackupEndpoint extends BackupServiceGrpc.BackupServiceImplBase {
+  private static final int AT_ONCE = 2;
+  private static final int PART_BYTES = 64 << 10;
+  private static final long STUCK_SECONDS = 60;
+
+  private final Api api;
+  private final CoreQueue core;
+  private final AccessGate gate;
+  private final Backups backups;
+  private final Semaphore turns = new Semaphore(AT_ONCE);
+
+  BackupEndpoint(Api api, CoreQueue core, AccessGate gate, Backups backups) {
+    this.api = api;
+    this.core = core;
+    this.gate = gate;
+    this.backups = backups;
+  }
+
+  @Override
+  public void saveBackup(SaveBackupRequest request, StreamObserver<SaveBackupResponse> out) {
+    Caller caller = AccessGate.caller();
+    Download download = new Download((ServerCallStreamObserver<SaveBackupResponse>) out);
+    if (gate.doubts(caller)) {
+      out.onError(AccessGate.notCaughtUp());
+    } else if (!core.offer(
+        () ->
+            api.read(
+                !request.getLocal(),
+                backups::freeze,
+                Answer.then(out, frozen -> begin(frozen, caller, download))))) {
+      out.onError(Errors.overloaded());
+    }
+  }
+
+  private void begin(Backups.Frozen frozen, Caller caller, Download download) {
+    if (frozen.revision() == 0) {
+      download.call.onError(Errors.of(new Refusal.NotLeader(LeaderHint.NONE)));
+    } else if (!turns.tryAcquire()) {
+      download.call.onError(Errors.overloaded());
+    } else {
+      gate.allowed(caller, "save a backup of revision " + frozen.revision());
+      Thread thread = new Thread(() -> download.send(frozen), "baton-backup-sender");
+      thread.setDaemon(true);
+      thread.start();
+    }
+  }
+
+  private final class Download extends OutputStream {
+    private final ServerCallStreamObserver<SaveBackupResponse> call;
+    private final Semaphore news = new Semaphore(0);
+    private long revision;
+
+    Download(ServerCallStreamObserver<SaveBackupResponse> call) {
+      this.call = call;
+      call.setOnReadyHandler(news::release);
+      call.setOnCancelHandler(news::release);
+    }
+
+    void send(Backups.Frozen frozen) {
+      revision = frozen.revision();
+      try {
+        OutputStream parts = new BufferedOutputStream(this, PART_BYTES);
+        frozen.writeTo(parts);
+        parts.flush();
+        call.onCompleted();
+      } catch (IOException e) {
+        call.onError(Status.UNAVAILABLE.withDescription(e.getMessage()).asRuntimeException());
+      } finally {
+        turns.release();
+      }
+    }
+
+    @Override
+    public void write(int one) throws IOException {
+      write(new byte[] {(byte) one}, 0, 1);
+    }
+
+    @Override
+    public void write(byte[] bytes, int from, int length) throws IOException {
+      try {
+        while (!call.isReady()) {
+          if (call.isCancelled() || !news.tryAcquire(STUCK_SECONDS, TimeUnit.SECONDS)) {
+            throw new IOException("the reader is gone or stuck");
+          }
+        }
+      } catch (InterruptedException e) {
+        Thread.currentThread().interrupt();
+        throw new IOException("interrupted", e);
+      }
+      call.onNext(
+          SaveBackupResponse.newBuilder()
+              .setRevision(revision)
+              .setData(ByteString.copyFrom(bytes, from, length))
+              .build());
+    }
+  }
+}

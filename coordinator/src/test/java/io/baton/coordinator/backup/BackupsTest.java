@@ -1,0 +1,88 @@
+package io.baton.coordinator.backup;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.baton.coordinator.codec.CorruptDataException;
+import io.baton.coordinator.config.BackupConfig;
+import io.baton.coordinator.rpc.FakeApi;
+import io.baton.coordinator.state.AccessCommand;
+import io.baton.coordinator.state.Account;
+import io.baton.coordinator.state.ClusterCommand;
+import io.baton.coordinator.state.GroupCommand;
+import io.baton.coordinator.state.GroupSpec;
+import io.baton.coordinator.state.HistoryEvent;
+import io.baton.coordinator.state.Request;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Arrays;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+final class BackupsTest {
+  private final FakeApi api = new FakeApi().founded();
+  private final LiveBackups backups = new LiveBackups("prod", api, Runnable::run);
+
+  private void create(String group) {
+    api.apply(Request.of(new GroupCommand.CreateGroup(group, GroupSpec.DEFAULT)));
+  }
+
+  private byte[] file() throws IOException {
+    api.apply(Request.of(new ClusterCommand.RaiseLevel(2, "0.2.0")));
+    api.apply(
+        Request.of(
+            new AccessCommand.GrantAccess(
+                new Account("web", Account.Role.AGENT, List.of("w*"), "m*", "00"))));
+    create("web");
+    ByteArrayOutputStream out = new ByteArrayOutputStream();
+    backups.freezeNow().writeTo(out);
+    return out.toByteArray();
+  }
+
+  @Test
+  void aBackupHoldsTheStateAndItsHistory() throws IOException {
+    Backup backup = BackupFile.read(file());
+
+    assertThat(backup.state().entities()).containsExactlyElementsOf(api.state.entities().toList());
+    assertThat(backup.history())
+        .extracting(HistoryEvent::type)
+        .containsExactly(HistoryEvent.Type.ACCESS_GRANTED, HistoryEvent.Type.GROUP_CREATED);
+  }
+
+  @Test
+  void everyTurnedByteAndEveryCutIsNoticed() throws IOException {
+    byte[] whole = file();
+    for (int i = 0; i < whole.length; i++) {
+      byte[] turned = whole.clone();
+      turned[i] ^= 1;
+      byte[] cut = Arrays.copyOf(whole, i);
+      assertThatThrownBy(() -> BackupFile.read(turned)).isInstanceOf(CorruptDataException.class);
+      assertThatThrownBy(() -> BackupFile.read(cut)).isInstanceOf(CorruptDataException.class);
+    }
+  }
+
+  @Test
+  void theScheduleKeepsItsNewestAndLeavesOtherFilesAlone(@TempDir Path directory)
+      throws IOException {
+    Files.createFile(directory.resolve("n1-b-19700101T000000Z.backup"));
+    try (BackupSchedule schedule =
+        new BackupSchedule(new BackupConfig(directory, Duration.ofHours(1), 2), "n1-", backups)) {
+      for (int half = 0; half <= 6; half++) {
+        create("g" + half);
+        schedule.saveIfDue(Instant.ofEpochSecond(half * 1_800L));
+      }
+      schedule.saveIfDue(Instant.ofEpochSecond(86_400));
+    }
+
+    assertThat(directory.toFile().list())
+        .containsExactlyInAnyOrder(
+            "n1-b-19700101T000000Z.backup",
+            "n1-c-19700101T020000Z.backup",
+            "n1-c-19700101T030000Z.backup");
+  }
+}

@@ -1,0 +1,104 @@
+package io.baton.jepsen;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.baton.jepsen.cluster.ClusterPlan;
+import io.baton.jepsen.cluster.Console;
+import io.baton.jepsen.cluster.LocalCluster;
+import io.baton.proto.v1.AdminServiceGrpc;
+import io.baton.proto.v1.GetStatusRequest;
+import io.baton.proto.v1.GetStatusResponse;
+import io.baton.proto.v1.Group;
+import io.baton.proto.v1.HelloRequest;
+import io.baton.tls.Credentials;
+import io.baton.tls.Dialer;
+import io.grpc.CallOptions;
+import io.grpc.ManagedChannel;
+import io.grpc.netty.shaded.io.grpc.netty.NettyChannelBuilder;
+import io.grpc.stub.ClientCalls;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** One coordinator under TLS, by the commands of the manual, through the damage of its disk. */
+@Timeout(300)
+final class SecuredRecoveryIT {
+  @AfterEach
+  void forgetCredentials() {
+    System.clearProperty(Credentials.PROPERTY);
+  }
+
+  @Test
+  void aDamagedDiskGivesAllThatStandsBeforeTheDamage() throws Exception {
+    try (LocalCluster cluster = LocalCluster.prepared(ClusterPlan.of(1))) {
+      Console console = Console.at(cluster, 0).with(Credentials.VARIABLE, "admin");
+      console.type(
+          "baton certs init; baton certs issue admin; baton certs issue coordinator-n1 --host 127.0.0.1");
+      cluster.configure(
+          0, Console.tlsFlags(cluster.directory().resolve("coordinator-n1"), "require"));
+      System.setProperty(Credentials.PROPERTY, cluster.directory().resolve("admin").toString());
+      cluster.reconnect();
+      cluster.startAll();
+      cluster.awaitServing();
+      assertRaftRefuses(cluster, Credentials.NONE);
+      assertRaftRefuses(cluster, Credentials.ofThisProcess());
+      console.type("for group in sound rotten; do baton group create $group --timeout 1m; done");
+      long before = status(cluster).getRevision();
+      cluster.kill9(0);
+      rot(cluster.dataDirectory(0));
+
+      assertThat(console.follow("recovery.md", "One disk is left"))
+          .contains("Damaged:", "1 (sound)", "every change after revision " + (before - 1));
+      cluster.startAll();
+      cluster.awaitServing();
+
+      assertThat(status(cluster).getGroupsList())
+          .extracting(Group::getName)
+          .containsExactly("sound");
+      assertThat(status(cluster).getRevision()).isGreaterThan(before + (1L << 32));
+    }
+  }
+
+  private static GetStatusResponse status(LocalCluster cluster) {
+    return cluster.admin(0, Duration.ofMinutes(1)).getStatus(GetStatusRequest.getDefaultInstance());
+  }
+
+  private static void assertRaftRefuses(LocalCluster cluster, Credentials credentials) {
+    ManagedChannel channel =
+        new Dialer(credentials).open(NettyChannelBuilder.forTarget(cluster.raftAddress(0)));
+    var vote =
+        AdminServiceGrpc.getHelloMethod().toBuilder()
+            .setFullMethodName("ratis.grpc.RaftServerProtocolService/requestVote")
+            .build();
+    try {
+      assertThatThrownBy(
+              () ->
+                  ClientCalls.blockingUnaryCall(
+                      channel, vote, CallOptions.DEFAULT, HelloRequest.getDefaultInstance()))
+          .hasMessageContaining("a coordinator's certificate");
+    } finally {
+      channel.shutdownNow();
+    }
+  }
+
+  private static void rot(Path data) throws IOException {
+    try (Stream<Path> files = Files.walk(data)) {
+      Path segment =
+          files
+              .filter(file -> file.toString().contains("log_inprogress"))
+              .findFirst()
+              .orElseThrow();
+      Files.writeString(
+          segment,
+          Files.readString(segment, StandardCharsets.ISO_8859_1).replace("rotten", "Rotten"),
+          StandardCharsets.ISO_8859_1);
+    }
+  }
+}
