@@ -242,7 +242,7 @@ write_config() {
   shift
   : >"$dir/ports"
   {
-    echo "# Made by $0; the same file for every coordinator, which is told its id by --node.id."
+    echo "# Made by $0; the same file for every coordinator, which is told its id by BATON_NODE_ID."
     echo "cluster: $cluster"
     echo "coordinators:"
     for port in "$@"; do
@@ -264,8 +264,8 @@ endpoints() {
 }
 
 start_coordinator() {
-  start "$1" env BATON_HEAP="${BATON_HEAP:-192m}" "$baton" server \
-    --config "$dir/baton.yaml" "--node.id=$1" "--node.data-dir=$dir/$1"
+  start "$1" env BATON_HEAP="${BATON_HEAP:-192m}" BATON_NODE_ID="$1" "$baton" server \
+    --config "$dir/baton.yaml" "--node.data-dir=$dir/$1"
 }
 
 is_ready() { http_ok "$(http_port "$1")" /ready; }

@@ -51,7 +51,7 @@ final class BatonNodes implements Contender {
     this.cluster = LocalCluster.prepared(plan);
   }
 
-  private static List<String> options() {
+  static List<String> options() {
     String more = System.getenv().getOrDefault("BATON_JAVA_OPTS", "").strip();
     return more.isEmpty() ? List.of() : List.of(more.split("\\s+"));
   }

@@ -4,6 +4,8 @@ import com.google.common.util.concurrent.FutureCallback;
 import com.google.common.util.concurrent.Futures;
 import com.google.common.util.concurrent.ListenableFuture;
 import com.google.common.util.concurrent.MoreExecutors;
+import io.baton.tls.Credentials;
+import io.baton.tls.Dialer;
 import io.grpc.ManagedChannel;
 import io.grpc.netty.shaded.io.grpc.netty.NettyChannelBuilder;
 import java.util.Objects;
@@ -15,7 +17,8 @@ final class Calls {
   private Calls() {}
 
   static ManagedChannel channel(String address) {
-    return NettyChannelBuilder.forTarget(address).usePlaintext().directExecutor().build();
+    return new Dialer(Credentials.ofThisProcess())
+        .open(NettyChannelBuilder.forTarget(address).directExecutor());
   }
 
   static <T> CompletableFuture<T> answer(ListenableFuture<T> call) {

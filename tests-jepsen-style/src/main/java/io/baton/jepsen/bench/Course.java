@@ -51,7 +51,8 @@ final class Course {
     }
   }
 
-  void run(Contender contender) throws InterruptedException {
+  /** The first part: the start, and what clients ask cold and warm. */
+  void runLoads(Contender contender) throws InterruptedException {
     String name = contender.name();
     written = 0;
     note(Row.START, name, startSeconds(contender));
@@ -60,6 +61,11 @@ final class Course {
       series.add(name, write(clients, MANY, options.warming()));
     }
     ask(contender, false, WATCHERS);
+  }
+
+  void run(Contender contender) throws InterruptedException {
+    String name = contender.name();
+    runLoads(contender);
     rest(contender);
     new Interruptions(contender, options, (row, figure) -> note(row, name, figure)).run();
     new Crowds(contender, options, (row, figure) -> note(row, name, figure)).run();

@@ -46,7 +46,12 @@ public final class PeersMain {
             course.run(contender);
           }
         }
-        Table table = new Table(figures, names);
+        List<String> columns = new ArrayList<>(names);
+        if (names.contains("Baton")) {
+          BatonWithTls.run(course, Objects.requireNonNull(options.homes().get("Baton")));
+          columns.add(1, BatonWithTls.NAME);
+        }
+        Table table = new Table(figures, columns);
         System.out.printf(
             "%nRound %d of %d; a thread was late by up to %.0f ms%n%n%s",
             round, options.rounds(), canary.worstMillis(), table);

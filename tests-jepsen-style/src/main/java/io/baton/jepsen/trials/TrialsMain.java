@@ -37,6 +37,9 @@ public final class TrialsMain {
               entry("peers", Peers::experiment),
               entry("supervised", Supervised::new),
               entry("addresses", Addresses::new),
+              entry("secured", Secured::new),
+              entry("restored", Restored::experiment),
+              entry("replaced", Replaced::new),
               entry("fence", Fenced::new)));
 
   private TrialsMain() {}

@@ -6,6 +6,7 @@ import io.baton.jepsen.fuzz.Target;
 import io.baton.proto.v1.AcknowledgeRequest;
 import io.baton.proto.v1.AddCoordinatorRequest;
 import io.baton.proto.v1.AgentMessage;
+import io.baton.proto.v1.ChangeAccessRequest;
 import io.baton.proto.v1.CreateGroupRequest;
 import io.baton.proto.v1.DeleteGroupRequest;
 import io.baton.proto.v1.DrainRequest;
@@ -37,6 +38,8 @@ public final class RpcTargets {
                 "SpecCodec",
                 io.baton.proto.v1.GroupSpec.getDefaultInstance(),
                 spec -> SpecCodec.decode(spec, GroupSpec.DEFAULT)),
+            Target.ofMessage(
+                "AccountCodec", ChangeAccessRequest.getDefaultInstance(), AccountCodec::command),
             Target.ofText("PageToken", text -> PageToken.parse(text).slot(), "orders", "orders/17"),
             request(
                 UpdateGroupRequest.getDefaultInstance(),

@@ -41,6 +41,9 @@ final class Decoders {
       cluster: trials
       node: {id: n1, data-dir: "~/data"}
       insecure: false
+      tls: {ca: ca.crt, cert: ~/tls.crt, key: /tls.key, mode: prefer}
+      backup: {dir: backups, interval: 1h, keep: 3}
+      limits: {rate: 1000}
       timing: {election-timeout: 300ms..600ms}
       lease: &a
         max-ttl: 60s
@@ -91,6 +94,7 @@ final class Decoders {
             stored(),
             files(),
             words(),
+            SecurityTargets.all(),
             RpcTargets.all(),
             AgentTargets.all(),
             DiskTargets.all(),

@@ -7,8 +7,10 @@ import io.baton.jepsen.cluster.ChildProcess;
 import io.baton.jepsen.cluster.ClusterPlan;
 import io.baton.jepsen.cluster.LocalCluster;
 import io.baton.jepsen.cluster.Ports;
+import io.baton.proto.v1.AccessServiceGrpc;
 import io.baton.proto.v1.AdminServiceGrpc;
 import io.baton.proto.v1.AgentMessage;
+import io.baton.proto.v1.BackupServiceGrpc;
 import io.baton.proto.v1.CreateGroupRequest;
 import io.baton.proto.v1.HelloRequest;
 import io.baton.proto.v1.Join;
@@ -100,6 +102,8 @@ final class PortFuzz {
                   AdminServiceGrpc.getServiceDescriptor(),
                   SessionServiceGrpc.getServiceDescriptor(),
                   WatchServiceGrpc.getServiceDescriptor(),
+                  AccessServiceGrpc.getServiceDescriptor(),
+                  BackupServiceGrpc.getServiceDescriptor(),
                   PeerGrpc.getServiceDescriptor(),
                   HealthGrpc.getServiceDescriptor(),
                   ServerReflectionGrpc.getServiceDescriptor()));

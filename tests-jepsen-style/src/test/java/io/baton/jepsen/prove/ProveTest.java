@@ -41,7 +41,16 @@ final class ProveTest {
     write("scripts/lib.sh", LIBRARY);
     write("scripts/prove", Files.readString(Path.of("../scripts/prove")));
     for (String check :
-        List.of("torture", "simulate", "mutants", "compat", "trials", "demo-real", "transcript")) {
+        List.of(
+            "torture",
+            "simulate",
+            "mutants",
+            "compat",
+            "trials",
+            "demo",
+            "demo-real",
+            "fuzz",
+            "transcript")) {
       write("scripts/" + check, CHECK);
     }
     write("tests-jepsen-style/mutants/quick.mutant", "# Bug.\n# rule: 1\n# catcher: simulation\n");

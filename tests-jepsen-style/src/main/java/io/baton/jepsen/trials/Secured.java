@@ -1,0 +1,109 @@
+package io.baton.jepsen.trials;
+
+import io.baton.jepsen.cluster.Await;
+import io.baton.jepsen.cluster.ClusterPlan;
+import io.baton.jepsen.cluster.Console;
+import io.baton.jepsen.cluster.LocalCluster;
+import io.baton.proto.v1.HelloRequest;
+import io.baton.tls.Credentials;
+import java.io.PrintStream;
+
+/**
+ * A cluster gets TLS, roles and then another authority, while agents work that are never restarted.
+ */
+final class Secured implements Experiment {
+  private static final String PAGE = "security.md";
+  private static final int AGENTS = 200;
+
+  /** Each step is in place everywhere before the next: files are looked at every second. */
+  private static final String OTHER_AUTHORITY =
+      """
+    all="coordinator-n1 coordinator-n2 coordinator-n3 admin crowd"
+    baton certs init --ca next
+    cp next/ca.crt next.crt
+    cat baton-ca/ca.crt >>next/ca.crt
+    for name in $all; do cp next/ca.crt $name; done
+    sleep 3
+    for name in $all; do baton certs issue $name --ca next; done
+    sleep 3
+    for name in $all; do cp next.crt $name/ca.crt; done
+    """;
+
+  @Override
+  public int run(Options options, PrintStream out) throws InterruptedException {
+    Transcript transcript = new Transcript(out);
+    try (LocalCluster cluster = LocalCluster.started(ClusterPlan.of(3))) {
+      Console console = Console.of(cluster);
+      console.type("mkdir crowd; touch crowd/insecure");
+      System.setProperty(Credentials.PROPERTY, cluster.directory().resolve("crowd").toString());
+      try (SteadyCrowd crowd = new SteadyCrowd(AGENTS, cluster.endpoints(), transcript)) {
+        try (WriteGap writes = new WriteGap(cluster.endpoints(), "plain", transcript)) {
+          console.type(
+              console.lines(PAGE, "Certificates").replaceAll("10\\.0\\.0\\.\\d", "127.0.0.1"));
+          restartAll(cluster, "accept");
+          crowd.judge("TLS is accepted", writes);
+        }
+        System.setProperty(Credentials.PROPERTY, cluster.directory().resolve("admin").toString());
+        secure(cluster, crowd, console.with(Credentials.VARIABLE, "admin"), transcript);
+        renew(cluster, crowd, console, transcript);
+      }
+    }
+    return transcript.conclude("secured");
+  }
+
+  private static void secure(
+      LocalCluster cluster, SteadyCrowd crowd, Console admin, Transcript transcript)
+      throws InterruptedException {
+    cluster.reconnect();
+    try (WriteGap writes = new WriteGap(cluster.endpoints(), "proven", transcript)) {
+      admin.type("baton certs issue crowd");
+      restartAll(cluster, "prefer");
+      restartAll(cluster, "require");
+      admin.type("baton access grant crowd agent --groups 'web-*' --members 'm*'");
+      transcript.say("%s", admin.follow(PAGE, "Roles"));
+      admin.follow(PAGE, "Tokens");
+      admin.type("! BATON_CREDENTIALS= baton groups && ! BATON_CREDENTIALS=dashboard baton groups");
+      crowd.judge("TLS is required, and roles count", writes);
+      admin.follow(PAGE, "Renewing");
+      admin.type(OTHER_AUTHORITY);
+      crowd.judge("all certificates are of another authority", writes);
+    }
+  }
+
+  /** New connections work only if those that were not restarted have read their files. */
+  private static void renew(
+      LocalCluster cluster, SteadyCrowd crowd, Console console, Transcript transcript)
+      throws InterruptedException {
+    cluster.reconnect();
+    try (WriteGap writes = new WriteGap(cluster.endpoints(), "renewed", transcript)) {
+      console.type(
+          "cp next.crt web-1/ca.crt; BATON_CREDENTIALS=web-1 baton groups 2>&1 | grep 'authority that is trusted'");
+      restartAll(cluster, "require");
+      crowd.judge("all connections are new", writes);
+    }
+  }
+
+  private static void restartAll(LocalCluster cluster, String mode) throws InterruptedException {
+    for (int i = 0; i < cluster.size(); i++) {
+      int index = i;
+      cluster.configure(
+          i, Console.tlsFlags(cluster.directory().resolve("coordinator-" + cluster.id(i)), mode));
+      var unused = cluster.terminate(i);
+      cluster.start(i);
+      cluster.awaitServing();
+      long applied =
+          cluster
+              .admin(cluster.awaitLeader(Stage.PATIENCE), Stage.PATIENCE)
+              .hello(HelloRequest.getDefaultInstance())
+              .getRevision();
+      Await.until(
+          cluster.id(i) + " to catch up",
+          Stage.PATIENCE,
+          () ->
+              cluster
+                  .localStatus(index)
+                  .filter(status -> status.getRevision() >= applied)
+                  .isPresent());
+    }
+  }
+}
