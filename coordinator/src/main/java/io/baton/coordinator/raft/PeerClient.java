@@ -94,12 +94,11 @@ final class PeerClient {
     }
   }
 
-  private interface Chunks {
+  interface Chunks {
     SnapshotChunk next() throws IOException;
   }
 
-  private static Position receive(SnapshotChunk first, Chunks chunks, Snapshots into)
-      throws IOException {
+  static Position receive(SnapshotChunk first, Chunks chunks, Snapshots into) throws IOException {
     SnapshotChunk chunk = first;
     Position position = new Position(chunk.getTerm(), chunk.getIndex());
     try (Snapshots.Incoming incoming = into.receive(position)) {

@@ -52,13 +52,13 @@ final class RepeatedEntries {
 
   private CompletableFuture<AppendEntriesReplyProto> append(AppendEntriesRequestProto request)
       throws IOException {
+    // This throws for another group, whose heartbeat Ratis would never answer.
+    RaftServer.Division division =
+        server.getDivision(ProtoUtils.toRaftGroupId(request.getServerRequest().getRaftGroupId()));
     if (request.getEntriesCount() == 0) {
       return server.appendEntriesAsync(request);
     }
-    RaftLog log =
-        server
-            .getDivision(ProtoUtils.toRaftGroupId(request.getServerRequest().getRaftGroupId()))
-            .getRaftLog();
+    RaftLog log = division.getRaftLog();
     int known = known(log, request);
     if (known == 0) {
       return server.appendEntriesAsync(request);

@@ -4,12 +4,13 @@ import io.baton.coordinator.disk.DataDirectory;
 import io.baton.coordinator.disk.DurableFiles;
 import io.baton.coordinator.disk.RefusedDirectoryException;
 import java.io.IOException;
-import java.io.StringReader;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
-import java.util.Properties;
+import java.util.OptionalLong;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -26,6 +27,8 @@ final class VoteFile {
 
   /** More elections than there can be between two copies. */
   private static final long TERMS_SKIPPED = 1_000;
+
+  private static final Pattern TERM = Pattern.compile("(?m)^term=(\\d{1,18})\\R");
 
   private final Path original;
   private final Path copy;
@@ -75,11 +78,23 @@ final class VoteFile {
               + ", which holds this coordinator's vote, is empty and has no copy. "
               + DataDirectory.rejoin());
     }
-    Properties properties = new Properties();
-    properties.load(new StringReader(Files.readString(copy)));
-    long term = Long.parseLong(properties.getProperty("term", "0")) + TERMS_SKIPPED;
+    long term =
+        TERMS_SKIPPED
+            + termIn(Files.readAllBytes(copy))
+                .orElseThrow(
+                    () ->
+                        new RefusedDirectoryException(
+                            original
+                                + ", which holds this coordinator's vote, is empty and its copy is damaged. "
+                                + DataDirectory.rejoin()));
     String restored = "term=" + term + "\nvotedFor=" + self + "\n";
     DurableFiles.write(original, restored.getBytes(StandardCharsets.UTF_8));
     LOG.warn("restored {} at term {}", original, term);
+  }
+
+  /** Empty where it names none: to guess one might be to vote twice. */
+  static OptionalLong termIn(byte[] file) {
+    Matcher term = TERM.matcher(new String(file, StandardCharsets.ISO_8859_1));
+    return term.find() ? OptionalLong.of(Long.parseLong(term.group(1))) : OptionalLong.empty();
   }
 }

@@ -1,11 +1,21 @@
 package io.baton.coordinator.raft;
 
+import com.google.protobuf.ByteString;
+import io.baton.coordinator.disk.DiskSpace;
+import io.baton.coordinator.disk.DurableFiles;
+import io.baton.coordinator.storage.RocksStore;
+import io.baton.internal.v1.SnapshotChunk;
 import io.baton.jepsen.fuzz.Target;
+import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Iterator;
 import java.util.List;
+import java.util.UUID;
 import java.util.zip.CRC32C;
 
-/** The decoder of the log's segments, for fuzzing. */
+/** The decoders of the log's files and of a snapshot's chunks, for fuzzing. */
 public final class RaftTargets {
   private RaftTargets() {}
 
@@ -17,8 +27,48 @@ public final class RaftTargets {
       sum.update(lengthAndEntry);
       segment.put(lengthAndEntry).putInt((int) sum.getValue());
     }
+    UUID group = new UUID(1, 2);
     return List.of(
+        Target.of(
+            "VoteFile",
+            m -> m.text("#Thu Jan 01\nvotedFor=n1\nterm=17\n"),
+            bytes -> VoteFile.termIn(bytes).isPresent()),
+        Target.of(
+            "CommitMark",
+            m -> m.bytes(CommitMark.encode(group, 17)),
+            bytes -> CommitMark.decode(group, bytes).isPresent()),
+        Target.ofMessage(
+                "received snapshot", SnapshotChunk.getDefaultInstance(), RaftTargets::receive)
+            .refusingWith(IOException.class)
+            .withShare(1),
         Target.of("SegmentRecords", m -> m.bytes(segment.array()), RaftTargets::isCleanOrTorn));
+  }
+
+  /** As the first chunk and, with a checksum that fits, as the content of a snapshot's files. */
+  private static void receive(SnapshotChunk chunk) throws IOException {
+    Iterator<SnapshotChunk> rest =
+        List.of(
+                file("CURRENT", ByteString.copyFromUtf8("MANIFEST-000001\n")).build(),
+                file("MANIFEST-000001", chunk.getData()).setLast(true).build())
+            .iterator();
+    Path directory = Files.createTempDirectory("baton-fuzz");
+    try (DiskSpace disk = DiskSpace.of(directory, DiskSpace.Bounds.DEFAULT);
+        RocksStore store =
+            new RocksStore(directory.resolve("store"), disk, IllegalStateException::new)) {
+      PeerClient.receive(chunk, rest::next, store);
+    } finally {
+      DurableFiles.deleteTree(directory);
+    }
+  }
+
+  private static SnapshotChunk.Builder file(String name, ByteString data) {
+    CRC32C sum = new CRC32C();
+    sum.update(data.asReadOnlyByteBuffer());
+    return SnapshotChunk.newBuilder()
+        .setFile(name)
+        .setData(data)
+        .setLastOfFile(true)
+        .setCrc32C((int) sum.getValue());
   }
 
   /** Asks what {@link SegmentCheck} asks, without a file. */

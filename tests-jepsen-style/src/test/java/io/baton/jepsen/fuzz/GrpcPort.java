@@ -115,20 +115,13 @@ final class GrpcPort implements AutoCloseable {
               Message type =
                   DynamicMessage.getDefaultInstance(
                       types.findMessageTypeByName(method.getInputType().getName()));
-              return target(type, input -> ratisTakes(path, type, input));
+              return target(type, input -> ratisTakes(path, input));
             })
         .toList();
   }
 
-  /** Ratis neither answers the heartbeat of another group, nor ends its stream. */
-  private boolean ratisTakes(String path, Message type, byte[] input) throws IOException {
-    FieldDescriptor entries = type.getDescriptorForType().findFieldByName("entries");
-    boolean heartbeat =
-        entries != null
-            && parsed(type, input)
-                .filter(sent -> sent.getRepeatedFieldCount(entries) == 0)
-                .isPresent();
-    Status status = call(path, List.of(), input, heartbeat).orElse(Status.CANCELLED);
+  private boolean ratisTakes(String path, byte[] input) throws IOException {
+    Status status = call(path, List.of(), input, false).orElseThrow();
     if (status.getCause() instanceof IOException lost) {
       throw lost;
     }
