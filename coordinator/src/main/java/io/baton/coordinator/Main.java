@@ -39,9 +39,7 @@ public final class Main {
 
   /** Runs until it is told to stop. */
   public static void main(String[] arguments) {
-    // One line a record, for what logs through java.util.logging (gRPC).
-    System.setProperty(
-        "java.util.logging.SimpleFormatter.format", "%1$tFT%1$tT.%1$tL %4$s %3$s: %5$s%n");
+    GrpcLog.bound();
     Thread.setDefaultUncaughtExceptionHandler(Main::broken);
     try {
       run(ServerArguments.parse(List.of(arguments)));

@@ -23,7 +23,7 @@ import io.baton.coordinator.raft.RatisMembership;
 import io.baton.coordinator.rpc.AccessGate;
 import io.baton.coordinator.rpc.ApiServer;
 import io.baton.coordinator.rpc.Identity;
-import io.baton.coordinator.security.Audit;
+import io.baton.coordinator.security.AuditLog;
 import io.baton.coordinator.security.Trust;
 import io.baton.coordinator.service.FaultHandler;
 import io.baton.coordinator.service.LogStatus;
@@ -35,6 +35,7 @@ import io.baton.coordinator.state.ClusterState;
 import io.baton.coordinator.state.Command;
 import io.baton.coordinator.state.FeatureLevel;
 import io.baton.coordinator.storage.RocksStore;
+import io.baton.http.PageGuard;
 import java.io.IOException;
 import java.net.BindException;
 import java.net.InetSocketAddress;
@@ -122,14 +123,17 @@ final class Server {
     CoreReads reads = new CoreReads(node, core);
     RatisMembership membership =
         resources.add(new RatisMembership(raft, directory, log, peers, reads::submit));
-    PeerService peerService = new PeerService(raft, directory, store);
+    PeerService peerService = new PeerService(raft, directory, store, trust);
 
     CoordinatorEntry own = config.own();
     ReadinessWatch readiness = resources.add(new ReadinessWatch(node, core));
-    OpsServer unused = resources.add(openOps(own.http().bind(), trust, readiness));
+    AccessGate gate = new AccessGate(trust, config.limits(), node::access, AuditLog.open());
+    PageGuard pages =
+        new PageGuard(trust.credentials(), (name, page) -> gate.greets(name), AuditLog.open());
+    OpsServer unused = resources.add(openOps(own.http().bind(), pages, readiness));
     Identity identity =
         new Identity(config.cluster(), config.node().id(), version, settings.safeTtlMillis());
-    AccessGate gate = new AccessGate(trust, config.limits(), node::access, new Audit());
+
     LiveBackups backups = new LiveBackups(config.cluster(), node, core);
     ApiServer api =
         resources.add(
@@ -213,7 +217,7 @@ final class Server {
     return StateHash.of(state.entities());
   }
 
-  private OpsServer openOps(HostPort bind, Trust trust, ReadinessWatch readiness)
+  private OpsServer openOps(HostPort bind, PageGuard pages, ReadinessWatch readiness)
       throws IOException {
     return opened(
         "HTTP",
@@ -224,7 +228,7 @@ final class Server {
                 config.cluster(),
                 config.node().id(),
                 version,
-                trust.credentials(),
+                pages,
                 readiness::obstacle));
   }
 
@@ -281,7 +285,7 @@ final class Server {
 
   private static void handOver(Node node, CoreThread core, RatisLog log) {
     core.execute(node::drain);
-    if (log.status().role() != LogStatus.Role.LEADER) {
+    if (log.status().role() != LogStatus.RaftRole.LEADER) {
       return;
     }
     LOG.info("stops, and hands leadership on");
@@ -299,7 +303,7 @@ final class Server {
   }
 
   private static boolean isLeader(RatisLog log) {
-    return log.status().role() == LogStatus.Role.LEADER;
+    return log.status().role() == LogStatus.RaftRole.LEADER;
   }
 
   private static boolean alone(RatisLog log) {

@@ -497,7 +497,7 @@ final class RaftPeer {
       }
     }
     return new LogStatus(
-        LogStatus.Role.valueOf(role.name()),
+        LogStatus.RaftRole.valueOf(role.name()),
         log.term(),
         leader == null ? "" : leader.id(),
         applied,

@@ -110,6 +110,24 @@ class ClusterClientTest {
   }
 
   @Test
+  void aGreetingFromLongAgoIsReplacedOnlyWhereNobodyCanHaveRunTheCommand() {
+    second.fails(Status.UNAVAILABLE);
+    assertThat(basesOfAStaleCommand(first)).containsExactly(3L, 17L);
+    assertThat(basesOfAStaleCommand(second)).containsExactly(3L, 3L);
+  }
+
+  private static List<Long> basesOfAStaleCommand(FakeCoordinator leader) {
+    leader.revisionUntilAsked = 3;
+    leader
+        .refuses(Status.Code.FAILED_PRECONDITION, ErrorCode.ERROR_CODE_STALE_REQUEST, "", "too old")
+        .replies(CREATED);
+    var unused = CommandRun.of("group", "create", "scheduler", "-e", leader.address());
+    return leader.requests(CreateGroupRequest.class).stream()
+        .map(request -> request.getId().getBaseRevision())
+        .toList();
+  }
+
+  @Test
   void whatHasNoIdIsNotRepeatedOnceItMayHaveHappened() {
     first.fails(Status.UNAVAILABLE).replies(AddCoordinatorResponse.getDefaultInstance());
 

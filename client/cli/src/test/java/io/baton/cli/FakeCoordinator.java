@@ -96,6 +96,9 @@ final class FakeCoordinator implements AutoCloseable {
   private volatile List<String> features = List.of("whole-specs");
   private boolean frozen;
 
+  /** What it greets with until it is asked for something else. */
+  volatile long revisionUntilAsked = 17;
+
   /** As a leader is that answers for a newer follower. */
   volatile boolean isOlderThanItSays;
 
@@ -244,7 +247,14 @@ final class FakeCoordinator implements AutoCloseable {
       if (isFrozen()) {
         return;
       }
-      observer.onNext(HelloResponse.newBuilder().setRevision(17).addAllFeatures(features).build());
+      observer.onNext(
+          HelloResponse.newBuilder()
+              .setRevision(
+                  requests.stream().allMatch(HelloRequest.class::isInstance)
+                      ? revisionUntilAsked
+                      : 17)
+              .addAllFeatures(features)
+              .build());
       observer.onCompleted();
     }
 

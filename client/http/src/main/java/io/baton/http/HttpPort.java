@@ -1,6 +1,5 @@
 package io.baton.http;
 
-import io.baton.tls.Credentials;
 import io.baton.tls.TlsOrPlain;
 import io.grpc.netty.shaded.io.netty.bootstrap.ServerBootstrap;
 import io.grpc.netty.shaded.io.netty.channel.Channel;
@@ -28,9 +27,6 @@ import java.util.function.Supplier;
  * A port for short questions, one a connection. One thread serves all, and none can keep it: a
  * connection ends with its answer, after a time, or as the oldest when there are too many, so that
  * whoever comes next is heard, however many are slow.
- *
- * <p>Where its process speaks TLS, an answer's status is for anybody, since probes and balancers
- * have no certificates, and its body for who shows one that is trusted.
  */
 public final class HttpPort implements AutoCloseable {
   /** Connections at a time. */
@@ -63,7 +59,7 @@ public final class HttpPort implements AutoCloseable {
 
   private final Duration limit;
   private final Pages pages;
-  private final Credentials credentials;
+  private final PageGuard guard;
   private final Supplier<SslContext> tls;
   private final Channel port;
 
@@ -73,10 +69,10 @@ public final class HttpPort implements AutoCloseable {
    * @param limit from the connection to its answer
    * @throws IOException it can't be bound
    */
-  public HttpPort(InetSocketAddress bind, Duration limit, Credentials credentials, Pages pages)
+  public HttpPort(InetSocketAddress bind, Duration limit, PageGuard guard, Pages pages)
       throws IOException {
-    this.credentials = credentials;
-    this.tls = credentials.following(keys -> TlsOrPlain.server(keys).build());
+    this.guard = guard;
+    this.tls = guard.credentials().following(keys -> TlsOrPlain.server(keys).build());
     this.limit = limit;
     this.pages = pages;
     ChannelFuture bound =
@@ -101,9 +97,9 @@ public final class HttpPort implements AutoCloseable {
         admit(connection);
         connection
             .pipeline()
-            .addLast(new FirstByte(credentials, tls))
+            .addLast(new FirstByte(guard.credentials(), tls))
             .addLast(new HttpServerCodec(LONGEST_LINE, LARGEST_HEADERS, LARGEST_HEADERS))
-            .addLast(new OneRequest(pages, credentials));
+            .addLast(new OneRequest(pages, guard));
       }
     };
   }

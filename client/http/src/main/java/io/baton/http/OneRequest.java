@@ -1,8 +1,8 @@
 package io.baton.http;
 
-import io.baton.tls.Credentials;
 import io.grpc.netty.shaded.io.netty.buffer.ByteBuf;
 import io.grpc.netty.shaded.io.netty.buffer.Unpooled;
+import io.grpc.netty.shaded.io.netty.channel.Channel;
 import io.grpc.netty.shaded.io.netty.channel.ChannelFutureListener;
 import io.grpc.netty.shaded.io.netty.channel.ChannelHandlerContext;
 import io.grpc.netty.shaded.io.netty.channel.SimpleChannelInboundHandler;
@@ -14,26 +14,19 @@ import io.grpc.netty.shaded.io.netty.handler.codec.http.HttpRequest;
 import io.grpc.netty.shaded.io.netty.handler.codec.http.HttpResponseStatus;
 import io.grpc.netty.shaded.io.netty.handler.codec.http.HttpVersion;
 import io.grpc.netty.shaded.io.netty.handler.codec.http.LastHttpContent;
-import io.grpc.netty.shaded.io.netty.handler.ssl.SslHandler;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
-import java.security.cert.CertificateException;
 import org.jspecify.annotations.Nullable;
 
 /** A connection's one request, which is answered once it is there as a whole. */
 final class OneRequest extends SimpleChannelInboundHandler<HttpObject> {
-  private static final String WITHHELD =
-      "{\"reason\":\"more is told to who shows a certificate\"}\n";
-  private static final HttpPort.Answer UNTRUSTED =
-      new HttpPort.Answer(403, "{\"reason\":\"the certificate has expired, or is not trusted\"}\n");
-
   private final HttpPort.Pages pages;
-  private final Credentials credentials;
+  private final PageGuard guard;
   private @Nullable HttpRequest request;
   private boolean answered;
 
-  OneRequest(HttpPort.Pages pages, Credentials credentials) {
-    this.credentials = credentials;
+  OneRequest(HttpPort.Pages pages, PageGuard guard) {
+    this.guard = guard;
     this.pages = pages;
   }
 
@@ -44,28 +37,17 @@ final class OneRequest extends SimpleChannelInboundHandler<HttpObject> {
     }
     if (part instanceof LastHttpContent && request != null && !answered) {
       answered = true;
-      HttpPort.Answer whole = answer(request);
-      send(context, credentials.isSecure() ? shown(context, whole) : whole);
+      send(context, answer(context.channel(), request));
     }
   }
 
-  private HttpPort.Answer shown(ChannelHandlerContext context, HttpPort.Answer whole) {
-    SslHandler tls = context.pipeline().get(SslHandler.class);
-    try {
-      boolean proven =
-          tls != null && credentials.keys().proven(tls.engine().getSession()).isPresent();
-      return proven ? whole : new HttpPort.Answer(whole.status(), WITHHELD);
-    } catch (CertificateException e) {
-      return UNTRUSTED;
-    }
-  }
-
-  private HttpPort.Answer answer(HttpRequest asked) {
+  private HttpPort.Answer answer(Channel connection, HttpRequest asked) {
     if (asked.decoderResult().isFailure()) {
       return HttpPort.Answer.BAD_REQUEST;
     }
     try {
-      return pages.answer(asked.method().name(), URI.create(asked.uri()));
+      URI page = URI.create(asked.uri());
+      return guard.shown(connection, page, pages.answer(asked.method().name(), page));
     } catch (IllegalArgumentException noUri) {
       return HttpPort.Answer.BAD_REQUEST;
     }

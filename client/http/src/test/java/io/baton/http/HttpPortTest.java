@@ -2,7 +2,6 @@ package io.baton.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.baton.tls.Credentials;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -35,7 +34,7 @@ class HttpPortTest {
     return new HttpPort(
         new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
         limit,
-        Credentials.NONE,
+        PageGuard.NONE,
         (method, uri) -> new HttpPort.Answer(200, method + " " + uri.getPath()));
   }
 

@@ -3,6 +3,7 @@ package io.baton.http;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.baton.tls.Audit;
 import io.baton.tls.Credentials;
 import io.baton.tls.Keys;
 import io.baton.tls.authority.Authority;
@@ -17,6 +18,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import javax.net.SocketFactory;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -25,7 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(60)
 final class HttpsTest {
   @Test
-  void theStatusIsForAnybodyAndTheBodyForATrustedCertificate(@TempDir Path directory)
+  void theStatusIsForAnybodyAndTheBodyForATrustedNameWithARole(@TempDir Path directory)
       throws Exception {
     Instant end = Instant.now().plusSeconds(3_600);
     Authority.create(directory.resolve("ca"), end)
@@ -35,11 +37,13 @@ final class HttpsTest {
     Credentials own = Credentials.in(directory.resolve("own"));
     Keys foreign = Credentials.in(directory.resolve("foreign")).keys();
 
+    List<String> audit = new CopyOnWriteArrayList<>();
+    List<String> readers = new CopyOnWriteArrayList<>(List.of("own"));
     try (HttpPort port =
         new HttpPort(
             new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
             Duration.ofMinutes(1),
-            own,
+            new PageGuard(own, (name, page) -> readers.contains(name), new Audit(audit::add)),
             (method, uri) -> new HttpPort.Answer(503, "members"))) {
       assertThat(ask(port, SocketFactory.getDefault())).contains(" 503 ").doesNotContain("members");
       assertThat(ask(port, tls(own.keys(), List.of()))).contains(" 503 ").doesNotContain("members");
@@ -47,6 +51,16 @@ final class HttpsTest {
           .contains(" 403 ")
           .doesNotContain("members");
       assertThat(ask(port, tls(own.keys(), List.of(own.keys())))).contains(" 503 ", "members");
+      assertThat(audit)
+          .singleElement()
+          .asString()
+          .contains("refused", "read /role", "authority that is trusted");
+
+      readers.clear();
+      assertThat(ask(port, tls(own.keys(), List.of(own.keys()))))
+          .contains(" 503 ", "no role")
+          .doesNotContain("members");
+      assertThat(audit.get(1)).startsWith("refused who=\"own\" from=127.0.0.1");
     }
   }
 

@@ -1,7 +1,7 @@
 package io.baton.coordinator.ops;
 
 import io.baton.http.HttpPort;
-import io.baton.tls.Credentials;
+import io.baton.http.PageGuard;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.URI;
@@ -34,13 +34,13 @@ public final class OpsServer implements AutoCloseable {
       String cluster,
       String id,
       String version,
-      Credentials credentials,
+      PageGuard guard,
       Supplier<Optional<String>> obstacle)
       throws IOException {
     this.identity =
         "\"cluster\":\"" + cluster + "\",\"id\":\"" + id + "\",\"version\":\"" + version + "\"";
     this.obstacle = obstacle;
-    this.port = new HttpPort(bind, LIMIT, credentials, this::answer);
+    this.port = new HttpPort(bind, LIMIT, guard, this::answer);
   }
 
   /** The port it listens on. */

@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
 import io.baton.coordinator.disk.DataDirectory;
 import io.baton.coordinator.disk.Marker;
+import io.baton.coordinator.security.Trust;
 import io.baton.coordinator.service.Snapshots;
 import io.baton.coordinator.state.Coordinator;
 import io.baton.internal.v1.AdmitReply;
@@ -50,6 +51,7 @@ public final class PeerService extends PeerGrpc.PeerImplBase {
   private final RaftConfig config;
   private final DataDirectory directory;
   private final Snapshots snapshots;
+  private final Trust trust;
   private final CompletableFuture<Void> admitted = new CompletableFuture<>();
   private final Executor senders =
       new ThreadPoolExecutor(
@@ -63,7 +65,8 @@ public final class PeerService extends PeerGrpc.PeerImplBase {
   private volatile Function<String, Testimony> witness = about -> Testimony.getDefaultInstance();
 
   /** A service that knows of no state yet. */
-  public PeerService(RaftConfig config, DataDirectory directory, Snapshots snapshots) {
+  public PeerService(RaftConfig config, DataDirectory directory, Snapshots snapshots, Trust trust) {
+    this.trust = trust;
     this.config = config;
     this.directory = directory;
     this.snapshots = snapshots;
@@ -115,6 +118,7 @@ public final class PeerService extends PeerGrpc.PeerImplBase {
     description
         .setClusterId(entry.clusterId())
         .setRevision(entry.revision())
+        .setRequiresTls(trust.requiresProof())
         .setBackup(directory.restoredFrom());
     Optional<Coordinator> known = entry.coordinator();
     if (known.isPresent()) {

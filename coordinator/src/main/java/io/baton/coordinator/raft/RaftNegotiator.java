@@ -1,9 +1,12 @@
 package io.baton.coordinator.raft;
 
+import com.google.common.base.Throwables;
+import io.baton.tls.Audit;
 import io.baton.tls.Credentials;
 import io.baton.tls.Keys;
 import io.baton.tls.TlsOrPlain;
 import java.util.function.Supplier;
+import javax.net.ssl.SSLException;
 import org.apache.ratis.thirdparty.io.grpc.netty.GrpcHttp2ConnectionHandler;
 import org.apache.ratis.thirdparty.io.grpc.netty.GrpcSslContexts;
 import org.apache.ratis.thirdparty.io.grpc.netty.InternalProtocolNegotiationEvent;
@@ -17,13 +20,16 @@ import org.apache.ratis.thirdparty.io.netty.channel.ChannelInboundHandlerAdapter
 import org.apache.ratis.thirdparty.io.netty.handler.ssl.ClientAuth;
 import org.apache.ratis.thirdparty.io.netty.handler.ssl.SslContext;
 import org.apache.ratis.thirdparty.io.netty.handler.ssl.SslContextBuilder;
+import org.apache.ratis.thirdparty.io.netty.handler.ssl.SslHandler;
 import org.apache.ratis.thirdparty.io.netty.util.AsciiString;
 
 /** {@link TlsOrPlain} for Ratis's copy of gRPC. Its handshake takes trusted certificates only. */
 final class RaftNegotiator implements InternalProtocolNegotiator.ProtocolNegotiator {
   private final Supplier<SslContext> tls;
+  private final Audit audit;
 
-  RaftNegotiator(Credentials credentials) {
+  RaftNegotiator(Credentials credentials, Audit audit) {
+    this.audit = audit;
     tls =
         credentials.following(
             keys ->
@@ -60,10 +66,32 @@ final class RaftNegotiator implements InternalProtocolNegotiator.ProtocolNegotia
                 : InternalProtocolNegotiators.serverPlaintext();
         context.pipeline().addAfter(context.name(), null, chosen.newHandler(grpc));
         context.fireUserEventTriggered(InternalProtocolNegotiationEvent.getDefault());
+        auditHandshake(context);
         context.fireChannelRead(bytes);
         context.pipeline().remove(this);
       }
     };
+  }
+
+  private void auditHandshake(ChannelHandlerContext context) {
+    SslHandler handler = context.pipeline().get(SslHandler.class);
+    if (handler == null) {
+      return;
+    }
+    String from = Audit.host(context.channel().remoteAddress());
+    var unused =
+        handler
+            .handshakeFuture()
+            .addListener(
+                done -> {
+                  if (done.cause() instanceof SSLException failure) {
+                    audit.refused(
+                        "",
+                        from,
+                        "connect to the Raft port",
+                        String.valueOf(Throwables.getRootCause(failure).getMessage()));
+                  }
+                });
   }
 
   @Override

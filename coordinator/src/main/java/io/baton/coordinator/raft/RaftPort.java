@@ -1,7 +1,8 @@
 package io.baton.coordinator.raft;
 
-import io.baton.coordinator.security.Audit;
+import io.baton.coordinator.security.AuditLog;
 import io.baton.coordinator.security.Trust;
+import io.baton.tls.Audit;
 import io.baton.tls.Keys;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
@@ -32,9 +33,10 @@ final class RaftPort implements ServerInterceptor {
 
   private final Runnable entriesEnded;
   private final Trust trust;
-  private final Audit audit = new Audit();
+  private final Audit audit;
 
-  private RaftPort(Trust trust, Runnable entriesEnded) {
+  private RaftPort(Trust trust, Audit audit, Runnable entriesEnded) {
+    this.audit = audit;
     this.trust = trust;
     this.entriesEnded = entriesEnded;
   }
@@ -48,14 +50,15 @@ final class RaftPort implements ServerInterceptor {
    */
   static Parameters parameters(Trust trust, BooleanSupplier follows, Runnable entriesEnded) {
     Parameters parameters = new Parameters();
+    Audit audit = AuditLog.open();
     GrpcConfigKeys.Server.setServicesCustomizer(
         parameters,
         (builder, types) -> {
           if (trust.credentials().isSecure()) {
-            builder.protocolNegotiator(new RaftNegotiator(trust.credentials()));
+            builder.protocolNegotiator(new RaftNegotiator(trust.credentials(), audit));
           }
           return builder
-              .intercept(new RaftPort(trust, entriesEnded))
+              .intercept(new RaftPort(trust, audit, entriesEnded))
               .callExecutor(new Entries(follows));
         });
     PeerTransport.dialWith(parameters, trust.outward());
@@ -84,7 +87,7 @@ final class RaftPort implements ServerInterceptor {
       String why = "this port serves only who shows a coordinator's certificate";
       audit.refused(
           name,
-          String.valueOf(call.getAttributes().get(Grpc.TRANSPORT_ATTR_REMOTE_ADDR)),
+          Audit.host(call.getAttributes().get(Grpc.TRANSPORT_ATTR_REMOTE_ADDR)),
           method.getFullMethodName(),
           why);
       call.close(Status.PERMISSION_DENIED.withDescription(why), new Metadata());

@@ -87,7 +87,12 @@ public final class RatisMembership implements Membership, AutoCloseable {
 
   @Override
   public CompletableFuture<SortedMap<String, Integer>> levels(List<Coordinator> coordinators) {
-    return new PeerLevels(config.self(), peers).of(coordinators);
+    return new PeerSurvey(config.self(), peers).levels(coordinators);
+  }
+
+  @Override
+  public CompletableFuture<List<String>> lenient(List<Coordinator> coordinators) {
+    return new PeerSurvey(config.self(), peers).lenient(coordinators);
   }
 
   private void addNow(Coordinator wanted, int level, Actor actor) throws MembershipException {
@@ -220,7 +225,7 @@ public final class RatisMembership implements Membership, AutoCloseable {
 
   private void requireLeadership() throws MembershipException {
     LogStatus status = log.status();
-    if (status.role() != LogStatus.Role.LEADER) {
+    if (status.role() != LogStatus.RaftRole.LEADER) {
       throw refused(
           Code.PRECONDITION, "", "only the leader changes members; it is " + status.leaderId());
     }

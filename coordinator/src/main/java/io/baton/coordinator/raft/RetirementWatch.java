@@ -2,22 +2,16 @@ package io.baton.coordinator.raft;
 
 import io.baton.coordinator.service.FaultHandler;
 import io.baton.coordinator.service.LogStatus;
-import io.baton.internal.v1.Description;
-import java.io.IOException;
-import java.util.Optional;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Ends a coordinator that was removed while it was down: its own log does not know, nobody talks to
  * it any more, and it would wait for a leader for ever. While it knows of none it asks the others.
  */
 final class RetirementWatch implements AutoCloseable {
-  private static final Logger LOG = LoggerFactory.getLogger(RetirementWatch.class);
   private static final long ASK_MILLIS = 2_000;
 
   private final RaftConfig config;
@@ -58,17 +52,8 @@ final class RetirementWatch implements AutoCloseable {
   private boolean removed() {
     return config.coordinators().stream()
         .filter(peer -> !peer.id().equals(config.self()))
-        .flatMap(peer -> ask(peer).stream())
+        .flatMap(peer -> peers.describe(peer.id(), peer.apiAddress()).stream())
         .anyMatch(answer -> answer.getRetired() && answer.getGroup().equals(group));
-  }
-
-  private Optional<Description> ask(RaftConfig.Addresses peer) {
-    try {
-      return Optional.of(peers.to(peer).describe(config.self()));
-    } catch (IOException e) {
-      LOG.debug("{} does not answer", peer.id(), e);
-      return Optional.empty();
-    }
   }
 
   @Override

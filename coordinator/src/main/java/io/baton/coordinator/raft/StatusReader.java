@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 final class StatusReader {
   /** While a first start still waits for the others. */
   static final LogStatus NOT_STARTED =
-      new LogStatus(LogStatus.Role.UNKNOWN, 0, "", -1, -1, -1, List.of());
+      new LogStatus(LogStatus.RaftRole.UNKNOWN, 0, "", -1, -1, -1, List.of());
 
   private StatusReader() {}
 
@@ -50,16 +50,16 @@ final class StatusReader {
         .findFirst();
   }
 
-  private static LogStatus.Role role(@Nullable RaftPeerRole role) {
+  private static LogStatus.RaftRole role(@Nullable RaftPeerRole role) {
     if (role == null) {
-      return LogStatus.Role.UNKNOWN;
+      return LogStatus.RaftRole.UNKNOWN;
     }
     return switch (role) {
-      case LEADER -> LogStatus.Role.LEADER;
-      case FOLLOWER -> LogStatus.Role.FOLLOWER;
-      case CANDIDATE -> LogStatus.Role.CANDIDATE;
-      case LISTENER -> LogStatus.Role.LISTENER;
-      case UNRECOGNIZED -> LogStatus.Role.UNKNOWN;
+      case LEADER -> LogStatus.RaftRole.LEADER;
+      case FOLLOWER -> LogStatus.RaftRole.FOLLOWER;
+      case CANDIDATE -> LogStatus.RaftRole.CANDIDATE;
+      case LISTENER -> LogStatus.RaftRole.LISTENER;
+      case UNRECOGNIZED -> LogStatus.RaftRole.UNKNOWN;
     };
   }
 

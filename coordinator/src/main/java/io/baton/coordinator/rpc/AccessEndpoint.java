@@ -1,9 +1,11 @@
 package io.baton.coordinator.rpc;
 
 import io.baton.coordinator.service.Api;
+import io.baton.coordinator.service.Membership;
 import io.baton.coordinator.service.View;
 import io.baton.coordinator.state.Access;
 import io.baton.coordinator.state.Account;
+import io.baton.coordinator.state.Coordinator;
 import io.baton.coordinator.state.Outcome;
 import io.baton.coordinator.state.Request;
 import io.baton.proto.v1.AccessServiceGrpc;
@@ -11,16 +13,24 @@ import io.baton.proto.v1.ChangeAccessRequest;
 import io.baton.proto.v1.ChangeAccessResponse;
 import io.baton.proto.v1.GetAccessRequest;
 import io.baton.proto.v1.GetAccessResponse;
+import io.baton.proto.v1.GetAudienceRequest;
+import io.baton.proto.v1.GetAudienceResponse;
 import io.grpc.stub.StreamObserver;
+import java.util.List;
 import java.util.Optional;
 
-/** Serves admins who list and change accounts. */
+/** Serves admins who list and change accounts, and agents who guard their ports by them. */
 final class AccessEndpoint extends AccessServiceGrpc.AccessServiceImplBase {
+  private static final String PLAINTEXT =
+      "roles protect nothing while a Raft port takes plaintext: set tls.mode to require everywhere first";
+
   private final Api api;
   private final CoreQueue core;
   private final AccessGate gate;
+  private final Membership membership;
 
-  AccessEndpoint(Api api, CoreQueue core, AccessGate gate) {
+  AccessEndpoint(Api api, CoreQueue core, AccessGate gate, Membership membership) {
+    this.membership = membership;
     this.api = api;
     this.core = core;
     this.gate = gate;
@@ -41,6 +51,25 @@ final class AccessEndpoint extends AccessServiceGrpc.AccessServiceImplBase {
   }
 
   @Override
+  public void getAudience(GetAudienceRequest request, StreamObserver<GetAudienceResponse> out) {
+    Caller caller = AccessGate.caller();
+    if (gate.doubts(caller)) {
+      out.onError(AccessGate.notCaughtUp());
+      return;
+    }
+    AccessIndex now = gate.index();
+    GetAudienceResponse.Builder answer =
+        GetAudienceResponse.newBuilder().setVersion(now.version() + " " + caller.name());
+    if (now.access().enforced() && !answer.getVersion().equals(request.getVersion())) {
+      List<String> groups = caller.account(now.access()).map(Account::groups).orElse(List.of());
+      answer.setEnforced(true);
+      Audiences.of(now.access(), gate.trust().coordinatorNames(), groups)
+          .forEach(account -> answer.addAccounts(AccountCodec.encode(account)));
+    }
+    Answer.send(out, answer.build());
+  }
+
+  @Override
   public void changeAccess(ChangeAccessRequest request, StreamObserver<ChangeAccessResponse> out) {
     Caller caller = AccessGate.caller();
     try {
@@ -49,37 +78,62 @@ final class AccessEndpoint extends AccessServiceGrpc.AccessServiceImplBase {
               RequestCodec.id(request.getId()),
               RequestCodec.actor(request.getActor()),
               AccountCodec.command(request));
-      Runnable submit =
-          () ->
-              api.submit(
-                  change,
-                  Answer.applied(
-                      out,
-                      applied ->
-                          Answer.send(
-                              out,
-                              ChangeAccessResponse.newBuilder()
-                                  .setRevision(applied.revision())
-                                  .build())));
       enqueue(
           out,
           () ->
               api.read(
                   true,
-                  view -> obstacle(view.state().access(), caller, request),
-                  Answer.then(
-                      out,
-                      obstacle ->
-                          obstacle.ifPresentOrElse(
-                              why ->
-                                  out.onError(
-                                      Errors.of(
-                                          new Outcome.Rejected(
-                                              Outcome.Code.PRECONDITION, "", why))),
-                              submit))));
+                  view -> look(view, caller, request),
+                  Answer.then(out, look -> decide(look, change, out))));
     } catch (InvalidRequest invalid) {
       out.onError(Errors.of(invalid));
     }
+  }
+
+  /** What the state has against a change, and the coordinators that have to require TLS for it. */
+  private record Precheck(Optional<String> obstacle, List<Coordinator> toAsk) {}
+
+  private Precheck look(View view, Caller caller, ChangeAccessRequest request) {
+    Access access = view.state().access();
+    return new Precheck(
+        obstacle(access, caller, request),
+        request.getEnforce() && !access.enforced()
+            ? view.state().coordinators().values().stream().filter(each -> !each.retired()).toList()
+            : List.of());
+  }
+
+  private void decide(Precheck look, Request change, StreamObserver<ChangeAccessResponse> out) {
+    if (look.obstacle().isPresent()) {
+      refuse(look.obstacle().get(), out);
+      return;
+    }
+    var unused =
+        membership
+            .lenient(look.toAsk())
+            .thenAcceptAsync(
+                lenient -> {
+                  if (lenient.isEmpty()) {
+                    submit(change, out);
+                  } else {
+                    refuse(PLAINTEXT + "; not so, or silent: " + String.join(", ", lenient), out);
+                  }
+                },
+                core);
+  }
+
+  private void submit(Request change, StreamObserver<ChangeAccessResponse> out) {
+    api.submit(
+        change,
+        Answer.applied(
+            out,
+            applied ->
+                Answer.send(
+                    out,
+                    ChangeAccessResponse.newBuilder().setRevision(applied.revision()).build())));
+  }
+
+  private static void refuse(String why, StreamObserver<?> out) {
+    out.onError(Errors.of(new Outcome.Rejected(Outcome.Code.PRECONDITION, "", why)));
   }
 
   /** An account that just anybody has made would outlast the time in which anybody could. */
@@ -91,8 +145,7 @@ final class AccessEndpoint extends AccessServiceGrpc.AccessServiceImplBase {
       return Optional.empty();
     }
     if (!gate.trust().requiresProof()) {
-      return Optional.of(
-          "roles protect nothing while the Raft port takes plaintext: set tls.mode to require first");
+      return Optional.of(PLAINTEXT);
     }
     boolean admin =
         caller.coordinator()

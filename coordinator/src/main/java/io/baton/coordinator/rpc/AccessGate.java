@@ -1,13 +1,13 @@
 package io.baton.coordinator.rpc;
 
-import io.baton.coordinator.security.Audit;
+import io.baton.coordinator.security.AuditLog;
 import io.baton.coordinator.security.ClientLimits;
 import io.baton.coordinator.security.TlsMode;
 import io.baton.coordinator.security.Trust;
 import io.baton.coordinator.state.Access;
-import io.baton.coordinator.state.Account;
 import io.baton.proto.v1.ErrorCode;
 import io.baton.proto.v1.ErrorDetail;
+import io.baton.tls.Audit;
 import io.baton.tls.Dialer;
 import io.baton.tls.Tokens;
 import io.grpc.Attributes;
@@ -20,7 +20,6 @@ import io.grpc.ServerCallHandler;
 import io.grpc.ServerInterceptor;
 import io.grpc.ServerTransportFilter;
 import io.grpc.StatusRuntimeException;
-import java.net.InetSocketAddress;
 import java.security.cert.CertificateException;
 import java.util.Objects;
 import java.util.Optional;
@@ -45,14 +44,17 @@ public final class AccessGate extends ServerTransportFilter implements ServerInt
   private final Audit audit;
   private final Quotas quotas;
   private volatile boolean caughtUp;
+  private volatile AccessIndex index = AccessIndex.of(Access.NONE);
 
   /** One connection. */
   private static final class Visit {
     final Caller unproven;
     volatile @Nullable Caller certified;
     volatile boolean noted;
+    final Quotas.Place place;
 
-    Visit(String address) {
+    Visit(String address, Quotas.Place place) {
+      this.place = place;
       unproven = Caller.unproven(address);
     }
   }
@@ -68,7 +70,7 @@ public final class AccessGate extends ServerTransportFilter implements ServerInt
 
   /** Of a coordinator without TLS and accounts. */
   public static AccessGate open() {
-    return new AccessGate(Trust.NONE, ClientLimits.DEFAULT, () -> Access.NONE, new Audit());
+    return new AccessGate(Trust.NONE, ClientLimits.DEFAULT, () -> Access.NONE, AuditLog.open());
   }
 
   /** Who makes the call whose method runs on this thread. */
@@ -79,17 +81,13 @@ public final class AccessGate extends ServerTransportFilter implements ServerInt
   /** What it throws ends the connection. */
   @Override
   public Attributes transportReady(Attributes attributes) {
-    Visit visit =
-        new Visit(
-            attributes.get(Grpc.TRANSPORT_ATTR_REMOTE_ADDR) instanceof InetSocketAddress remote
-                ? remote.getHostString()
-                : "");
-    quotas
-        .connect(visit.unproven.address())
-        .ifPresent(
-            why -> {
-              throw refused(visit.unproven, "connect", why);
-            });
+    String address = Audit.host(attributes.get(Grpc.TRANSPORT_ATTR_REMOTE_ADDR));
+    Quotas.Place place =
+        quotas
+            .connect(address)
+            .orElseThrow(
+                () -> refused(Caller.unproven(address), "connect", quotas.tooManyConnections()));
+    Visit visit = new Visit(address, place);
     return attributes.toBuilder().set(VISIT, visit).build();
   }
 
@@ -97,7 +95,7 @@ public final class AccessGate extends ServerTransportFilter implements ServerInt
   public void transportTerminated(@Nullable Attributes attributes) {
     Visit visit = attributes == null ? null : attributes.get(VISIT);
     if (visit != null) {
-      quotas.disconnect(visit.unproven.address());
+      visit.place.leave();
     }
   }
 
@@ -128,6 +126,9 @@ public final class AccessGate extends ServerTransportFilter implements ServerInt
 
   private Caller identify(Attributes connection, Metadata headers, String method) {
     Visit visit = Objects.requireNonNull(connection.get(VISIT));
+    if (!visit.place.isServed()) {
+      throw refused(visit.unproven, method, quotas.tooManyConnections());
+    }
     SSLSession tls = connection.get(Grpc.TRANSPORT_ATTR_SSL_SESSION);
     if (!trust.credentials().isSecure() || Permissions.isOpen(method)) {
       return visit.unproven;
@@ -171,15 +172,28 @@ public final class AccessGate extends ServerTransportFilter implements ServerInt
 
   private Caller byToken(Visit visit, String header, String method) {
     String hash = Tokens.hash(header.substring(header.indexOf(' ') + 1));
-    Account account =
-        access()
-            .ofToken(hash)
-            .orElseThrow(
-                () ->
-                    caughtUp
-                        ? refused(visit.unproven, method, Permissions.unknownToken())
-                        : notCaughtUp());
-    return new Caller(account.name(), hash, false, visit.unproven.address());
+    String name = index().namesByTokenHash().get(hash);
+    if (name == null) {
+      throw caughtUp ? refused(visit.unproven, method, Permissions.unknownToken()) : notCaughtUp();
+    }
+    return new Caller(name, hash, false, visit.unproven.address());
+  }
+
+  /** Of the present accounts. */
+  @SuppressWarnings("ReferenceEquality") // each change makes a new one, and may be among thousands
+  AccessIndex index() {
+    AccessIndex known = index;
+    Access now = access();
+    if (known.access() != now) {
+      known = AccessIndex.of(now);
+      index = known;
+    }
+    return known;
+  }
+
+  /** Whether who shows a certificate of that name may know which coordinator this is. */
+  public boolean greets(String name) {
+    return Permissions.mayGreet(access(), new Caller(name, "", trust.isCoordinator(name), ""));
   }
 
   /** This coordinator has been in step with a leader, so its accounts are not those of long ago. */

@@ -96,7 +96,7 @@ public final class ApiServer implements AutoCloseable {
             .addService(
                 gate.guard(
                     new AdminEndpoint(api, core, membership, cluster, access.limits().groups())))
-            .addService(gate.guard(new AccessEndpoint(api, core, access)))
+            .addService(gate.guard(new AccessEndpoint(api, core, access, membership)))
             .addService(gate.guard(new SessionEndpoint(api, core, access)))
             .addService(gate.guard(new WatchEndpoint(api, core)))
             .addService(gate.guard(new BackupEndpoint(api, core, access, backups)))

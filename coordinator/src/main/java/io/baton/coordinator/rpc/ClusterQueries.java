@@ -154,7 +154,7 @@ final class ClusterQueries {
       Coordinator.Builder coordinator =
           byId.computeIfAbsent(peer.id(), id -> Coordinator.newBuilder().setId(id));
       coordinator.setVoter(peer.voter()).setRaftAddress(peer.raftAddress());
-      if (log.role() == LogStatus.Role.LEADER) {
+      if (log.role() == LogStatus.RaftRole.LEADER) {
         coordinator
             .setRaftRole(role(peer))
             .setMatchIndex(Math.max(0, peer.matchIndex()))
@@ -165,7 +165,7 @@ final class ClusterQueries {
     if (self != null) {
       self.setRaftRole(log.role().name())
           .setMatchIndex(Math.max(0, log.flushedIndex()))
-          .setVoter(log.role() != LogStatus.Role.LISTENER);
+          .setVoter(log.role() != LogStatus.RaftRole.LISTENER);
     }
     return byId.values().stream().map(Coordinator.Builder::build).toList();
   }

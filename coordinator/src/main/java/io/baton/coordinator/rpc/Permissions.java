@@ -4,6 +4,7 @@ import io.baton.coordinator.state.Access;
 import io.baton.coordinator.state.Account;
 import io.baton.proto.v1.ErrorCode;
 import io.baton.proto.v1.ErrorDetail;
+import io.baton.proto.v1.HelloRequest;
 import io.baton.proto.v1.RaiseLevelRequest;
 import io.baton.proto.v1.WatchGroupRequest;
 import java.util.HashMap;
@@ -52,6 +53,7 @@ final class Permissions {
     needed.put("baton.v1.WatchService/Watch", Account.Role.VIEWER);
     needed.put("baton.v1.WatchService/WatchGroup", Account.Role.VIEWER);
     needed.put("baton.v1.SessionService/Session", Account.Role.AGENT);
+    needed.put("baton.v1.AccessService/GetAudience", Account.Role.AGENT);
     return Map.copyOf(needed);
   }
 
@@ -85,6 +87,12 @@ final class Permissions {
     return account.isEmpty() || account.get().role() == Account.Role.NONE
         ? denied(caller.name() + " has no role; an admin gives one: baton access grant")
         : byRole(caller, account.get(), method, request);
+  }
+
+  /** Whether it may know which coordinator this is. */
+  static boolean mayGreet(Access access, Caller caller) {
+    return refusal(access, true, caller, ADMIN + "Hello", HelloRequest.getDefaultInstance())
+        .isEmpty();
   }
 
   private static Optional<ErrorDetail> byRole(

@@ -11,9 +11,13 @@ import java.util.concurrent.TimeUnit;
 
 /** What each client uses of its limits now. One that uses nothing takes no memory. Thread-safe. */
 final class Quotas {
+  /** Connections of an address beyond its limit, which are kept to be told so. */
+  static final int SURPLUS = 16;
+
   private final ClientLimits limits;
   private final Ticker ticker;
   private final Map<String, Integer> connections = new HashMap<>();
+  private final Map<String, Integer> surplus = new HashMap<>();
   private final Map<String, Integer> streams = new HashMap<>();
   private final Map<String, Integer> begun = new HashMap<>();
   private long secondNanos;
@@ -24,14 +28,51 @@ final class Quotas {
     this.secondNanos = ticker.nanos();
   }
 
-  /** Counts a connection, or says why there is no room for it. */
-  synchronized Optional<ErrorDetail> connect(String address) {
-    return take(
-        connections, address, "connections", limits.connections(), "connections of one address");
+  /** What one connection takes. */
+  final class Place {
+    private final String address;
+    private volatile boolean served;
+    private boolean left;
+
+    private Place(String address, boolean served) {
+      this.address = address;
+      this.served = served;
+    }
+
+    /** One beyond the limit is, once another has left. */
+    boolean isServed() {
+      return served || moveUp();
+    }
+
+    private boolean moveUp() {
+      synchronized (Quotas.this) {
+        if (!served && !left && take(connections, address, limits.connections())) {
+          giveBack(surplus, address);
+          served = true;
+        }
+        return served;
+      }
+    }
+
+    void leave() {
+      synchronized (Quotas.this) {
+        left = true;
+        giveBack(served ? connections : surplus, address);
+      }
+    }
   }
 
-  synchronized void disconnect(String address) {
-    giveBack(connections, address);
+  /** Counts a connection; empty: there is no room even to tell it so. */
+  synchronized Optional<Place> connect(String address) {
+    boolean served = take(connections, address, limits.connections());
+    return served || take(surplus, address, SURPLUS)
+        ? Optional.of(new Place(address, served))
+        : Optional.empty();
+  }
+
+  ErrorDetail tooManyConnections() {
+    return Errors.detail(
+        reached("connections", limits.connections(), "connections of one address"));
   }
 
   /** Counts a call, or says why there is no room for it. */
@@ -41,25 +82,25 @@ final class Quotas {
       secondNanos = now;
       begun.clear();
     }
-    Optional<ErrorDetail> hasty =
-        take(begun, client, "rate", limits.rate(), "calls a second of one client");
-    return hasty.isPresent()
-        ? hasty
-        : take(streams, client, "streams", mostStreams, "open calls of one client");
+    if (!take(begun, client, limits.rate())) {
+      return Optional.of(
+          Errors.detail(reached("rate", limits.rate(), "calls a second of one client")));
+    }
+    return take(streams, client, mostStreams)
+        ? Optional.empty()
+        : Optional.of(Errors.detail(reached("streams", mostStreams, "open calls of one client")));
   }
 
   synchronized void end(String client) {
     giveBack(streams, client);
   }
 
-  private static Optional<ErrorDetail> take(
-      Map<String, Integer> counts, String whose, String limit, int most, String what) {
+  private static boolean take(Map<String, Integer> counts, String whose, int most) {
     int count = counts.getOrDefault(whose, 0);
-    if (count >= most) {
-      return Optional.of(Errors.detail(reached(limit, most, what)));
+    if (count < most) {
+      counts.put(whose, count + 1);
     }
-    counts.put(whose, count + 1);
-    return Optional.empty();
+    return count < most;
   }
 
   private static void giveBack(Map<String, Integer> counts, String whose) {

@@ -11,7 +11,7 @@ import java.util.List;
  * @param peers all others of the configuration; empty lists of a follower's knowledge are normal
  */
 public record LogStatus(
-    Role role,
+    RaftRole role,
     long term,
     String leaderId,
     long appliedIndex,
@@ -23,7 +23,7 @@ public record LogStatus(
   }
 
   /** Raft's roles. */
-  public enum Role {
+  public enum RaftRole {
     LEADER,
     FOLLOWER,
     CANDIDATE,

@@ -25,6 +25,9 @@ public interface Membership {
   /** The highest feature level that each of them knows, by id; 0 where one does not answer. */
   CompletableFuture<SortedMap<String, Integer>> levels(List<Coordinator> coordinators);
 
+  /** The ids of the others among them that do not say, within a second, that they require TLS. */
+  CompletableFuture<List<String>> lenient(List<Coordinator> coordinators);
+
   /** Why a change of membership was refused. */
   final class MembershipException extends Exception {
     private final transient io.baton.coordinator.state.Outcome.Rejected rejection;

@@ -22,7 +22,7 @@ final class StepDown {
 
   /** The reason to step down, if there is one. Ask only when {@link #suspicious}. */
   Optional<String> reason(LogStatus log) {
-    if (log.role() != LogStatus.Role.LEADER) {
+    if (log.role() != LogStatus.RaftRole.LEADER) {
       return Optional.empty();
     }
     long voters = 1 + log.peers().stream().filter(LogStatus.LogCopy::voter).count();

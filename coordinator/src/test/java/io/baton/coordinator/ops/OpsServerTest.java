@@ -6,7 +6,7 @@ import static org.awaitility.Awaitility.await;
 import io.baton.coordinator.rpc.FakeApi;
 import io.baton.coordinator.service.LeaderHint;
 import io.baton.coordinator.service.LogStatus;
-import io.baton.tls.Credentials;
+import io.baton.http.PageGuard;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -36,7 +36,7 @@ class OpsServerTest {
   @BeforeEach
   void start() throws IOException {
     InetSocketAddress bind = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
-    server = new OpsServer(bind, "prod", "n1", "1.2", Credentials.NONE, readiness::obstacle);
+    server = new OpsServer(bind, "prod", "n1", "1.2", PageGuard.NONE, readiness::obstacle);
   }
 
   @AfterEach
@@ -72,7 +72,7 @@ class OpsServerTest {
 
   private static LogStatus log(long applied, long committed) {
     return new LogStatus(
-        LogStatus.Role.FOLLOWER, 3, "n2", applied, committed, committed, List.of());
+        LogStatus.RaftRole.FOLLOWER, 3, "n2", applied, committed, committed, List.of());
   }
 
   @Test

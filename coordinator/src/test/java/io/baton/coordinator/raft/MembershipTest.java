@@ -216,7 +216,7 @@ class MembershipTest {
         .atMost(TestCluster.PATIENCE)
         .until(() -> !alone.started() && !second.started());
 
-    assertThat(alone.log.status().role()).isEqualTo(LogStatus.Role.UNKNOWN);
+    assertThat(alone.log.status().role()).isEqualTo(LogStatus.RaftRole.UNKNOWN);
     cluster.start(cluster.config("n3", listed));
     cluster.leader();
   }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.baton.coordinator.disk.DataDirectory;
+import io.baton.coordinator.security.Trust;
 import io.baton.coordinator.service.Snapshots;
 import io.baton.internal.v1.FetchSnapshotRequest;
 import io.baton.internal.v1.PeerGrpc;
@@ -51,7 +52,7 @@ class PeerServiceTest {
       directory.decide(GROUP, new TreeMap<>());
       Server server =
           Grpc.newServerBuilderForPort(0, InsecureServerCredentials.create())
-              .addService(new PeerService(config, directory, slowlyRead()))
+              .addService(new PeerService(config, directory, slowlyRead(), Trust.NONE))
               .intercept(calls)
               .build()
               .start();

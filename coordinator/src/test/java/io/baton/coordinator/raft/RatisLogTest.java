@@ -41,7 +41,7 @@ class RatisLogTest {
         .isInstanceOf(Outcome.Applied.class);
 
     LogStatus status = cluster.leader().log.status();
-    assertThat(status.role()).isEqualTo(LogStatus.Role.LEADER);
+    assertThat(status.role()).isEqualTo(LogStatus.RaftRole.LEADER);
     assertThat(status.leaderId()).isEqualTo("n1");
     assertThat(status.flushedIndex()).isGreaterThanOrEqualTo(status.appliedIndex());
   }

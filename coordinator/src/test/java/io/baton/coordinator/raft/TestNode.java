@@ -66,7 +66,7 @@ final class TestNode {
     store = new RocksStore(config.directory(), Disks.ROOMY, handler);
     replica = new Replica(store);
     peers = new PeerClients(config, Trust.NONE);
-    service = new PeerService(config, directory, store);
+    service = new PeerService(config, directory, store, Trust.NONE);
     service.serve(
         id ->
             CompletableFuture.supplyAsync(

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.baton.coordinator.backup.LiveBackups;
-import io.baton.coordinator.security.Audit;
 import io.baton.coordinator.security.ClientLimits;
 import io.baton.coordinator.security.TlsMode;
 import io.baton.coordinator.security.Trust;
@@ -21,14 +20,16 @@ import io.baton.coordinator.state.Request;
 import io.baton.coordinator.state.Wait;
 import io.baton.internal.v1.DescribeRequest;
 import io.baton.internal.v1.PeerGrpc;
+import io.baton.proto.v1.AccessServiceGrpc;
 import io.baton.proto.v1.Actor;
 import io.baton.proto.v1.AdminServiceGrpc;
 import io.baton.proto.v1.AgentMessage;
 import io.baton.proto.v1.BackupServiceGrpc;
+import io.baton.proto.v1.ChangeAccessRequest;
 import io.baton.proto.v1.CoordinatorMessage;
 import io.baton.proto.v1.CreateGroupRequest;
 import io.baton.proto.v1.ErrorCode;
-import io.baton.proto.v1.ErrorDetail;
+import io.baton.proto.v1.GetAudienceRequest;
 import io.baton.proto.v1.HelloRequest;
 import io.baton.proto.v1.Join;
 import io.baton.proto.v1.ListGroupsRequest;
@@ -40,6 +41,7 @@ import io.baton.proto.v1.SessionServiceGrpc;
 import io.baton.proto.v1.WatchGroupRequest;
 import io.baton.proto.v1.WatchRequest;
 import io.baton.proto.v1.WatchServiceGrpc;
+import io.baton.tls.Audit;
 import io.baton.tls.Credentials;
 import io.baton.tls.Dialer;
 import io.baton.tls.Tokens;
@@ -57,13 +59,11 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AfterEach;
@@ -71,10 +71,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The API's port under TLS, with real certificates and accounts. */
+/**
+ * The API's port under TLS, with real certificates and accounts. Long for its cases; each test
+ * stands alone.
+ */
 @Timeout(120)
 final class AccessGateTest {
   private final Instant tomorrow = Instant.now().plus(Duration.ofDays(1));
+  private static final int CONNECTIONS = 12;
   private static final ListGroupsRequest LIST = ListGroupsRequest.getDefaultInstance();
 
   private final Path directory;
@@ -83,6 +87,7 @@ final class AccessGateTest {
   private final Core core = new Core(Executors.newSingleThreadExecutor());
   private final List<String> audit = new CopyOnWriteArrayList<>();
   private final List<ManagedChannel> channels = new ArrayList<>();
+  private final FakeMembership membership = new FakeMembership();
   private final ApiServer server;
 
   private record Core(ExecutorService thread) implements CoreQueue {
@@ -111,9 +116,9 @@ final class AccessGateTest {
     AccessGate gate =
         new AccessGate(
             trust,
-            new ClientLimits(100, 5, 1_000, 2, 2, 1),
+            new ClientLimits(CONNECTIONS, 5, 1_000, 2, 2, 1),
             api.state::access,
-            new Audit(System::nanoTime, audit::add));
+            new Audit(audit::add));
     server =
         ApiServer.start(
             new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
@@ -121,7 +126,7 @@ final class AccessGateTest {
             gate,
             api,
             core,
-            new FakeMembership(),
+            membership,
             new LiveBackups("prod", api, core),
             () -> 1,
             state -> "",
@@ -294,18 +299,71 @@ final class AccessGateTest {
   }
 
   @Test
-  void theRateAndConnectionsAreCountedForEachClient() {
-    AtomicLong nanos = new AtomicLong();
-    Quotas quotas = new Quotas(new ClientLimits(1, 9, 1, 1, 1, 1), nanos::get);
-    assertThat(List.of(quotas.begin("a", 9), quotas.begin("b", 9), quotas.connect("a")))
-        .allMatch(Optional::isEmpty);
-    assertThat(quotas.begin("a", 9).map(ErrorDetail::getField)).contains("limits.rate");
-    assertThat(quotas.connect("a").map(ErrorDetail::getField)).contains("limits.connections");
+  void aConnectionTooManyIsToldSoUntilAnotherEnds() throws Exception {
+    Credentials viewer = token("secret");
+    for (int i = 0; i < CONNECTIONS; i++) {
+      var unused = admin(viewer).listGroups(LIST);
+    }
+    var late = admin(viewer);
+    refused("RESOURCE_EXHAUSTED", "limits.connections", () -> late.listGroups(LIST));
 
-    nanos.set(1_000_000_000);
-    quotas.disconnect("a");
+    channels.get(0).shutdownNow();
+    await()
+        .atMost(Duration.ofMinutes(1))
+        .ignoreExceptions()
+        .until(() -> late.listGroups(LIST).getGroupsCount() == 1);
+  }
 
-    assertThat(List.of(quotas.begin("a", 9), quotas.connect("a"))).allMatch(Optional::isEmpty);
+  @Test
+  void aMessageThatIsTooLargeIsToldTheLimit() throws Exception {
+    var admin = admin(issued("operator", tomorrow));
+    assertThatThrownBy(() -> admin.createGroup(create("x".repeat(ApiServer.MAX_MESSAGE_BYTES))))
+        .hasMessageStartingWith("RESOURCE_EXHAUSTED")
+        .hasMessageContaining("maximum size 262144");
+  }
+
+  @Test
+  void rolesAreNotSwitchedOnWhileAnyCoordinatorTakesPlaintext() throws Exception {
+    apply(new AccessCommand.EnforceAccess(false));
+    var access = AccessServiceGrpc.newBlockingStub(channel(issued("coordinator-n2", tomorrow)));
+    var enable =
+        ChangeAccessRequest.newBuilder()
+            .setId(create("").getId())
+            .setActor(create("").getActor())
+            .setEnforce(true)
+            .build();
+
+    membership.lenient = List.of("n3");
+    assertThatThrownBy(() -> access.changeAccess(enable)).hasMessageContainingAll("tls.mode", "n3");
+    assertThat(api.state.access().enforced()).isFalse();
+
+    membership.lenient = List.of();
+    var unused = access.changeAccess(enable);
+    assertThat(api.state.access().enforced()).isTrue();
+  }
+
+  @Test
+  void anAgentLearnsWhomToServeAndNothingOfOtherGroups() throws Exception {
+    grant("mail-*", Account.Role.AGENT, List.of("mail"), "");
+    grant("web-mailer", Account.Role.AGENT, List.of("mail"), "");
+    grant("web-old-*", Account.Role.NONE, List.of(), "");
+    var access = AccessServiceGrpc.newBlockingStub(channel(issued("web-1", tomorrow)));
+
+    var first = access.getAudience(GetAudienceRequest.getDefaultInstance());
+    assertThat(first.getAccountsList())
+        .extracting(each -> each.getName() + " " + each.getRole() + each.getTokenHash())
+        .containsExactly(
+            "coordinator-* ACCESS_ROLE_VIEWER",
+            "operator ACCESS_ROLE_VIEWER",
+            "viewer ACCESS_ROLE_VIEWER",
+            "web-mailer ACCESS_ROLE_NONE",
+            "web-old-* ACCESS_ROLE_NONE",
+            "web-* ACCESS_ROLE_AGENT");
+
+    var again = GetAudienceRequest.newBuilder().setVersion(first.getVersion()).build();
+    assertThat(access.getAudience(again).getAccountsList()).isEmpty();
+    apply(new AccessCommand.RevokeAccess("viewer"));
+    assertThat(access.getAudience(again).getAccountsList()).hasSize(5);
   }
 
   private void refused(String status, String why, ThrowingCallable call) {

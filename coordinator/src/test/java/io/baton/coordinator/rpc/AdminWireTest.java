@@ -433,13 +433,13 @@ class AdminWireTest extends AdminTest {
 
   @Test
   void whoHearsNoLeaderSaysUntilWhenItKnows() {
-    api.log = new LogStatus(LogStatus.Role.CANDIDATE, 4, "", 10, 10, 10, List.of());
+    api.log = new LogStatus(LogStatus.RaftRole.CANDIDATE, 4, "", 10, 10, 10, List.of());
     api.knownAtMillis = 7_000;
 
     GetStatusRequest local = GetStatusRequest.newBuilder().setLocal(true).build();
     assertThat(admin.getStatus(local).getKnownAtMillis()).isEqualTo(7_000);
 
-    api.log = new LogStatus(LogStatus.Role.FOLLOWER, 4, "n2", 10, 10, 10, List.of());
+    api.log = new LogStatus(LogStatus.RaftRole.FOLLOWER, 4, "n2", 10, 10, 10, List.of());
     assertThat(admin.getStatus(local).getKnownAtMillis()).isZero();
   }
 

@@ -54,7 +54,8 @@ public final class FakeApi implements Api {
 
   public volatile LeaderHint hint = LeaderHint.NONE;
   volatile long knownAtMillis;
-  public volatile LogStatus log = new LogStatus(LogStatus.Role.LEADER, 1, "n1", 1, 1, 1, List.of());
+  public volatile LogStatus log =
+      new LogStatus(LogStatus.RaftRole.LEADER, 1, "n1", 1, 1, 1, List.of());
 
   /** Refuses every command, linearizable read and stream, where set. */
   public volatile @Nullable Refusal refusal;

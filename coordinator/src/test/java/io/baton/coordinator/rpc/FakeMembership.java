@@ -16,6 +16,7 @@ final class FakeMembership implements Membership {
   final List<Coordinator> added = new CopyOnWriteArrayList<>();
   final List<String> removed = new CopyOnWriteArrayList<>();
   volatile SortedMap<String, Integer> levels = new TreeMap<>();
+  volatile List<String> lenient = List.of();
   volatile Outcome.@Nullable Rejected rejection;
 
   @Override
@@ -33,6 +34,11 @@ final class FakeMembership implements Membership {
   @Override
   public CompletableFuture<SortedMap<String, Integer>> levels(List<Coordinator> coordinators) {
     return CompletableFuture.completedFuture(levels);
+  }
+
+  @Override
+  public CompletableFuture<List<String>> lenient(List<Coordinator> coordinators) {
+    return CompletableFuture.completedFuture(lenient);
   }
 
   @SuppressWarnings("NullAway") // a CompletableFuture<Void> has no other value

@@ -15,7 +15,7 @@ final class MemoryLog implements Log {
   final List<String> stepDowns = new ArrayList<>();
   final List<String> transfers = new ArrayList<>();
   private LogStatus status =
-      new LogStatus(LogStatus.Role.LEADER, 1, "a", 0, 0, 0, List.of(peer("b", 0, 0)));
+      new LogStatus(LogStatus.RaftRole.LEADER, 1, "a", 0, 0, 0, List.of(peer("b", 0, 0)));
 
   static LogStatus.LogCopy peer(String id, long matchIndex, long silentMillis) {
     return new LogStatus.LogCopy(id, id + ":7002", true, matchIndex, silentMillis);
@@ -23,7 +23,7 @@ final class MemoryLog implements Log {
 
   /** A leader's status: its own flushed index and its peers. */
   void leads(long flushedIndex, LogStatus.LogCopy... peers) {
-    status = new LogStatus(LogStatus.Role.LEADER, 1, "a", 0, 0, flushedIndex, List.of(peers));
+    status = new LogStatus(LogStatus.RaftRole.LEADER, 1, "a", 0, 0, flushedIndex, List.of(peers));
   }
 
   @Override

@@ -111,7 +111,7 @@ class NewsTest {
 
     @Override
     public LogStatus status() {
-      return new LogStatus(LogStatus.Role.FOLLOWER, term, "n2", 0, 0, 0, List.of());
+      return new LogStatus(LogStatus.RaftRole.FOLLOWER, term, "n2", 0, 0, 0, List.of());
     }
 
     @Override

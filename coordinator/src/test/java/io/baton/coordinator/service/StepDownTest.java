@@ -12,7 +12,7 @@ final class StepDownTest {
   private final StepDown stepDown = new StepDown(600);
 
   private static LogStatus leader(long flushed, LogStatus.LogCopy... peers) {
-    return new LogStatus(LogStatus.Role.LEADER, 3, "a", 0, 0, flushed, List.of(peers));
+    return new LogStatus(LogStatus.RaftRole.LEADER, 3, "a", 0, 0, flushed, List.of(peers));
   }
 
   @Test
@@ -66,7 +66,7 @@ final class StepDownTest {
 
   @Test
   void aFollowerHasNothingToStepDownFrom() {
-    LogStatus follower = new LogStatus(LogStatus.Role.FOLLOWER, 3, "b", 0, 0, 9, List.of());
+    LogStatus follower = new LogStatus(LogStatus.RaftRole.FOLLOWER, 3, "b", 0, 0, 9, List.of());
     assertThat(stepDown.reason(follower)).isEmpty();
   }
 }

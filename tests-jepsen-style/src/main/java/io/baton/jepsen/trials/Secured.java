@@ -6,7 +6,14 @@ import io.baton.jepsen.cluster.Console;
 import io.baton.jepsen.cluster.LocalCluster;
 import io.baton.proto.v1.HelloRequest;
 import io.baton.tls.Credentials;
+import java.io.IOException;
 import java.io.PrintStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.util.List;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * A cluster gets TLS, roles and then another authority, while agents work that are never restarted.
@@ -15,19 +22,8 @@ final class Secured implements Experiment {
   private static final String PAGE = "security.md";
   private static final int AGENTS = 200;
 
-  /** Each step is in place everywhere before the next: files are looked at every second. */
-  private static final String OTHER_AUTHORITY =
-      """
-    all="coordinator-n1 coordinator-n2 coordinator-n3 admin crowd"
-    baton certs init --ca next
-    cp next/ca.crt next.crt
-    cat baton-ca/ca.crt >>next/ca.crt
-    for name in $all; do cp next/ca.crt $name; done
-    sleep 3
-    for name in $all; do baton certs issue $name --ca next; done
-    sleep 3
-    for name in $all; do cp next.crt $name/ca.crt; done
-    """;
+  private static final String FOR_ALL =
+      "for name in coordinator-n1 coordinator-n2 coordinator-n3 admin crowd; do ";
 
   @Override
   public int run(Options options, PrintStream out) throws InterruptedException {
@@ -65,8 +61,36 @@ final class Secured implements Experiment {
       admin.type("! BATON_CREDENTIALS= baton groups && ! BATON_CREDENTIALS=dashboard baton groups");
       crowd.judge("TLS is required, and roles count", writes);
       admin.follow(PAGE, "Renewing");
-      admin.type(OTHER_AUTHORITY);
+      changeAuthority(cluster, admin);
       crowd.judge("all certificates are of another authority", writes);
+    }
+  }
+
+  /** All coordinators have read each step's files before the next. */
+  private static void changeAuthority(LocalCluster cluster, Console admin)
+      throws InterruptedException {
+    admin.type(
+        "baton certs init --ca next; cp next/ca.crt next.crt; cat baton-ca/ca.crt >>next/ca.crt");
+    for (String step :
+        List.of(
+            "cp next/ca.crt $name",
+            "baton certs issue $name --ca next",
+            "cp next.crt $name/ca.crt")) {
+      long[] before =
+          IntStream.range(0, cluster.size()).mapToLong(i -> renewals(cluster, i)).toArray();
+      admin.type(FOR_ALL + step + "; done");
+      Await.until(
+          "all coordinators to read their files",
+          Stage.PATIENCE,
+          () -> IntStream.range(0, cluster.size()).allMatch(i -> renewals(cluster, i) > before[i]));
+    }
+  }
+
+  private static long renewals(LocalCluster cluster, int index) {
+    try (Stream<String> lines = Files.lines(cluster.log(index), StandardCharsets.ISO_8859_1)) {
+      return lines.filter(line -> line.contains("credentials were renewed")).count();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
     }
   }
 

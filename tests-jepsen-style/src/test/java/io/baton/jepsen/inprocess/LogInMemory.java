@@ -37,7 +37,7 @@ final class LogInMemory implements Log {
 
   @Override
   public LogStatus status() {
-    return new LogStatus(LogStatus.Role.LEADER, term, id, index, index, index, List.of());
+    return new LogStatus(LogStatus.RaftRole.LEADER, term, id, index, index, index, List.of());
   }
 
   @Override

@@ -27,4 +27,9 @@ final class NobodyElse implements Membership {
   public CompletableFuture<Void> remove(String id, boolean allowShrink, Actor actor) {
     return CompletableFuture.failedFuture(new UnsupportedOperationException("it stays alone"));
   }
+
+  @Override
+  public CompletableFuture<List<String>> lenient(List<Coordinator> coordinators) {
+    return CompletableFuture.completedFuture(List.of());
+  }
 }

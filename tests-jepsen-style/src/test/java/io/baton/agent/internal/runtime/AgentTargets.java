@@ -4,10 +4,12 @@ import io.baton.agent.internal.grpc.FromWire;
 import io.baton.jepsen.fuzz.Target;
 import io.baton.proto.v1.CoordinatorMessage;
 import io.baton.proto.v1.ErrorDetail;
+import io.baton.proto.v1.GetAudienceResponse;
 import io.baton.proto.v1.WatchGroupResponse;
 import io.grpc.Metadata;
 import io.grpc.Status;
 import java.util.List;
+import java.util.UUID;
 
 /** The agent's decoders, for fuzzing. */
 public final class AgentTargets {
@@ -15,6 +17,11 @@ public final class AgentTargets {
 
   public static List<Target> all() {
     return List.of(
+        Target.ofText(
+            "StateDirectory",
+            text -> StateDirectory.listed(text, "boot:1:2"),
+            ("\nboot:1:2 " + new UUID(1, 2) + "\n").repeat(3)),
+        Target.ofMessage("Audience", GetAudienceResponse.getDefaultInstance(), AgentTargets::judge),
         Target.ofMessage("FromWire", CoordinatorMessage.getDefaultInstance(), FromWire::message)
             .withShare(50),
         Target.ofBytes(
@@ -27,6 +34,12 @@ public final class AgentTargets {
                 "n1:7000, http://n2.test/",
                 "[::1%lo]:7000 ::1:7000")
             .refusingWith(IllegalArgumentException.class));
+  }
+
+  private static void judge(GetAudienceResponse said) {
+    Audience audience = new Audience(said.getVersion(), true, said.getAccountsList());
+    said.getAccountsList()
+        .forEach(account -> audience.mayBe(account.getName(), "orders", said.getVersion()));
   }
 
   private static void trailer(byte[] detail) {

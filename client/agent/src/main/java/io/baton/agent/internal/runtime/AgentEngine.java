@@ -12,11 +12,6 @@ import io.baton.agent.internal.protocol.Promise;
 import io.baton.agent.internal.protocol.Reading;
 import io.baton.agent.internal.protocol.StreamEnd;
 import io.baton.agent.internal.protocol.Tenure;
-import io.baton.http.HttpPort;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.net.InetSocketAddress;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
@@ -52,7 +47,6 @@ final class AgentEngine {
   private static final long SHORTEST_RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
 
   private static final int WHOLE_PERMILLE = 1_000;
-  private static final Duration HTTP_LIMIT = Duration.ofSeconds(10);
 
   private final SharedRuntime runtime;
   private final @Nullable StateDirectory directory;
@@ -65,8 +59,8 @@ final class AgentEngine {
   private final SerialLane housekeeping;
   private final Queue<BiConsumer<AgentCore, Reading>> returns = new ConcurrentLinkedQueue<>();
   private final Queue<Runnable> afterwards = new ConcurrentLinkedQueue<>();
-  private final @Nullable PeerServer peers;
-  private final @Nullable HttpPort http;
+  private final AudienceWatch audience;
+  private final MemberPorts ports;
   private final Consumer<LeaderHint> hints = this::hint;
   private Set<String> coordinators = Set.of();
   private Runnable afterInput = () -> {};
@@ -108,28 +102,14 @@ final class AgentEngine {
             new SplittableRandom(),
             outputs);
     this.alarm = runtime.watchdog().alarm(this::wake);
-    Endpoint pages = settings.http().isEmpty() ? null : Endpoint.parse(settings.http());
-    this.peers =
-        settings.peers() == null
-            ? null
-            : PeerServer.start(
-                settings.peers(), runtime.channels().credentials(), runtime.io(), this::asked);
-    this.http = pages == null ? null : openHttp(pages);
+    this.audience = new AudienceWatch(runtime, this::leader);
+    this.ports =
+        new MemberPorts(
+            settings, runtime, audience, new RolePages(seats.names(), this::look), this::asked);
   }
 
-  private HttpPort openHttp(Endpoint bind) {
-    try {
-      return new HttpPort(
-          new InetSocketAddress(bind.host(), bind.port()),
-          HTTP_LIMIT,
-          runtime.channels().credentials(),
-          new RolePages(seats.names(), this::look)::answer);
-    } catch (IOException e) {
-      if (peers != null) {
-        peers.close();
-      }
-      throw new UncheckedIOException("http: can't listen on " + bind, e);
-    }
+  private synchronized Optional<String> leader() {
+    return core.isConnected() ? Optional.of(core.streamAddress()) : Optional.empty();
   }
 
   /** What balancers want to know of a group's member. */
@@ -338,12 +318,7 @@ final class AgentEngine {
       stopped = true;
     }
     housekeeping.execute(() -> runtime.leaderWatches().forget(hints));
-    if (peers != null) {
-      peers.close();
-    }
-    if (http != null) {
-      http.close();
-    }
+    ports.close();
   }
 
   // ------------------------------------------------------------------ what other threads bring
@@ -402,6 +377,9 @@ final class AgentEngine {
     /** Under the lock. The predecessors stay listed until the last group is joined. */
     @Override
     public void joined(String group) {
+      if (audience.awaitsFirstAnswer()) {
+        housekeeping.execute(audience::ask);
+      }
       if (seats.get(group).fitness().resyncing()) {
         healthOf(group).resync();
       }

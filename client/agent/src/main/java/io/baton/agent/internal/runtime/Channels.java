@@ -91,13 +91,13 @@ class Channels implements AutoCloseable {
    * A stream to that address was silent. Where many agents find that at once, they get one new
    * connection, and not one each: the coordinator may only be busy with them.
    */
-  void distrust(String address) {
+  void distrust(String address, long now) {
     ManagedChannel channel = channels.get(address);
     if (channel == null
         || (credentials.isSecure() && channel.getState(false) == ConnectivityState.CONNECTING)) {
       return; // a handshake that begins anew on a busy machine never ends
     }
-    long now = System.nanoTime();
+
     if (distrusted.merge(address, now, (last, next) -> next - last < DISTRUST_NANOS ? last : next)
         == now) {
       connectAfresh(address);

@@ -116,7 +116,7 @@ final class Outputs implements Effects {
         () -> {
           if (stream != null && stream.number() == number) {
             closePresent();
-            channels.distrust(streamAddress);
+            channels.distrust(streamAddress, System.nanoTime());
           }
         });
   }

@@ -7,18 +7,13 @@ import io.baton.proto.v1.AgreeResponse;
 import io.baton.proto.v1.PeerServiceGrpc;
 import io.baton.tls.Credentials;
 import io.baton.tls.TlsOrPlain;
-import io.grpc.Grpc;
-import io.grpc.Metadata;
 import io.grpc.Server;
-import io.grpc.ServerCall;
-import io.grpc.ServerCallHandler;
-import io.grpc.ServerInterceptor;
 import io.grpc.Status;
 import io.grpc.stub.StreamObserver;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
-import java.security.cert.CertificateException;
+import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
@@ -41,10 +36,8 @@ final class PeerServer implements AutoCloseable {
    * @throws UncheckedIOException it can't listen there
    */
   static PeerServer start(
-      PeerSettings settings,
-      Credentials credentials,
-      Executor executor,
-      Function<Ask, Promise> core) {
+      PeerSettings settings, PeerGuard guard, Executor executor, Function<Ask, Promise> core) {
+    Credentials credentials = guard.credentials();
     if (credentials.isSecure() && !credentials.canServe()) {
       throw new IllegalArgumentException(
           "peers: other members speak TLS, so this one needs a certificate for "
@@ -57,13 +50,13 @@ final class PeerServer implements AutoCloseable {
     try {
       return new PeerServer(
           TlsOrPlain.at(new InetSocketAddress(bind.host(), bind.port()), credentials)
-              .intercept(new Proven(credentials))
+              .intercept(guard)
               .maxInboundMessageSize(LARGEST_MESSAGE_BYTES)
               .maxConcurrentCallsPerConnection(CALLS_A_CONNECTION)
               .permitKeepAliveTime(PING_SECONDS, TimeUnit.SECONDS)
               .permitKeepAliveWithoutCalls(true)
               .executor(executor)
-              .addService(new PeerEndpoint(core))
+              .addService(new PeerEndpoint(guard, core))
               .build()
               .start());
     } catch (IOException e) {
@@ -71,37 +64,22 @@ final class PeerServer implements AutoCloseable {
     }
   }
 
-  /** Once this process speaks TLS, only who shows a trusted certificate is answered. */
-  private record Proven(Credentials credentials) implements ServerInterceptor {
-    @Override
-    public <Q, A> ServerCall.Listener<Q> interceptCall(
-        ServerCall<Q, A> call, Metadata headers, ServerCallHandler<Q, A> next) {
-      String why = "a certificate is needed";
-      try {
-        if (!credentials.isSecure()
-            || credentials
-                .keys()
-                .proven(call.getAttributes().get(Grpc.TRANSPORT_ATTR_SSL_SESSION))
-                .isPresent()) {
-          return next.startCall(call, headers);
-        }
-      } catch (CertificateException e) {
-        why = String.valueOf(e.getMessage());
-      }
-      call.close(Status.UNAUTHENTICATED.withDescription(why), new Metadata());
-      return new ServerCall.Listener<>() {};
-    }
-  }
-
   private static final class PeerEndpoint extends PeerServiceGrpc.PeerServiceImplBase {
+    private final PeerGuard guard;
     private final Function<Ask, Promise> core;
 
-    PeerEndpoint(Function<Ask, Promise> core) {
+    PeerEndpoint(PeerGuard guard, Function<Ask, Promise> core) {
+      this.guard = guard;
       this.core = core;
     }
 
     @Override
     public void agree(AgreeRequest request, StreamObserver<AgreeResponse> out) {
+      Optional<Status> refusal = guard.refusal(request.getGroup(), request.getMember());
+      if (refusal.isPresent()) {
+        out.onError(refusal.get().asRuntimeException());
+        return;
+      }
       Promise promise =
           core.apply(
               new Ask(

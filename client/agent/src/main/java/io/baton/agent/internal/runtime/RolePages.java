@@ -43,10 +43,9 @@ final class RolePages {
       return new Answer(NOT_ALLOWED, "{\"error\":\"only GET, HEAD and OPTIONS\"}\n");
     }
     String path = String.valueOf(uri.getPath());
-    Optional<String> group = Optional.empty();
-    if (path.startsWith(GROUPS)) {
+    Optional<String> group = named(path);
+    if (group.isPresent()) {
       int end = path.indexOf('/', GROUPS.length());
-      group = Optional.of(path.substring(GROUPS.length(), end < 0 ? path.length() : end));
       path = end < 0 ? "/role" : path.substring(end);
     } else if (groups.size() == 1) {
       group = groups.stream().findFirst();
@@ -57,6 +56,20 @@ final class RolePages {
         .filter(groups::contains)
         .map(name -> answer(page, draining, look.apply(name)))
         .orElseGet(this::whichGroup);
+  }
+
+  /** Those that a page tells something of. */
+  Set<String> groupsOn(URI page) {
+    return named(String.valueOf(page.getPath()))
+        .filter(groups::contains)
+        .map(Set::of)
+        .orElse(groups);
+  }
+
+  private static Optional<String> named(String path) {
+    return path.startsWith(GROUPS)
+        ? Optional.of(path.substring(GROUPS.length()).split("/", 2)[0])
+        : Optional.empty();
   }
 
   private Answer whichGroup() {

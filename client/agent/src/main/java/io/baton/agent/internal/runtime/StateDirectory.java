@@ -57,7 +57,7 @@ final class StateDirectory implements AutoCloseable {
     this.file = file;
     this.lock = lock;
     this.identity = identity;
-    this.predecessors = identity.isEmpty() ? List.of() : listed();
+    this.predecessors = identity.isEmpty() ? List.of() : listed(content(), identity);
     add();
   }
 
@@ -123,9 +123,9 @@ final class StateDirectory implements AutoCloseable {
     return predecessors;
   }
 
-  private List<String> listed() throws IOException {
+  static List<String> listed(String content, String identity) {
     List<String> found = new ArrayList<>();
-    for (String line : content().split("\n", -1)) {
+    for (String line : content.split("\n", -1)) {
       String[] words = line.split(" ", -1);
       if (words.length == 2 && words[0].equals(identity) && isUuid(words[1])) {
         found.add(words[1]);

@@ -1,0 +1,119 @@
+package io.baton.agent.internal.runtime;
+
+import io.baton.agent.internal.grpc.StatusText;
+import io.baton.proto.v1.AccessServiceGrpc;
+import io.baton.proto.v1.GetAudienceRequest;
+import io.baton.proto.v1.GetAudienceResponse;
+import io.baton.tls.Credentials;
+import io.grpc.Status;
+import io.grpc.stub.StreamObserver;
+import java.util.Optional;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Keeps an agent's {@link Audience} current. The last one counts while no coordinator answers: that
+ * is when members need each other. Thread-safe.
+ */
+final class AudienceWatch implements AutoCloseable {
+  private static final long ASK_SECONDS = 2;
+  private static final long PATIENCE_SECONDS = 5;
+
+  /** Fewer in a row come with each change of the leader. */
+  private static final int FAILURES_TO_TELL = 3;
+
+  private final SharedRuntime runtime;
+  private final Supplier<Optional<String>> leader;
+  private final AtomicBoolean asking = new AtomicBoolean();
+  private volatile Audience audience = Audience.NOBODY;
+  private volatile Consumer<Audience> changed = any -> {};
+  private final AtomicInteger failures = new AtomicInteger();
+  private volatile @Nullable Future<?> timer;
+
+  /** Asks nothing yet; {@code leader} says where the agent's session is served, if it is. */
+  AudienceWatch(SharedRuntime runtime, Supplier<Optional<String>> leader) {
+    this.runtime = runtime;
+    this.leader = leader;
+  }
+
+  Audience audience() {
+    return audience;
+  }
+
+  /** While it still speaks plaintext, too: its ports are guarded from the moment that this ends. */
+  void start(Consumer<Audience> listener) {
+    changed = listener;
+    if (!runtime.channels().credentials().equals(Credentials.NONE)) {
+      timer =
+          runtime
+              .io()
+              .scheduleWithFixedDelay(this::ask, ASK_SECONDS, ASK_SECONDS, TimeUnit.SECONDS);
+    }
+  }
+
+  /** Whether it was started, and has had no answer yet. */
+  boolean awaitsFirstAnswer() {
+    return timer != null && audience.equals(Audience.NOBODY);
+  }
+
+  /** Neither blocks nor throws, which would end the timer. */
+  void ask() {
+    if (!asking.compareAndSet(false, true)) {
+      return;
+    }
+    try {
+      leader.get().ifPresentOrElse(this::askAt, () -> asking.set(false));
+    } catch (RuntimeException | Error e) {
+      asking.set(false);
+      runtime.log().warn("could not ask whom to serve", e);
+    }
+  }
+
+  private void askAt(String address) {
+    AccessServiceGrpc.newStub(runtime.channels().to(address))
+        .withDeadlineAfter(PATIENCE_SECONDS, TimeUnit.SECONDS)
+        .getAudience(
+            GetAudienceRequest.newBuilder().setVersion(audience.version()).build(),
+            new StreamObserver<>() {
+              @Override
+              public void onNext(GetAudienceResponse said) {
+                if (!said.getVersion().equals(audience.version())) {
+                  audience =
+                      new Audience(said.getVersion(), said.getEnforced(), said.getAccountsList());
+                  changed.accept(audience);
+                }
+              }
+
+              @Override
+              public void onError(Throwable failure) {
+                asking.set(false);
+                if (failures.incrementAndGet() == FAILURES_TO_TELL) {
+                  runtime
+                      .log()
+                      .warn(
+                          "is not told whom to serve at its ports: "
+                              + StatusText.ofCoordinator(Status.fromThrowable(failure)));
+                }
+              }
+
+              @Override
+              public void onCompleted() {
+                failures.set(0);
+                asking.set(false);
+              }
+            });
+  }
+
+  @Override
+  public void close() {
+    Future<?> running = timer;
+    if (running != null) {
+      running.cancel(false);
+    }
+  }
+}

@@ -1,0 +1,19 @@
+package io.baton.coordinator.rpc;
+
+import io.baton.coordinator.state.Access;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.UUID;
+
+/**
+ * What is worked out once for each change of the accounts, and not for each call.
+ *
+ * @param version no other has it, on whichever coordinator
+ */
+record AccessIndex(Access access, String version, Map<String, String> namesByTokenHash) {
+  static AccessIndex of(Access access) {
+    Map<String, String> names = new HashMap<>();
+    access.accounts().forEach((name, account) -> names.putIfAbsent(account.tokenHash(), name));
+    return new AccessIndex(access, UUID.randomUUID().toString(), names);
+  }
+}

@@ -1,0 +1,57 @@
+package io.baton.coordinator.raft;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
+import static org.awaitility.Awaitility.await;
+
+import io.baton.coordinator.security.Trust;
+import io.baton.coordinator.state.Coordinator;
+import io.baton.internal.v1.DescribeRequest;
+import io.baton.internal.v1.Description;
+import io.baton.internal.v1.PeerGrpc;
+import io.grpc.Server;
+import io.grpc.netty.shaded.io.grpc.netty.NettyServerBuilder;
+import io.grpc.stub.StreamObserver;
+import java.nio.file.Path;
+import java.util.List;
+import org.apache.ratis.util.NetUtils;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+final class PeerClientsTest {
+  @Test
+  void aPeerThatHasComeBackIsReachedByTheVeryNextCall(@TempDir Path root) throws Exception {
+    RaftConfig.Addresses peer = TestCluster.newPeer("n2");
+    RaftConfig config =
+        new TestCluster(root, TestCluster.tiny())
+            .config("n1", List.of(TestCluster.newPeer("n1"), peer));
+    List<Coordinator> all = List.of(new Coordinator("n2", "d", peer.apiAddress(), "", "", false));
+    try (PeerClients peers = new PeerClients(config, Trust.NONE)) {
+      PeerSurvey survey = new PeerSurvey("n1", peers);
+      assertThat(survey.lenient(all).join()).containsExactly("n2");
+      assertThat(peers.describe("n2", peer.apiAddress())).isEmpty();
+
+      Server server =
+          NettyServerBuilder.forAddress(NetUtils.createSocketAddr(peer.apiAddress()))
+              .addService(new Strict())
+              .build()
+              .start();
+      try {
+        // A slow machine may miss the deadline; only a remembered failure is UNAVAILABLE.
+        assertThat(String.valueOf(catchThrowable(() -> peers.to(peer).describe("n1"))))
+            .doesNotContain("UNAVAILABLE");
+        await().atMost(TestCluster.PATIENCE).until(() -> survey.lenient(all).join().isEmpty());
+      } finally {
+        server.shutdownNow();
+      }
+    }
+  }
+
+  private static final class Strict extends PeerGrpc.PeerImplBase {
+    @Override
+    public void describe(DescribeRequest request, StreamObserver<Description> answer) {
+      answer.onNext(Description.newBuilder().setRequiresTls(true).build());
+      answer.onCompleted();
+    }
+  }
+}

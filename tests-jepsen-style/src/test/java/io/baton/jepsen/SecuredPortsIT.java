@@ -1,0 +1,149 @@
+package io.baton.jepsen;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.baton.agent.Agent;
+import io.baton.jepsen.cluster.ClusterPlan;
+import io.baton.jepsen.cluster.Console;
+import io.baton.jepsen.cluster.LocalCluster;
+import io.baton.jepsen.cluster.Ports;
+import io.baton.proto.v1.AgreeRequest;
+import io.baton.proto.v1.PeerServiceGrpc;
+import io.baton.tls.Credentials;
+import io.baton.tls.Dialer;
+import io.baton.tls.Keys;
+import io.grpc.ManagedChannel;
+import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
+import io.grpc.netty.shaded.io.grpc.netty.NettyChannelBuilder;
+import io.grpc.netty.shaded.io.netty.handler.ssl.JdkSslContext;
+import io.grpc.netty.shaded.io.netty.handler.ssl.SslContextBuilder;
+import io.grpc.netty.shaded.io.netty.handler.ssl.SslProvider;
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import org.awaitility.core.ThrowingRunnable;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** The cluster's roles count at the HTTP ports, and where members ask each other. */
+@Timeout(300)
+final class SecuredPortsIT {
+  private final LocalCluster cluster = LocalCluster.prepared(ClusterPlan.of(1));
+  private final Console admin = Console.at(cluster, 0).with(Credentials.VARIABLE, "coordinator-n1");
+  private final List<String> ports =
+      Ports.free(2).stream().map(port -> "127.0.0.1:" + port).toList();
+
+  @AfterEach
+  void stop() {
+    System.clearProperty(Credentials.PROPERTY);
+    cluster.close();
+  }
+
+  @Test
+  void aTrustedCertificateOpensOnlyWhatItsRoleDoes() throws Exception {
+    start();
+    String role = ports.get(0) + "/role";
+    String ready = cluster.httpAddress(0) + "/ready";
+    System.setProperty(Credentials.PROPERTY, keys("web-1").toString());
+    try (Agent agent =
+        Agent.builder()
+            .endpoints(cluster.apiAddress(0))
+            .group("web")
+            .member("web-1")
+            .http(ports.get(0))
+            .peers(ports.get(1))
+            .start()) {
+      soon(() -> assertThat(agent.isConnected()).isTrue());
+      soon(() -> assertThat(read("stranger", role)).contains("web-1"));
+
+      admin.type("baton access enable --timeout 1m");
+      soon(() -> assertThat(read("stranger", role)).contains("no role").doesNotContain("web-1"));
+      assertThat(read("stranger", ready)).contains("no role");
+      assertThat(read("web-2", ready)).contains("n1");
+      assertThat(ask("foreign", cluster.raftAddress(0), "")).isNotEqualTo(Status.Code.OK);
+      soon(
+          () ->
+              assertThat(cluster.log(0))
+                  .content()
+                  .contains("what=\"read /ready\"", "what=\"connect to the Raft port\""));
+
+      cluster.kill9(0);
+      soon(() -> assertThat(agent.isConnected()).isFalse());
+      assertThat(read("web-2", role)).contains("web-1");
+      assertThat(ask("web-2", ports.get(1), "web-2")).isEqualTo(Status.Code.OK);
+      assertThat(ask("web-2", ports.get(1), "web-3")).isEqualTo(Status.Code.PERMISSION_DENIED);
+      assertThat(ask("stranger", ports.get(1), "stranger"))
+          .isEqualTo(Status.Code.PERMISSION_DENIED);
+      assertThat(ask("foreign", ports.get(1), "web-2")).isEqualTo(Status.Code.UNAUTHENTICATED);
+    }
+  }
+
+  private void start() throws Exception {
+    admin.type(
+        """
+        baton certs init
+        for name in coordinator-n1 web-1 web-2 stranger; do baton certs issue $name --host 127.0.0.1; done
+        baton certs init --ca other
+        baton certs issue web-2 --ca other --to foreign
+        cp baton-ca/ca.crt foreign
+        """);
+    cluster.configure(0, Console.tlsFlags(keys("coordinator-n1"), "require"));
+    System.setProperty(Credentials.PROPERTY, keys("coordinator-n1").toString());
+    cluster.reconnect();
+    cluster.startAll();
+    cluster.awaitServing();
+    admin.type(
+        "baton group create web --timeout 1m; baton access grant 'web-*' agent --groups web --timeout 1m");
+  }
+
+  private Path keys(String name) {
+    return cluster.directory().resolve(name);
+  }
+
+  private static void soon(ThrowingRunnable assertion) {
+    await().atMost(Duration.ofMinutes(1)).untilAsserted(assertion);
+  }
+
+  private String read(String name, String page) throws IOException, InterruptedException {
+    Keys keys = Credentials.in(keys(name)).keys();
+    var tls =
+        (JdkSslContext)
+            SslContextBuilder.forClient()
+                .sslProvider(SslProvider.JDK)
+                .trustManager(keys.trust())
+                .keyManager(keys.key().orElseThrow(), keys.chain())
+                .build();
+    return HttpClient.newBuilder()
+        .proxy(HttpClient.Builder.NO_PROXY)
+        .sslContext(tls.context())
+        .build()
+        .send(
+            HttpRequest.newBuilder(URI.create("https://" + page)).build(),
+            HttpResponse.BodyHandlers.ofString())
+        .body();
+  }
+
+  private Status.Code ask(String name, String address, String member) {
+    ManagedChannel channel =
+        new Dialer(Credentials.in(keys(name)))
+            .open(NettyChannelBuilder.forTarget(address).proxyDetector(target -> null));
+    try {
+      var unused =
+          PeerServiceGrpc.newBlockingStub(channel)
+              .agree(AgreeRequest.newBuilder().setGroup("web").setMember(member).build());
+      return Status.Code.OK;
+    } catch (StatusRuntimeException refusal) {
+      return refusal.getStatus().getCode();
+    } finally {
+      channel.shutdownNow();
+    }
+  }
+}
