@@ -120,6 +120,9 @@ final class PassageTest {
     former.accept().close();
     try (SocketChannel upload = SocketChannel.open(port.address());
         Socket frozen = former.accept()) {
+      // Until something has come through, a handover leads it to the next member instead.
+      upload.write(ByteBuffer.wrap(new byte[] {REQUEST}));
+      assertThat(frozen.getInputStream().read()).isEqualTo(REQUEST);
       frozen.setReceiveBufferSize(1 << 16);
       upload.configureBlocking(false);
       await().atMost(PATIENCE).until(() -> upload.write(ByteBuffer.allocate(1 << 22)) == 0);
