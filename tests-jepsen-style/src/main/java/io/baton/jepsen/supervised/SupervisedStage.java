@@ -207,11 +207,15 @@ public final class SupervisedStage implements AutoCloseable {
     return !disks.isEmpty();
   }
 
-  /** Lets nothing get to any coordinator's disk for so long. */
+  /**
+   * Lets nothing get to any coordinator's disk for so long. Returns a TTL later: a lease may still
+   * run out when the disks are back, and that is not the doing of the next harm.
+   */
   public void stall(Duration length) throws InterruptedException {
     disks.forEach(disk -> disk.fsyncDelay(PATIENCE));
     TimeUnit.NANOSECONDS.sleep(length.toNanos());
     disks.forEach(disk -> disk.fsyncDelay(Duration.ZERO));
+    TimeUnit.MILLISECONDS.sleep(ttlMillis);
   }
 
   /** Blocks until a command begins after that one. */
