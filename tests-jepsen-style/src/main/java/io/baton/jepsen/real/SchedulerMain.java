@@ -1,6 +1,7 @@
 package io.baton.jepsen.real;
 
 import com.github.kagkarlsson.scheduler.Scheduler;
+import com.github.kagkarlsson.scheduler.task.FailureHandler;
 import com.github.kagkarlsson.scheduler.task.helper.OneTimeTask;
 import com.github.kagkarlsson.scheduler.task.helper.Tasks;
 import com.sun.net.httpserver.HttpExchange;
@@ -15,6 +16,7 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.concurrent.Executors;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
  * db-scheduler behind a port: {@code POST /NAME} has a job done, once. Of Baton it knows the epoch
@@ -24,6 +26,8 @@ public final class SchedulerMain {
   private static final int ACCEPTED = 202;
   private static final int UNAVAILABLE = 503;
   private static final int THREADS = 8;
+
+  private static final AtomicBoolean FAILED_ONCE = new AtomicBoolean();
 
   private SchedulerMain() {}
 
@@ -39,7 +43,10 @@ public final class SchedulerMain {
     fence.createTable();
     fence.claim(epoch);
     OneTimeTask<Void> task =
-        Tasks.oneTime("job").execute((instance, context) -> work(fence, epoch, instance.getId()));
+        Tasks.oneTime("job")
+            // A job fails when its database restarts, and would wait for five minutes.
+            .onFailure(new FailureHandler.OnFailureRetryLater<>(Duration.ofSeconds(1)))
+            .execute((instance, context) -> work(fence, epoch, instance.getId()));
     Scheduler scheduler =
         Scheduler.create(database, task)
             .threads(THREADS)
@@ -55,6 +62,9 @@ public final class SchedulerMain {
   }
 
   private static void work(Fence fence, long epoch, String job) {
+    if (!FAILED_ONCE.getAndSet(true)) {
+      throw new IllegalStateException("on purpose: each run has jobs that are tried again");
+    }
     try {
       boolean unused =
           fence.inTransaction(
