@@ -13,6 +13,22 @@
     <neverBlock>true</neverBlock>
     <appender-ref ref="stderr" />
   </appender>
+  <!-- A queue of its own, so that no flood of other lines crowds these out. -->
+  <appender name="audit-stderr" class="ch.qos.logback.core.ConsoleAppender">
+    <target>System.err</target>
+    <encoder>
+      <pattern>%d{yyyy-MM-dd'T'HH:mm:ss.SSS'Z', UTC} %-5level audit: %msg%n</pattern>
+    </encoder>
+  </appender>
+  <appender name="audit" class="ch.qos.logback.classic.AsyncAppender">
+    <queueSize>32768</queueSize>
+    <discardingThreshold>0</discardingThreshold>
+    <neverBlock>true</neverBlock>
+    <appender-ref ref="audit-stderr" />
+  </appender>
+  <logger name="audit" additivity="false">
+    <appender-ref ref="audit" />
+  </logger>
   <logger name="org.apache.ratis" level="WARN" />
   <logger name="io.grpc" level="WARN" />
   <root level="INFO">

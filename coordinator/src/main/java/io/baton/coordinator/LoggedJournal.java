@@ -1,9 +1,13 @@
 package io.baton.coordinator;
 
+import io.baton.coordinator.logs.Timestamps;
 import io.baton.coordinator.service.Journal;
 import io.baton.coordinator.service.Ticker;
 import io.baton.coordinator.state.Cause;
 import io.baton.coordinator.state.HistoryEvent;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.StringJoiner;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -34,7 +38,8 @@ final class LoggedJournal implements Journal {
     }
     written++;
     if (written <= A_SECOND && LOG.isInfoEnabled()) {
-      LOG.info(line(event));
+      Map<String, Object> fields = fields(event);
+      LOG.atInfo().addKeyValue("change", fields).log(line(fields));
     } else if (written == A_SECOND + 1) {
       LOG.info("more changes follow at once, from rev={} on: see baton events", event.revision());
     }
@@ -45,31 +50,31 @@ final class LoggedJournal implements Journal {
     LOG.info(line);
   }
 
-  static String line(HistoryEvent event) {
-    StringBuilder line = new StringBuilder("event=" + event.type() + " rev=" + event.revision());
-    pair(line, "group", event.group());
-    if (event.epoch() != 0) {
-      pair(line, "slot", Integer.toString(event.slot()));
-    }
-    pair(line, "member", event.member());
-    pair(line, "epoch", number(event.epoch()));
-    pair(line, "session", number(event.session()));
+  /** What it has, in the order of a line. Its time is the leader's, and the same in every log. */
+  static Map<String, Object> fields(HistoryEvent event) {
+    Map<String, Object> fields = new LinkedHashMap<>();
+    fields.put("event", event.type().name());
+    fields.put("rev", event.revision());
+    fields.put("group", event.group());
+    fields.put("slot", event.epoch() == 0 ? "" : event.slot());
+    fields.put("member", event.member());
+    fields.put("epoch", event.epoch() == 0 ? "" : event.epoch());
+    fields.put("session", event.session() == 0 ? "" : event.session());
     Cause cause = event.cause();
-    pair(line, "cause", cause == null ? "" : cause.name());
-    event.details().forEach((name, value) -> pair(line, name, value));
-    pair(line, "actor", event.actor().name());
-    pair(line, "reason", event.actor().reason());
+    fields.put("cause", cause == null ? "" : cause.name());
+    fields.values().removeIf(""::equals);
+    event.details().forEach(fields::putIfAbsent);
+    fields.put("actor", event.actor().name());
+    fields.put("reason", event.actor().reason());
+    fields.put("at", event.atMillis() == 0 ? "" : Timestamps.of(event.atMillis()));
+    fields.values().removeIf(""::equals);
+    return fields;
+  }
+
+  static String line(Map<String, Object> fields) {
+    StringJoiner line = new StringJoiner(" ");
+    fields.forEach((name, value) -> line.add(name + "=" + quoted(value.toString())));
     return line.toString();
-  }
-
-  private static String number(long number) {
-    return number == 0 ? "" : Long.toString(number);
-  }
-
-  private static void pair(StringBuilder line, String name, String value) {
-    if (!value.isEmpty()) {
-      line.append(' ').append(name).append('=').append(quoted(value));
-    }
   }
 
   /** What others wrote must neither end the line nor look like a pair of ours. */

@@ -8,6 +8,9 @@ import io.baton.coordinator.config.DataPath;
 import io.baton.coordinator.config.ServerConfig;
 import io.baton.coordinator.config.Sources;
 import io.baton.coordinator.disk.FileTrouble;
+import io.baton.coordinator.logs.GrpcLog;
+import io.baton.coordinator.logs.LevelSwitch;
+import io.baton.coordinator.logs.LogSetup;
 import io.baton.files.InvalidSettingsException;
 import io.baton.files.SavedText;
 import java.io.IOException;
@@ -39,7 +42,7 @@ public final class Main {
 
   /** Runs until it is told to stop. */
   public static void main(String[] arguments) {
-    GrpcLog.bound();
+    GrpcLog.install();
     Thread.setDefaultUncaughtExceptionHandler(Main::broken);
     try {
       run(ServerArguments.parse(List.of(arguments)));
@@ -146,12 +149,18 @@ public final class Main {
   private static void serve(ConfigLoader.LoadedConfig loaded, Runnable afterwards)
       throws IOException, InterruptedException {
     ServerConfig config = loaded.config();
+    // With another provider of SLF4J the levels are that one's own business.
+    LoggerContext logback =
+        LoggerFactory.getILoggerFactory() instanceof LoggerContext ours
+            ? ours
+            : new LoggerContext();
+    LevelSwitch levels = LogSetup.apply(logback, config.log());
     loaded.effective().forEach(line -> LOG.info("config {}", line));
     loaded.warnings().forEach(LOG::warn);
     if (config.exposed()) {
       LOG.warn("insecure: others can reach the ports, and nothing protects them");
     }
-    Server server = new Server(config, Version.current(), new ProcessFaults());
+    Server server = new Server(config, Version.current(), new ProcessFaults(), levels);
     Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(server, afterwards), "baton-stop"));
     server.start();
     CoordinatorEntry own = config.own();

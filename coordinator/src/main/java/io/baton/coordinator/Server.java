@@ -10,6 +10,8 @@ import io.baton.coordinator.disk.DataDirectory;
 import io.baton.coordinator.disk.DiskSpace;
 import io.baton.coordinator.disk.FileTrouble;
 import io.baton.coordinator.disk.RefusedDirectoryException;
+import io.baton.coordinator.hook.FailoverHooks;
+import io.baton.coordinator.logs.LevelSwitch;
 import io.baton.coordinator.ops.OpsServer;
 import io.baton.coordinator.ops.ReadinessWatch;
 import io.baton.coordinator.raft.Bootstrap;
@@ -22,7 +24,9 @@ import io.baton.coordinator.raft.RatisLog;
 import io.baton.coordinator.raft.RatisMembership;
 import io.baton.coordinator.rpc.AccessGate;
 import io.baton.coordinator.rpc.ApiServer;
+import io.baton.coordinator.rpc.EventText;
 import io.baton.coordinator.rpc.Identity;
+import io.baton.coordinator.rpc.LoggingEndpoint;
 import io.baton.coordinator.security.AuditLog;
 import io.baton.coordinator.security.Trust;
 import io.baton.coordinator.service.FaultHandler;
@@ -62,12 +66,14 @@ final class Server {
   private final ServerConfig config;
   private final String version;
   private final FaultHandler faults;
+  private final LevelSwitch levels;
   private final Resources resources = new Resources();
   private volatile Runnable handover = () -> {};
   private volatile int foundersLevel = FeatureLevel.FIRST;
 
-  Server(ServerConfig config, String version, FaultHandler faults) {
+  Server(ServerConfig config, String version, FaultHandler faults, LevelSwitch levels) {
     this.config = config;
+    this.levels = levels;
     this.version = version;
     this.faults = faults;
   }
@@ -109,6 +115,10 @@ final class Server {
             config.node().id(),
             config.timing().electionMax().toMillis(),
             DRIFT_PERMILLE);
+    FailoverHooks hooks =
+        resources.add(
+            new FailoverHooks(
+                config.cluster(), config.hooks(), () -> isLeader(log), EventText::of));
     Node.Ports ports =
         new Node.Ports(
             UUID.randomUUID(),
@@ -118,7 +128,7 @@ final class Server {
             store,
             () -> founding(directory),
             () -> disk.level() != DiskSpace.Level.OK,
-            new LoggedJournal(ticker));
+            new LoggedJournal(ticker).and(hooks::changed));
     Node node = on(core, () -> new Node(settings, ports, store.reload()));
     CoreReads reads = new CoreReads(node, core);
     RatisMembership membership =
@@ -151,7 +161,7 @@ final class Server {
                         backups,
                         System::currentTimeMillis,
                         Server::hash,
-                        List.of(peerService))));
+                        List.of(peerService, new LoggingEndpoint(own.id(), gate, levels)))));
 
     disk.watch(faults);
     foundersLevel = new Bootstrap(raft, directory, peerService, peers).await();

@@ -59,6 +59,10 @@ class LayeringTest {
 
   @ArchTest static final ArchRule securityKnowsNoAdapter = adapter("security");
 
+  @ArchTest static final ArchRule logsKnowNoAdapter = adapter("logs");
+
+  @ArchTest static final ArchRule hookKnowsNoOtherAdapter = adapter("hook", "config");
+
   /** An adapter may know the service, the state and the named helpers; nothing else of ours. */
   private static ArchRule adapter(String name, String... helpers) {
     String[] forbidden =

@@ -56,16 +56,17 @@ class LoggedJournalTest {
 
   @Test
   void aChangeIsOneLineOfPairs() {
-    assertThat(LoggedJournal.line(event(9)))
+    assertThat(LoggedJournal.line(LoggedJournal.fields(event(9))))
         .isEqualTo(
             "event=LEASE_REVOKED rev=9 group=orders slot=0 member=db-1 epoch=7 cause=SWITCHOVER"
-                + " target=db-2 actor=ann reason=\"a \\\"new\\\" line=1\"");
+                + " target=db-2 actor=ann reason=\"a \\\"new\\\" line=1\""
+                + " at=2027-01-15T08:00:00.000Z");
   }
 
   private HistoryEvent event(long revision) {
     return new HistoryEvent(
         revision,
-        0,
+        1_800_000_000_000L,
         HistoryEvent.Type.LEASE_REVOKED,
         "orders",
         "db-1",

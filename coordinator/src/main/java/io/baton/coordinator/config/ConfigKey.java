@@ -38,6 +38,13 @@ enum ConfigKey {
   BACKUP_DIR("backup.dir", ""),
   BACKUP_INTERVAL("backup.interval", "1h"),
   BACKUP_KEEP("backup.keep", "48"),
+  LOG_LEVEL("log.level", ""),
+  LOG_FORMAT("log.format", "text"),
+  HOOK_COMMAND(HookConfig.COMMAND, ""),
+  HOOK_URL(HookConfig.URL, ""),
+  HOOK_AUTHORIZATION(HookConfig.AUTHORIZATION, ""),
+  HOOK_TIMEOUT(HookConfig.TIMEOUT, "10s"),
+  HOOK_PLANNED("on-failover.planned", "false"),
   MOST_CONNECTIONS("limits.connections", Integer.toString(ClientLimits.DEFAULT.connections())),
   MOST_STREAMS("limits.streams", Integer.toString(ClientLimits.DEFAULT.streams())),
   MOST_RATE("limits.rate", Integer.toString(ClientLimits.DEFAULT.rate())),
@@ -64,6 +71,11 @@ enum ConfigKey {
 
   Optional<String> otherwise() {
     return Optional.ofNullable(otherwise);
+  }
+
+  /** A value as the log may show it. */
+  String shown(String value) {
+    return (this == HOOK_URL || this == HOOK_AUTHORIZATION) && !value.isEmpty() ? "***" : value;
   }
 
   /** {@code node.data-dir} is {@code BATON_NODE_DATA_DIR}. */

@@ -1,5 +1,7 @@
 package io.baton.coordinator.config;
 
+import io.baton.coordinator.logs.LogConfig;
+import io.baton.coordinator.logs.LogLevels;
 import io.baton.coordinator.security.ClientLimits;
 import io.baton.coordinator.security.TlsMode;
 import io.baton.coordinator.state.Limits;
@@ -7,12 +9,15 @@ import io.baton.files.InvalidSettingsException;
 import io.baton.files.Located;
 import io.baton.files.Mistakes;
 import io.baton.files.Quantities;
+import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.regex.Matcher;
@@ -74,6 +79,8 @@ public final class ConfigLoader {
     Optional<AdvancedConfig> advanced = advanced();
     Optional<TlsConfig> tls = tls();
     Optional<BackupConfig> backup = backup();
+    Optional<LogConfig> log = log();
+    Optional<HookConfig> hooks = hooks();
     ClientLimits limits =
         new ClientLimits(
             limit(ConfigKey.MOST_CONNECTIONS),
@@ -100,7 +107,9 @@ public final class ConfigLoader {
                 advanced.orElseThrow(),
                 tls,
                 backup,
-                limits));
+                limits,
+                log.orElseThrow(),
+                hooks.orElseThrow()));
   }
 
   private Optional<TimingConfig> timing(String range) {
@@ -217,11 +226,35 @@ public final class ConfigLoader {
                 interval.flatMap(every -> related(() -> new BackupConfig(directory, every, keep))));
   }
 
-  private Optional<Path> path(ConfigKey key) {
-    return values.located(key).value().isBlank()
+  private Optional<LogConfig> log() {
+    Optional<LogLevels> levels = values.value(ConfigKey.LOG_LEVEL, LogLevels::parse);
+    Map<String, Boolean> formats = new TreeMap<>(Map.of("text", false, "json", true));
+    return values
+        .value(ConfigKey.LOG_FORMAT, text -> Quantities.choice(text, formats))
+        .flatMap(json -> levels.map(some -> new LogConfig(some, json)));
+  }
+
+  private Optional<HookConfig> hooks() {
+    int before = mistakes.count();
+    Optional<String> command = ifSaid(ConfigKey.HOOK_COMMAND, String::strip);
+    Optional<URI> url = ifSaid(ConfigKey.HOOK_URL, HookConfig::url);
+    String authorization = ifSaid(ConfigKey.HOOK_AUTHORIZATION, String::strip).orElse("");
+    Optional<Duration> timeout = values.value(ConfigKey.HOOK_TIMEOUT, Quantities::duration);
+    Optional<Boolean> planned = values.value(ConfigKey.HOOK_PLANNED, Quantities::bool);
+    return mistakes.count() > before
         ? Optional.empty()
-        : values.value(
-            key, text -> DataPath.of(text, values.isOfFile(key), sources.places()).path());
+        : related(
+            () ->
+                new HookConfig(
+                    command, url, authorization, timeout.orElseThrow(), planned.orElseThrow()));
+  }
+
+  private <T> Optional<T> ifSaid(ConfigKey key, Function<String, T> parser) {
+    return values.located(key).value().isBlank() ? Optional.empty() : values.value(key, parser);
+  }
+
+  private Optional<Path> path(ConfigKey key) {
+    return ifSaid(key, text -> DataPath.of(text, values.isOfFile(key), sources.places()).path());
   }
 
   /** Any number where it is a mistake, which ends the loading. */

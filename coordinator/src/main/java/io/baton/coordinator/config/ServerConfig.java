@@ -1,5 +1,6 @@
 package io.baton.coordinator.config;
 
+import io.baton.coordinator.logs.LogConfig;
 import io.baton.coordinator.security.ClientLimits;
 import io.baton.coordinator.security.TlsMode;
 import io.baton.coordinator.security.Trust;
@@ -24,7 +25,9 @@ public record ServerConfig(
     AdvancedConfig advanced,
     Optional<TlsConfig> tls,
     Optional<BackupConfig> backup,
-    ClientLimits limits) {
+    ClientLimits limits,
+    LogConfig log,
+    HookConfig hooks) {
   public ServerConfig {
     coordinators = List.copyOf(coordinators);
     CoordinatorEntry own = entry(coordinators, node.id());

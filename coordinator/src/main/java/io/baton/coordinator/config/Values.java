@@ -212,7 +212,8 @@ final class Values {
   List<String> effective() {
     List<String> lines = new ArrayList<>();
     values.forEach(
-        (key, value) -> lines.add(key.path() + "=" + value.value() + " (" + value.origin() + ")"));
+        (key, value) ->
+            lines.add(key.path() + "=" + key.shown(value.value()) + " (" + value.origin() + ")"));
     lines.add(
         ConfigKey.COORDINATORS
             + "="

@@ -7,10 +7,11 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** One sentence for people about each event; who asked for it stands beside it, as its actor. */
-final class EventText {
+public final class EventText {
   private EventText() {}
 
-  static String of(HistoryEvent event) {
+  /** The sentence. */
+  public static String of(HistoryEvent event) {
     String member = event.member();
     String group = event.group();
     return switch (event.type()) {

@@ -15,7 +15,7 @@ final class HandoverText {
    * freed +0 ms, granted +0 ms, active +340 ms.}
    */
   static String of(HandoverRecord record) {
-    return kind(record.cause())
+    return kind(record)
         + " from "
         + record.from()
         + " ("
@@ -25,11 +25,11 @@ final class HandoverText {
         + ".";
   }
 
-  private static String kind(Cause cause) {
-    if (cause.isFailure() || cause == Cause.FAILOVER) {
+  private static String kind(HandoverRecord record) {
+    if (record.isFailover()) {
       return "Failover";
     }
-    return cause == Cause.SWITCHOVER ? "Switchover" : "Handover";
+    return record.cause() == Cause.SWITCHOVER ? "Switchover" : "Handover";
   }
 
   private static String seen(HandoverRecord record) {

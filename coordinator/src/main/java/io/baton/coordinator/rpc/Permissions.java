@@ -52,6 +52,7 @@ final class Permissions {
         .forEach(name -> needed.put(ADMIN + name, Account.Role.OPERATOR));
     needed.put("baton.v1.WatchService/Watch", Account.Role.VIEWER);
     needed.put("baton.v1.WatchService/WatchGroup", Account.Role.VIEWER);
+    needed.put("baton.v1.LoggingService/GetLogLevels", Account.Role.VIEWER);
     needed.put("baton.v1.SessionService/Session", Account.Role.AGENT);
     needed.put("baton.v1.AccessService/GetAudience", Account.Role.AGENT);
     return Map.copyOf(needed);
@@ -152,7 +153,8 @@ final class Permissions {
 
   static ErrorDetail unproven() {
     return unauthenticated(
-        "this cluster serves only who speaks TLS and shows a certificate or a token: see BATON_CREDENTIALS");
+        "this cluster serves only who speaks TLS and shows a certificate or a token: see"
+            + " BATON_CREDENTIALS");
   }
 
   static ErrorDetail unknownToken() {

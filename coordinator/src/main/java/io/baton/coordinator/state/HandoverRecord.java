@@ -67,6 +67,11 @@ public record HandoverRecord(
         0);
   }
 
+  /** Whether the former holder failed, or an operator said so; any other handover is planned. */
+  public boolean isFailover() {
+    return cause.isFailure() || cause == Cause.FAILOVER;
+  }
+
   /** Who was to be next did not become active. */
   HandoverRecord failAgain() {
     return copy(orderedBy, failedAttempts + 1, 0, 0);

@@ -54,6 +54,7 @@ public final class Baton implements Runnable {
           "explain",
           "coordinator",
           "cluster",
+          "log-level",
           "access",
           "certs",
           "snapshot",
@@ -160,6 +161,7 @@ public final class Baton implements Runnable {
       case "explain" -> new ExplainVerb(context);
       case "coordinator" -> coordinator(context);
       case "cluster" -> cluster(context);
+      case "log-level" -> new LogLevelVerb(context);
       case "access" -> access(context);
       case "certs" -> certs(context);
       case "snapshot" -> snapshot(context);

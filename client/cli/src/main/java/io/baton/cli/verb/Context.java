@@ -73,6 +73,12 @@ final class Context {
     return new ClusterClient(Endpoint.parseList(endpoints()), credentials(), timeout, this::notice);
   }
 
+  /** To the one coordinator at that address. */
+  ClusterClient connectTo(String address) {
+    return new ClusterClient(
+        List.of(Endpoint.parse(address)), credentials(), timeoutOr(TIMEOUT), this::notice);
+  }
+
   private Credentials credentials() {
     try {
       return Credentials.named(shell.environment().get(Credentials.VARIABLE))

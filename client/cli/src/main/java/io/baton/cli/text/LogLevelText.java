@@ -1,0 +1,28 @@
+package io.baton.cli.text;
+
+import io.baton.files.Quantities;
+import io.baton.proto.v1.LogLevelsResponse;
+import java.time.Duration;
+import java.util.List;
+
+/** How much coordinators log. */
+public final class LogLevelText {
+  private LogLevelText() {}
+
+  /** A row for each. */
+  public static String of(List<LogLevelsResponse> coordinators, Display display) {
+    return new Table<LogLevelsResponse>()
+        .text("ID", LogLevelsResponse::getCoordinatorId)
+        .text("BATON", LogLevelsResponse::getBaton)
+        .text("RAFT", LogLevelsResponse::getRaft)
+        .text("GRPC", LogLevelsResponse::getGrpc)
+        .text("FOR", LogLevelText::left)
+        .ifAny()
+        .render(coordinators, display);
+  }
+
+  private static String left(LogLevelsResponse levels) {
+    long seconds = (levels.getLeftMillis() + 999) / 1000;
+    return seconds == 0 ? "" : Quantities.text(Duration.ofSeconds(seconds));
+  }
+}

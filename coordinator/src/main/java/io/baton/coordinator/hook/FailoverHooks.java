@@ -1,0 +1,56 @@
+package io.baton.coordinator.hook;
+
+import io.baton.coordinator.config.HookConfig;
+import io.baton.coordinator.state.HandoverRecord;
+import io.baton.coordinator.state.HistoryEvent;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.BooleanSupplier;
+import java.util.function.Function;
+
+/**
+ * Picks failovers from what happens, for the hooks that are configured. Starts no thread before.
+ */
+public final class FailoverHooks implements AutoCloseable {
+  private final String cluster;
+  private final boolean planned;
+  private final Function<HistoryEvent, String> sentence;
+  private final List<Courier> couriers = new ArrayList<>();
+
+  /**
+   * Hooks that are called while {@code leads} says so, on any thread.
+   *
+   * @param sentence an event's words for people
+   */
+  public FailoverHooks(
+      String cluster,
+      HookConfig config,
+      BooleanSupplier leads,
+      Function<HistoryEvent, String> sentence) {
+    this.cluster = cluster;
+    this.planned = config.planned();
+    this.sentence = sentence;
+    config
+        .command()
+        .map(line -> new CommandReceiver(line, config.timeout()))
+        .ifPresent(command -> couriers.add(new Courier(HookConfig.COMMAND, command, leads)));
+    config
+        .url()
+        .map(url -> new HttpReceiver(url, config.authorization(), config.timeout()))
+        .ifPresent(http -> couriers.add(new Courier(HookConfig.URL, http, leads)));
+  }
+
+  /** A change is news. Never blocks. */
+  public void changed(HistoryEvent event) {
+    HandoverRecord handover = event.handover();
+    if (handover != null && !couriers.isEmpty() && (planned || handover.isFailover())) {
+      FailoverNotice notice = new FailoverNotice(cluster, event, handover, sentence.apply(event));
+      couriers.forEach(courier -> courier.take(notice));
+    }
+  }
+
+  @Override
+  public void close() {
+    couriers.forEach(Courier::close);
+  }
+}

@@ -1,0 +1,78 @@
+package io.baton.coordinator.logs;
+
+import ch.qos.logback.classic.Level;
+import io.baton.files.Quantities;
+import java.util.Collections;
+import java.util.EnumMap;
+import java.util.LinkedHashMap;
+import java.util.Locale;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The levels of some parts, as in {@code debug} or {@code warn,raft=info}. Pure. */
+public record LogLevels(Map<LogPart, Level> byPart) {
+  /** Names no part. */
+  public static final LogLevels NONE = new LogLevels(Map.of());
+
+  public LogLevels {
+    Map<LogPart, Level> sorted = new EnumMap<>(LogPart.class);
+    sorted.putAll(byPart);
+    byPart = Collections.unmodifiableMap(sorted);
+  }
+
+  /**
+   * A level without a part is Baton's own.
+   *
+   * @throws IllegalArgumentException it says which word is unknown
+   */
+  public static LogLevels parse(String text) {
+    Map<LogPart, Level> byPart = new EnumMap<>(LogPart.class);
+    for (String item : text.strip().replaceAll("\\s*[=:]\\s*", "=").split("[,;\\s]+", -1)) {
+      if (!item.isEmpty()) {
+        int sign = item.indexOf('=');
+        byPart.put(
+            sign < 0 ? LogPart.BATON : part(item.substring(0, sign)),
+            level(item.substring(sign + 1)));
+      }
+    }
+    return new LogLevels(byPart);
+  }
+
+  private static LogPart part(String word) {
+    Map<String, LogPart> parts = new LinkedHashMap<>();
+    Stream.of(LogPart.values()).forEach(part -> parts.put(part.word(), part));
+    return word.equalsIgnoreCase("ratis") ? LogPart.RAFT : Quantities.choice(word, parts);
+  }
+
+  private static Level level(String word) {
+    Map<String, Level> levels = new LinkedHashMap<>();
+    Stream.of(Level.OFF, Level.ERROR, Level.WARN, Level.INFO, Level.DEBUG, Level.TRACE)
+        .forEach(level -> levels.put(word(level), level));
+    return word.equalsIgnoreCase("warning") ? Level.WARN : Quantities.choice(word, levels);
+  }
+
+  private static String word(Level level) {
+    return level.toString().toLowerCase(Locale.ROOT);
+  }
+
+  /** The level of that part as people write it; empty where it is not named. */
+  public String of(LogPart part) {
+    Level level = byPart.get(part);
+    return level == null ? "" : word(level);
+  }
+
+  /** These, and for the parts that they don't name the others. */
+  LogLevels over(LogLevels others) {
+    Map<LogPart, Level> both = new LinkedHashMap<>(others.byPart);
+    both.putAll(byPart);
+    return new LogLevels(both);
+  }
+
+  /** As {@link #parse} reads it. */
+  public String text() {
+    return byPart.keySet().stream()
+        .map(part -> part.word() + "=" + of(part))
+        .collect(Collectors.joining(","));
+  }
+}

@@ -1,0 +1,115 @@
+package io.baton.coordinator.hook;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpServer;
+import io.baton.coordinator.config.HookConfig;
+import io.baton.coordinator.state.Cause;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.ServerSocket;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/** From an event to a web server. */
+final class FailoverHooksTest {
+  private static final Duration LONG = Duration.ofMinutes(1);
+
+  private final List<String> posted = new CopyOnWriteArrayList<>();
+  private final Queue<Integer> refusals = new ConcurrentLinkedQueue<>();
+  private final AtomicBoolean leads = new AtomicBoolean(true);
+  private final HttpServer server =
+      HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+
+  FailoverHooksTest() throws IOException {
+    server.createContext("/secret", this::answer);
+    server.start();
+  }
+
+  private void answer(HttpExchange exchange) throws IOException {
+    try (exchange) {
+      posted.add(
+          String.join(
+              " ",
+              exchange.getRequestMethod(),
+              exchange.getRequestHeaders().getFirst("Authorization"),
+              new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8)));
+      exchange.sendResponseHeaders(Optional.ofNullable(refusals.poll()).orElse(204), -1);
+    }
+  }
+
+  @AfterEach
+  void stop() {
+    server.stop(0);
+  }
+
+  @Test
+  void aFailoverIsPostedUntilItIsTakenAndASwitchoverIsNot() {
+    refusals.add(503);
+    try (FailoverHooks hooks = hooks(false)) {
+      hooks.changed(Notices.event("web", 0, 100, Cause.SWITCHOVER));
+      hooks.changed(Notices.event("web", 0, 200, Cause.UNHEALTHY));
+
+      await().atMost(LONG).until(() -> posted.size() == 2);
+      assertThat(posted).allMatch(one -> one.matches("(?s)POST Bearer x \\{.*\"epoch\":200,.*"));
+    }
+  }
+
+  @Test
+  void whoComesToLeadPostsWhatItHasKept() {
+    leads.set(false);
+    try (FailoverHooks hooks = hooks(true)) {
+      hooks.changed(Notices.event("web", 0, 100, Cause.SWITCHOVER));
+      leads.set(true);
+
+      await().atMost(LONG).until(() -> posted.size() == 1);
+      assertThat(posted.get(0)).contains("\"planned\":true", "\"text\":\"LEASE_STARTED\"");
+    }
+  }
+
+  @Test
+  void aRedirectIsAFailureAndItsMessageHidesThePath() {
+    refusals.add(302);
+
+    assertThatThrownBy(() -> new HttpReceiver(url(port()), "", LONG).tell(Notices.of("web", 1)))
+        .hasMessage("127.0.0.1 answered 302");
+  }
+
+  @Test
+  void aServerThatSaysNothingIsNotWaitedFor() throws IOException {
+    try (ServerSocket mute = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+      HttpReceiver receiver = new HttpReceiver(url(mute.getLocalPort()), "", Duration.ofMillis(50));
+
+      assertThatThrownBy(() -> receiver.tell(Notices.of("web", 1)))
+          .isInstanceOf(IOException.class)
+          .hasMessageNotContaining("secret");
+    }
+  }
+
+  private FailoverHooks hooks(boolean planned) {
+    HookConfig config =
+        new HookConfig(Optional.empty(), Optional.of(url(port())), "Bearer x", LONG, planned);
+    return new FailoverHooks("prod", config, leads::get, event -> event.type().name());
+  }
+
+  private int port() {
+    return server.getAddress().getPort();
+  }
+
+  private static URI url(int port) {
+    return URI.create("http://127.0.0.1:" + port + "/secret");
+  }
+}

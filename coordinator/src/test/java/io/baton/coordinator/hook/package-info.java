@@ -1,0 +1,4 @@
+@NullMarked
+package io.baton.coordinator.hook;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,102 @@
+package io.baton.coordinator.logs;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.LoggerContext;
+import ch.qos.logback.classic.encoder.PatternLayoutEncoder;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.classic.util.LogbackMDCAdapter;
+import ch.qos.logback.core.OutputStreamAppender;
+import com.google.gson.JsonObject;
+import com.google.gson.JsonParser;
+import java.io.ByteArrayOutputStream;
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.logging.LogRecord;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+final class LogSetupTest {
+  private final LoggerContext logback = new LoggerContext();
+  private final ByteArrayOutputStream written = new ByteArrayOutputStream();
+
+  LogSetupTest() {
+    logback.setMDCAdapter(new LogbackMDCAdapter());
+    PatternLayoutEncoder text = new PatternLayoutEncoder();
+    text.setContext(logback);
+    text.setPattern("%level %msg%n");
+    text.start();
+    OutputStreamAppender<ILoggingEvent> appender = new OutputStreamAppender<>();
+    appender.setContext(logback);
+    appender.setEncoder(text);
+    appender.setOutputStream(written);
+    appender.start();
+    logback.getLogger("ROOT").addAppender(appender);
+    logback.getLogger("ROOT").setLevel(Level.INFO);
+  }
+
+  /** The JDK's levels are the whole process's. */
+  @AfterEach
+  void levelsBack() {
+    logback.getLogger("ROOT").setLevel(Level.INFO);
+    logback.getLogger("io.grpc").setLevel(Level.INFO);
+  }
+
+  @Test
+  void inJsonALineIsOneObjectWhateverItHolds() {
+    LogSetup.apply(logback, new LogConfig(LogLevels.NONE, true));
+
+    logback
+        .getLogger("baton")
+        .atWarn()
+        .addKeyValue("change", Map.of("epoch", 7L))
+        .setCause(new IllegalStateException("broken"))
+        .log("two\nlines, \"quoted\"");
+
+    assertThat(lines()).hasSize(1);
+    JsonObject line = JsonParser.parseString(lines().get(0)).getAsJsonObject();
+    assertThat(Instant.parse(line.remove("time").getAsString())).isAfter(Instant.EPOCH);
+    assertThat(line.remove("exception").getAsString()).contains("broken", "LogSetupTest");
+    assertThat(line)
+        .hasToString(
+            "{\"level\":\"WARN\",\"logger\":\"baton\",\"message\":\"two\\nlines, \\\"quoted\\\"\","
+                + "\"change\":{\"epoch\":7}}");
+  }
+
+  @Test
+  void noLevelSilencesTheAuditOrShowsWhatIsOnTheWire() {
+    LogSetup.apply(logback, new LogConfig(LogLevels.parse("off,grpc=trace"), false));
+
+    logback.getLogger("baton").error("unwanted");
+    logback.getLogger("io.grpc.netty.shaded.io.grpc.netty.NettyServerHandler").debug("a token");
+    logback.getLogger("audit").info("refused");
+
+    assertThat(lines()).containsExactly("INFO refused");
+    assertThat(java.util.logging.Logger.getLogger("io.grpc").getLevel())
+        .isEqualTo(java.util.logging.Level.FINEST);
+  }
+
+  @Test
+  void ofAFloodFromGrpcSomeLinesPassEachAsOne() {
+    GrpcLog handler = new GrpcLog(logback, () -> 0);
+    LogRecord record = new LogRecord(java.util.logging.Level.WARNING, "from {0}");
+    record.setLoggerName("io.grpc.Any");
+    record.setParameters(new Object[] {"x\ny"});
+    record.setThrown(new IllegalStateException("reset"));
+
+    for (int i = 0; i < 1_000; i++) {
+      handler.publish(record);
+    }
+
+    assertThat(lines())
+        .hasSizeBetween(1, 100)
+        .containsOnly("WARN from x y: java.lang.IllegalStateException: reset");
+  }
+
+  private List<String> lines() {
+    return written.toString(StandardCharsets.UTF_8).lines().toList();
+  }
+}

@@ -1,0 +1,4 @@
+@NullMarked
+package io.baton.coordinator.logs;
+
+import org.jspecify.annotations.NullMarked;
