@@ -58,7 +58,7 @@ record CheckKey(String name, String field, String kind, WireField wire) {
     String kind = check.getKindCase().name().toLowerCase(Locale.ROOT);
     String keys =
         ALL.stream()
-            .filter(key -> key.goesWith(kind))
+            .filter(key -> key.goesWith(kind) && !key.isLeftToItsDefault(check))
             .map(key -> key.name() + ": " + key.wire().write(check))
             .collect(Collectors.joining(", "));
     String command =
@@ -66,8 +66,12 @@ record CheckKey(String name, String field, String kind, WireField wire) {
             .map(SpecText::quoted)
             .collect(Collectors.joining(", "));
     return kind.equals(CheckReader.COMMAND)
-        ? "{" + kind + ": [" + command + "], " + keys + "}"
+        ? "{" + kind + ": [" + command + "]" + (keys.isEmpty() ? "" : ", " + keys) + "}"
         : "{" + keys + "}";
+  }
+
+  private boolean isLeftToItsDefault(Check check) {
+    return kind.isEmpty() && wire.write(check).equals(wire.write(Check.getDefaultInstance()));
   }
 
   boolean goesWith(String ofKind) {

@@ -94,8 +94,8 @@ public final class Baton implements Runnable {
       paramLabel = "DURATION",
       scope = ScopeType.INHERIT,
       description =
-          "How long to try, such as 500ms or 1m; verbs that wait have another default. Default:"
-              + " 5s.")
+          "How long to try, such as 500ms or 1m. A verb that waits names its own default at the end"
+              + " of its help. Default: 5s.")
   Duration timeout = Duration.ZERO;
 
   @Option(

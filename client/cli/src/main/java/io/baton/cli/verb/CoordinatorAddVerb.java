@@ -12,6 +12,7 @@ import picocli.CommandLine.Parameters;
 /** Takes a new coordinator in; it must run, with an empty disk and an id never used before. */
 @Command(
     name = "add",
+    footer = {"", "Without --timeout it may take 1m."},
     description = "Add a coordinator. It must run already, with a new id and an empty directory.")
 final class CoordinatorAddVerb extends Verb {
   /** It catches up before it votes. */

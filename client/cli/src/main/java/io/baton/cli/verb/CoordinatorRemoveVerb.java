@@ -13,6 +13,7 @@ import picocli.CommandLine.Parameters;
 /** Lets a coordinator go; its id is never used again. */
 @Command(
     name = "remove",
+    footer = {"", "Without --timeout it may take 1m."},
     description = "Remove a coordinator for good; its id is never used again.")
 final class CoordinatorRemoveVerb extends Verb {
   /** Leadership may have to move first. */

@@ -18,9 +18,11 @@ import picocli.CommandLine.Parameters;
 /** Adds one coordinator and removes another. Each step may be repeated, and so may the whole. */
 @Command(
     name = "replace",
+    footer = {"", "Without --timeout each step may take 2m."},
     description = {
       "Put a new coordinator in the place of an old one, which may be dead.",
-      "The new one must run already, with a new id and an empty directory. It catches up without a vote first."
+      "The new one must run already, with a new id and an empty directory. It catches up without a"
+          + " vote first."
     })
 final class CoordinatorReplaceVerb extends Verb {
   private static final Duration TIMEOUT = Duration.ofMinutes(2);
@@ -79,7 +81,8 @@ final class CoordinatorReplaceVerb extends Verb {
         throw new Failure(
             ExitCode.OUTCOME_OPEN,
             fresh
-                + " is in, but is behind or can't be reached from here; what is left: baton coordinator remove "
+                + " is in, but is behind or can't be reached from here; what is left: baton"
+                + " coordinator remove "
                 + old);
       }
       LockSupport.parkNanos(PAUSE.toNanos());

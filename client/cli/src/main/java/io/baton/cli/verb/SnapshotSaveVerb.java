@@ -18,7 +18,10 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
 /** Fetches a backup. A file that is there stays until the new one is whole. */
-@Command(name = "save", description = "Write the cluster's groups, accounts and history to a file.")
+@Command(
+    name = "save",
+    footer = {"", "Without --timeout the transfer may take 10m."},
+    description = "Write the cluster's groups, accounts and history to a file.")
 final class SnapshotSaveVerb extends Verb {
   private static final Duration TRANSFER = Duration.ofMinutes(10);
 

@@ -51,6 +51,14 @@ final class SpecTextTest {
           .build();
 
   @Test
+  void aCheckIsWrittenWithoutWhatItLeavesToItsDefaults() {
+    Check.Builder check = Check.newBuilder().setFall(2);
+    check.getTcpBuilder().setAddress("db:5432");
+
+    assertThat(CheckKey.write(check.build())).isEqualTo("{tcp: \"db:5432\", fall: 2}");
+  }
+
+  @Test
   void everyKeyIsWrittenThatMeansSomethingInItsMode() {
     assertThat(SpecText.of("payments", STORED))
         .isEqualTo(
@@ -258,10 +266,11 @@ final class SpecTextTest {
     assertThat(FailoverTime.lines(spec))
         .containsExactly(
             "worst-case failover, where the active dies without a word:",
-            "  granted to another: ttl + drift + tick + lock-delay = 5s + 50ms + 100ms + 2s = 7.15s",
+            "  granted to another: ttl + drift + tick + lock-delay = 5s + 50ms + 100ms + 2s ="
+                + " 7.15s",
             "  active there: that + promote-deadline = 7.15s + 30s = 37.15s",
-            "  and the coordinator leader with it: granted after max(that, election + grace + tick +"
-                + " lock-delay) = max(7.15s, 1.8s + 2.5s + 100ms + 2s) = 7.15s",
+            "  and the coordinator leader with it: granted after max(that, election + grace + tick"
+                + " + lock-delay) = max(7.15s, 1.8s + 2.5s + 100ms + 2s) = 7.15s",
             "  assumed, since each cluster may be set up otherwise: drift of 1%, election in 1.8s"
                 + " (three timeouts of 600ms)");
   }
