@@ -11,6 +11,7 @@ import io.baton.coordinator.disk.DataDirectory;
 import io.baton.coordinator.disk.FileTrouble;
 import io.baton.coordinator.disk.RefusedDirectoryException;
 import io.baton.coordinator.raft.PeerClients;
+import io.baton.coordinator.security.Trust;
 import io.baton.files.InvalidSettingsException;
 import io.baton.tls.PrivateFile;
 import java.io.IOException;
@@ -116,6 +117,13 @@ public final class RecoveryTool implements ToolProvider {
               + ", the configuration of "
               + config.cluster());
     }
+    Trust trust = config.readTrust();
+    if (backup.state().access().enforced() && !trust.requiresProof()) {
+      throw new RefusedDirectoryException(
+          "access control is on in this cluster, and the configuration does not require TLS: give"
+              + " it tls.ca, tls.cert and tls.key first. A new authority will do: baton certs"
+              + " init");
+    }
     Path data = config.node().dataDir();
     if (DataDirectory.holdsData(data) && !DataDirectory.wasUsed(data)) {
       throw new RefusedDirectoryException(data + " holds files, and is no data directory");
@@ -126,13 +134,14 @@ public final class RecoveryTool implements ToolProvider {
             RaftWiring.coordinators(config).stream())
         .filter(each -> !each.retired())
         .forEach(each -> known.put(each.apiAddress(), each.id()));
-    try (PeerClients peers = new PeerClients(RaftWiring.of(config), config.readTrust())) {
+    try (PeerClients peers = new PeerClients(RaftWiring.of(config), trust)) {
       List<String> running = peers.serving(backup.state().cluster().id(), known);
       if (!running.isEmpty()) {
         throw new RefusedDirectoryException(
             "this cluster still runs at "
                 + String.join(", ", running)
-                + ": stop all of its coordinators first. While a majority has its disks, baton coordinator replace loses nothing");
+                + ": stop all of its coordinators first. While a majority has its disks, baton"
+                + " coordinator replace loses nothing");
       }
     }
   }
@@ -168,7 +177,8 @@ public final class RecoveryTool implements ToolProvider {
     if (Files.exists(file) || file.startsWith(data)) {
       throw new RefusedDirectoryException(
           file
-              + " exists already, or lies in the data directory: name another with --to. If a recovery broke off after it was written, go on by baton snapshot restore");
+              + " exists already, or lies in the data directory: name another with --to. If a"
+              + " recovery broke off after it was written, go on by baton snapshot restore");
     }
     if (!DataDirectory.wasUsed(data)) {
       throw new RefusedDirectoryException(

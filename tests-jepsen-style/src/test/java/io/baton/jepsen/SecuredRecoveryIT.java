@@ -40,7 +40,8 @@ final class SecuredRecoveryIT {
     try (LocalCluster cluster = LocalCluster.prepared(ClusterPlan.of(1))) {
       Console console = Console.at(cluster, 0).with(Credentials.VARIABLE, "admin");
       console.type(
-          "baton certs init; baton certs issue admin; baton certs issue coordinator-n1 --host 127.0.0.1");
+          "baton certs init; baton certs issue admin; baton certs issue coordinator-n1 --host"
+              + " 127.0.0.1");
       cluster.configure(
           0, Console.tlsFlags(cluster.directory().resolve("coordinator-n1"), "require"));
       System.setProperty(Credentials.PROPERTY, cluster.directory().resolve("admin").toString());
@@ -49,12 +50,20 @@ final class SecuredRecoveryIT {
       cluster.awaitServing();
       assertRaftRefuses(cluster, Credentials.NONE);
       assertRaftRefuses(cluster, Credentials.ofThisProcess());
+      console.type("baton access grant admin admin --timeout 1m; baton access enable --timeout 1m");
       console.type("for group in sound rotten; do baton group create $group --timeout 1m; done");
       long before = status(cluster).getRevision();
       cluster.kill9(0);
       rot(cluster.dataDirectory(0));
 
-      assertThat(console.follow("recovery.md", "One disk is left"))
+      assertThatThrownBy(() -> console.follow("recovery.md", "One disk is left"))
+          .hasMessageContaining("does not require TLS");
+      Console secured =
+          console
+              .with("BATON_TLS_CA", "coordinator-n1/ca.crt")
+              .with("BATON_TLS_CERT", "coordinator-n1/tls.crt")
+              .with("BATON_TLS_KEY", "coordinator-n1/tls.key");
+      assertThat(secured.follow("recovery.md", "One disk is left"))
           .contains("Damaged:", "1 (sound)", "every change after revision " + (before - 1));
       cluster.startAll();
       cluster.awaitServing();

@@ -76,8 +76,9 @@ public final class RatisMembership implements Membership, AutoCloseable {
   }
 
   @Override
-  public CompletableFuture<Void> add(Coordinator coordinator, int level, Actor actor) {
-    return change(() -> addNow(coordinator, level, actor));
+  public CompletableFuture<Void> add(
+      Coordinator coordinator, int level, boolean guarded, Actor actor) {
+    return change(() -> addNow(coordinator, level, guarded, actor));
   }
 
   @Override
@@ -95,9 +96,10 @@ public final class RatisMembership implements Membership, AutoCloseable {
     return new PeerSurvey(config.self(), peers).lenient(coordinators);
   }
 
-  private void addNow(Coordinator wanted, int level, Actor actor) throws MembershipException {
+  private void addNow(Coordinator wanted, int level, boolean guarded, Actor actor)
+      throws MembershipException {
     requireLeadership();
-    String itsDirectory = directoryOf(wanted, level);
+    String itsDirectory = directoryOf(wanted, level, guarded);
     Coordinator registered =
         new Coordinator(
             wanted.id(),
@@ -149,7 +151,8 @@ public final class RatisMembership implements Membership, AutoCloseable {
     }
   }
 
-  private String directoryOf(Coordinator wanted, int level) throws MembershipException {
+  private String directoryOf(Coordinator wanted, int level, boolean guarded)
+      throws MembershipException {
     Description description;
     try {
       description = peers.at(wanted.id(), wanted.apiAddress()).describe(wanted.id());
@@ -181,6 +184,13 @@ public final class RatisMembership implements Membership, AutoCloseable {
           "%s knows feature level %d, and the cluster is at %d: start it from Baton %s or later"
               .formatted(
                   wanted.id(), Founding.level(description), level, FeatureLevel.version(level)));
+    }
+    if (guarded && !description.getRequiresTls()) {
+      throw refused(
+          Code.PRECONDITION,
+          "id",
+          wanted.id()
+              + " takes plaintext, and access control is on: start it with tls.mode require");
     }
     requireSame("api_address", wanted.apiAddress(), description.getApiAddress());
     requireSame("raft_address", wanted.raftAddress(), description.getRaftAddress());

@@ -23,9 +23,11 @@ import io.grpc.StatusRuntimeException;
 import java.security.cert.CertificateException;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLSession;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.LoggerFactory;
 
 /**
  * Stands before every service of the API's port: finds out who calls, and counts it against its
@@ -38,6 +40,9 @@ public final class AccessGate extends ServerTransportFilter implements ServerInt
   /** Where proof is required, who has none can only be a probe. */
   private static final int CALLS_OF_PROBES = 32;
 
+  /** A chain is dear to verify; but one that failed may pass once the authorities are renewed. */
+  private static final long DISTRUST_NANOS = TimeUnit.SECONDS.toNanos(1);
+
   private final Trust trust;
   private final ClientLimits limits;
   private final Supplier<Access> access;
@@ -46,10 +51,13 @@ public final class AccessGate extends ServerTransportFilter implements ServerInt
   private volatile boolean caughtUp;
   private volatile AccessIndex index = AccessIndex.of(Access.NONE);
 
+  private record Distrust(ErrorDetail why, long atNanos) {}
+
   /** One connection. */
   private static final class Visit {
     final Caller unproven;
     volatile @Nullable Caller certified;
+    volatile @Nullable Distrust distrust;
     volatile boolean noted;
     final Quotas.Place place;
 
@@ -104,7 +112,7 @@ public final class AccessGate extends ServerTransportFilter implements ServerInt
       ServerCall<Q, A> call, Metadata headers, ServerCallHandler<Q, A> next) {
     String method = call.getMethodDescriptor().getFullMethodName();
     try {
-      Caller caller = identify(call.getAttributes(), headers, method);
+      Caller caller = admit(call.getAttributes(), headers, method);
       String client = caller.isProven() ? caller.name() : "@" + caller.address();
       Optional<ErrorDetail> tooMuch =
           quotas.begin(
@@ -124,8 +132,26 @@ public final class AccessGate extends ServerTransportFilter implements ServerInt
     }
   }
 
-  private Caller identify(Attributes connection, Metadata headers, String method) {
+  /**
+   * A stranger is refused before it can hold a call open by sending nothing. Such calls have a rate
+   * of their own, so that they take nothing from a probe at the same address.
+   */
+  private Caller admit(Attributes connection, Metadata headers, String method) {
     Visit visit = Objects.requireNonNull(connection.get(VISIT));
+    try {
+      Caller caller = identify(visit, connection, headers, method);
+      Optional<ErrorDetail> why =
+          Permissions.ofStranger(access(), trust.requiresProof(), caller, method);
+      if (why.isPresent()) {
+        throw refused(caller, method, why.get());
+      }
+      return caller;
+    } catch (StatusRuntimeException refusal) {
+      throw quotas.count("!" + visit.unproven.address()).map(Errors::of).orElse(refusal);
+    }
+  }
+
+  private Caller identify(Visit visit, Attributes connection, Metadata headers, String method) {
     if (!visit.place.isServed()) {
       throw refused(visit.unproven, method, quotas.tooManyConnections());
     }
@@ -151,6 +177,10 @@ public final class AccessGate extends ServerTransportFilter implements ServerInt
   private Caller byCertificate(Visit visit, SSLSession tls, String method) {
     Caller known = visit.certified;
     if (known == null) {
+      Distrust last = visit.distrust;
+      if (last != null && System.nanoTime() - last.atNanos() < DISTRUST_NANOS) {
+        throw refused(visit.unproven, method, last.why());
+      }
       try {
         known =
             trust
@@ -162,8 +192,9 @@ public final class AccessGate extends ServerTransportFilter implements ServerInt
                         new Caller(name, "", trust.isCoordinator(name), visit.unproven.address()))
                 .orElse(visit.unproven);
       } catch (CertificateException e) {
-        throw refused(
-            visit.unproven, method, Permissions.unauthenticated(String.valueOf(e.getMessage())));
+        ErrorDetail why = Permissions.unauthenticated(String.valueOf(e.getMessage()));
+        visit.distrust = new Distrust(why, System.nanoTime());
+        throw refused(visit.unproven, method, why);
       }
       visit.certified = known;
     }
@@ -198,6 +229,12 @@ public final class AccessGate extends ServerTransportFilter implements ServerInt
 
   /** This coordinator has been in step with a leader, so its accounts are not those of long ago. */
   void caughtUp() {
+    if (!caughtUp && access().enforced() && !trust.requiresProof()) {
+      LoggerFactory.getLogger(AccessGate.class)
+          .warn(
+              "access control is on, but anybody may speak to this coordinator as a peer: give it"
+                  + " its certificate and tls.mode require");
+    }
     caughtUp = true;
   }
 

@@ -3,6 +3,7 @@ package io.baton.coordinator.rpc;
 import io.baton.coordinator.service.Api;
 import io.baton.coordinator.service.Membership;
 import io.baton.coordinator.service.Refusal;
+import io.baton.coordinator.service.View;
 import io.baton.coordinator.state.Actor;
 import io.baton.coordinator.state.Coordinator;
 import io.baton.proto.v1.AddCoordinatorRequest;
@@ -15,7 +16,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.Consumer;
-import java.util.function.IntFunction;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Adds and removes coordinators. A linearizable read first finds out whether this one leads. */
@@ -37,7 +38,7 @@ final class CoordinatorChanges {
     Actor actor = RequestCodec.actor(request.getActor());
     change(
         out,
-        level -> membership.add(coordinator, level, actor),
+        now -> membership.add(coordinator, now.level(), now.guarded(), actor),
         all ->
             Answer.send(out, AddCoordinatorResponse.newBuilder().addAllCoordinators(all).build()));
   }
@@ -47,28 +48,29 @@ final class CoordinatorChanges {
     Actor actor = RequestCodec.actor(request.getActor());
     change(
         out,
-        level -> membership.remove(id, request.getAllowShrink(), actor),
+        now -> membership.remove(id, request.getAllowShrink(), actor),
         all ->
             Answer.send(
                 out, RemoveCoordinatorResponse.newBuilder().addAllCoordinators(all).build()));
   }
 
+  /** What the cluster asks of a coordinator. */
+  private record Demands(int level, boolean guarded) {
+    static Demands of(View view) {
+      return new Demands(view.state().cluster().featureLevel(), view.state().access().enforced());
+    }
+  }
+
   private void change(
       StreamObserver<?> out,
-      IntFunction<CompletableFuture<Void>> change,
+      Function<Demands, CompletableFuture<Void>> change,
       Consumer<List<io.baton.proto.v1.Coordinator>> done) {
-    Consumer<Integer> whereItLeads =
-        level -> {
+    Consumer<Demands> whereItLeads =
+        now -> {
           CompletableFuture<Void> unused =
-              change.apply(level).whenCompleteAsync((nothing, e) -> answer(out, e, done), core);
+              change.apply(now).whenCompleteAsync((nothing, e) -> answer(out, e, done), core);
         };
-    boolean taken =
-        core.offer(
-            () ->
-                api.read(
-                    true,
-                    view -> view.state().cluster().featureLevel(),
-                    Answer.then(out, whereItLeads)));
+    boolean taken = core.offer(() -> api.read(true, Demands::of, Answer.then(out, whereItLeads)));
     if (!taken) {
       out.onError(Errors.overloaded());
     }

@@ -66,6 +66,15 @@ final class Permissions {
   /** Why it may not make that call with that first message; empty: it may. */
   static Optional<ErrorDetail> refusal(
       Access access, boolean proofRequired, Caller caller, String method, Object request) {
+    Optional<ErrorDetail> stranger = ofStranger(access, proofRequired, caller, method);
+    return stranger.isPresent() || isOpen(method) || caller.coordinator() || !access.enforced()
+        ? stranger
+        : caller.account(access).flatMap(account -> byRole(caller, account, method, request));
+  }
+
+  /** Why it may not make that call, whatever its message; empty: its role decides. */
+  static Optional<ErrorDetail> ofStranger(
+      Access access, boolean proofRequired, Caller caller, String method) {
     boolean amongPeers = method.startsWith(PEERS);
     if (isOpen(method) || caller.coordinator()) {
       return Optional.empty();
@@ -87,7 +96,7 @@ final class Permissions {
     }
     return account.isEmpty() || account.get().role() == Account.Role.NONE
         ? denied(caller.name() + " has no role; an admin gives one: baton access grant")
-        : byRole(caller, account.get(), method, request);
+        : Optional.empty();
   }
 
   /** Whether it may know which coordinator this is. */

@@ -75,16 +75,24 @@ final class Quotas {
         reached("connections", limits.connections(), "connections of one address"));
   }
 
-  /** Counts a call, or says why there is no room for it. */
-  synchronized Optional<ErrorDetail> begin(String client, int mostStreams) {
+  /** Counts a call against the rate alone, or says that it is one too many. */
+  synchronized Optional<ErrorDetail> count(String client) {
     long now = ticker.nanos();
     if (now - secondNanos >= TimeUnit.SECONDS.toNanos(1)) {
       secondNanos = now;
       begun.clear();
     }
-    if (!take(begun, client, limits.rate())) {
-      return Optional.of(
-          Errors.detail(reached("rate", limits.rate(), "calls a second of one client")));
+    return take(begun, client, limits.rate())
+        ? Optional.empty()
+        : Optional.of(
+            Errors.detail(reached("rate", limits.rate(), "calls a second of one client")));
+  }
+
+  /** Counts a call, or says why there is no room for it. */
+  synchronized Optional<ErrorDetail> begin(String client, int mostStreams) {
+    Optional<ErrorDetail> tooFast = count(client);
+    if (tooFast.isPresent()) {
+      return tooFast;
     }
     return take(streams, client, mostStreams)
         ? Optional.empty()

@@ -16,8 +16,9 @@ public interface Membership {
    *
    * @param coordinator its directory is asked of the coordinator itself; the field is ignored
    * @param level the cluster's feature level, which it has to know
+   * @param guarded whether access control is on, so that it has to require TLS
    */
-  CompletableFuture<Void> add(Coordinator coordinator, int level, Actor actor);
+  CompletableFuture<Void> add(Coordinator coordinator, int level, boolean guarded, Actor actor);
 
   /** Takes a coordinator's vote. Completes exceptionally with {@link MembershipException}. */
   CompletableFuture<Void> remove(String id, boolean allowShrink, Actor actor);

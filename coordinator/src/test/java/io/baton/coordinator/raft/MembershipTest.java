@@ -167,11 +167,25 @@ class MembershipTest {
             "n4", "", own.apiAddress(), cluster.follower().config.own().raftAddress(), "", false);
 
     assertThatThrownBy(
-            () -> leader.membership.add(atAnothers, 1, Actor.SYSTEM).get(90, TimeUnit.SECONDS))
+            () ->
+                leader.membership.add(atAnothers, 1, false, Actor.SYSTEM).get(90, TimeUnit.SECONDS))
         .hasMessageContaining("it says itself " + own.raftAddress());
 
     assertThat(leader.log.voters()).hasSize(3);
     assertThat(leader.ask(() -> leader.replica.state.coordinators())).doesNotContainKey("n4");
+  }
+
+  @Test
+  void oneThatTakesPlaintextIsNotAddedWhileRolesCount() throws Exception {
+    foundAndRegister("n1");
+    TestNode leader = cluster.leader();
+    Coordinator lenient = coordinator(startJoiner("n2").config.own());
+
+    assertThatThrownBy(
+            () -> leader.membership.add(lenient, 1, true, Actor.SYSTEM).get(90, TimeUnit.SECONDS))
+        .hasMessageContaining("start it with tls.mode require");
+
+    assertThat(leader.log.voters()).hasSize(1);
   }
 
   @Test
@@ -259,7 +273,10 @@ class MembershipTest {
             .map(MembershipTest::coordinator)
             .findFirst()
             .orElseThrow();
-    leader.membership.add(wanted, FeatureLevel.LATEST, Actor.SYSTEM).get(90, TimeUnit.SECONDS);
+    leader
+        .membership
+        .add(wanted, FeatureLevel.LATEST, false, Actor.SYSTEM)
+        .get(90, TimeUnit.SECONDS);
   }
 
   private void remove(String id, boolean allowShrink) throws Exception {

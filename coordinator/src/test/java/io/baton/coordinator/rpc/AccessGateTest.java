@@ -2,6 +2,7 @@ package io.baton.coordinator.rpc;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.awaitility.Awaitility.await;
 
 import io.baton.coordinator.backup.LiveBackups;
@@ -22,6 +23,7 @@ import io.baton.internal.v1.DescribeRequest;
 import io.baton.internal.v1.PeerGrpc;
 import io.baton.proto.v1.AccessServiceGrpc;
 import io.baton.proto.v1.Actor;
+import io.baton.proto.v1.AddCoordinatorRequest;
 import io.baton.proto.v1.AdminServiceGrpc;
 import io.baton.proto.v1.AgentMessage;
 import io.baton.proto.v1.BackupServiceGrpc;
@@ -33,11 +35,13 @@ import io.baton.proto.v1.GetAudienceRequest;
 import io.baton.proto.v1.HelloRequest;
 import io.baton.proto.v1.Join;
 import io.baton.proto.v1.ListGroupsRequest;
+import io.baton.proto.v1.LoggingServiceGrpc;
 import io.baton.proto.v1.Open;
 import io.baton.proto.v1.Readiness;
 import io.baton.proto.v1.RequestId;
 import io.baton.proto.v1.SaveBackupRequest;
 import io.baton.proto.v1.SessionServiceGrpc;
+import io.baton.proto.v1.SetLogLevelsRequest;
 import io.baton.proto.v1.WatchGroupRequest;
 import io.baton.proto.v1.WatchRequest;
 import io.baton.proto.v1.WatchServiceGrpc;
@@ -64,6 +68,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AfterEach;
@@ -79,6 +84,7 @@ import org.junit.jupiter.api.io.TempDir;
 final class AccessGateTest {
   private final Instant tomorrow = Instant.now().plus(Duration.ofDays(1));
   private static final int CONNECTIONS = 12;
+  private static final int RATE = 100;
   private static final ListGroupsRequest LIST = ListGroupsRequest.getDefaultInstance();
 
   private final Path directory;
@@ -116,7 +122,7 @@ final class AccessGateTest {
     AccessGate gate =
         new AccessGate(
             trust,
-            new ClientLimits(CONNECTIONS, 5, 1_000, 2, 2, 1),
+            new ClientLimits(CONNECTIONS, 5, RATE, 2, 2, 1),
             api.state::access,
             new Audit(audit::add));
     server =
@@ -130,7 +136,9 @@ final class AccessGateTest {
             new LiveBackups("prod", api, core),
             () -> 1,
             state -> "",
-            List.of(new PeerGrpc.PeerImplBase() {}));
+            List.of(
+                new PeerGrpc.PeerImplBase() {},
+                new LoggingServiceGrpc.LoggingServiceImplBase() {}));
     server.serving();
     server.ready(true);
   }
@@ -217,6 +225,12 @@ final class AccessGateTest {
         "PERMISSION_DENIED",
         "takes admin",
         () ->
+            LoggingServiceGrpc.newBlockingStub(operator)
+                .setLogLevels(SetLogLevelsRequest.getDefaultInstance()));
+    refused(
+        "PERMISSION_DENIED",
+        "takes admin",
+        () ->
             BackupServiceGrpc.newBlockingStub(operator)
                 .saveBackup(SaveBackupRequest.getDefaultInstance())
                 .next());
@@ -232,6 +246,48 @@ final class AccessGateTest {
                 .watchGroup(WatchGroupRequest.newBuilder().setGroup("mail").build())
                 .next());
     assertThat(api.submitted).isEmpty();
+  }
+
+  @Test
+  void aNameWithoutARoleCannotHoldACallOpenBySendingNothing() throws Exception {
+    var mute =
+        SessionServiceGrpc.newBlockingV2Stub(channel(issued("stranger", tomorrow))).session();
+
+    refused("PERMISSION_DENIED", "has no role", () -> mute.read(1, TimeUnit.MINUTES));
+  }
+
+  @Test
+  void whileRolesCountANewCoordinatorHasToRequireTls() throws Exception {
+    var unused =
+        admin(issued("coordinator-n2", tomorrow))
+            .addCoordinator(
+                AddCoordinatorRequest.newBuilder()
+                    .setId("n4")
+                    .setApiAddress("127.0.0.1:1")
+                    .setRaftAddress("127.0.0.1:2")
+                    .setActor(create("").getActor())
+                    .build());
+
+    assertThat(membership.guarded).isTrue();
+  }
+
+  @Test
+  void strangersCallsHaveARateToo() {
+    var stranger = admin(Credentials.NONE);
+
+    // Many at once, so that a slow machine has more than the rate in one second.
+    await()
+        .atMost(Duration.ofMinutes(1))
+        .until(
+            () ->
+                Stream.generate(
+                        () ->
+                            AdminServiceGrpc.newFutureStub(stranger.getChannel()).listGroups(LIST))
+                    .limit(RATE * 2)
+                    .toList()
+                    .stream()
+                    .map(call -> catchThrowable(call::get).getMessage())
+                    .anyMatch(why -> why.contains("limits.rate")));
   }
 
   @Test

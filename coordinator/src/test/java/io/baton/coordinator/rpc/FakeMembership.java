@@ -16,11 +16,14 @@ final class FakeMembership implements Membership {
   final List<Coordinator> added = new CopyOnWriteArrayList<>();
   final List<String> removed = new CopyOnWriteArrayList<>();
   volatile SortedMap<String, Integer> levels = new TreeMap<>();
+  volatile boolean guarded;
   volatile List<String> lenient = List.of();
   volatile Outcome.@Nullable Rejected rejection;
 
   @Override
-  public CompletableFuture<Void> add(Coordinator coordinator, int level, Actor actor) {
+  public CompletableFuture<Void> add(
+      Coordinator coordinator, int level, boolean guarded, Actor actor) {
+    this.guarded = guarded;
     added.add(coordinator);
     return answer();
   }

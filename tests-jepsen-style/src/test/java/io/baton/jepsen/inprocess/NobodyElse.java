@@ -12,7 +12,8 @@ import java.util.concurrent.CompletableFuture;
 /** A coordinator stays alone. */
 final class NobodyElse implements Membership {
   @Override
-  public CompletableFuture<Void> add(Coordinator coordinator, int level, Actor actor) {
+  public CompletableFuture<Void> add(
+      Coordinator coordinator, int level, boolean guarded, Actor actor) {
     return CompletableFuture.failedFuture(new UnsupportedOperationException("it stays alone"));
   }
 
