@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.baton.agent.Agent;
+import io.baton.agent.runtime.AgentRuntime;
 import io.baton.jepsen.cluster.ClusterPlan;
 import io.baton.jepsen.cluster.Console;
 import io.baton.jepsen.cluster.LocalCluster;
@@ -39,7 +40,7 @@ final class SecuredPortsIT {
   private final LocalCluster cluster = LocalCluster.prepared(ClusterPlan.of(1));
   private final Console admin = Console.at(cluster, 0).with(Credentials.VARIABLE, "coordinator-n1");
   private final List<String> ports =
-      Ports.free(2).stream().map(port -> "127.0.0.1:" + port).toList();
+      Ports.free(3).stream().map(port -> "127.0.0.1:" + port).toList();
 
   @AfterEach
   void stop() {
@@ -51,21 +52,38 @@ final class SecuredPortsIT {
   void aTrustedCertificateOpensOnlyWhatItsRoleDoes() throws Exception {
     start();
     String role = ports.get(0) + "/role";
+    String roleOfUnlisted = ports.get(2) + "/role";
     String ready = cluster.httpAddress(0) + "/ready";
     System.setProperty(Credentials.PROPERTY, keys("web-1").toString());
-    try (Agent agent =
-        Agent.builder()
-            .endpoints(cluster.apiAddress(0))
-            .group("web")
-            .member("web-1")
-            .http(ports.get(0))
-            .peers(ports.get(1))
-            .start()) {
+    try (AgentRuntime ofStranger = new AgentRuntime(4, keys("stranger"));
+        Agent agent =
+            Agent.builder()
+                .endpoints(cluster.apiAddress(0))
+                .group("web")
+                .member("web-1")
+                .http(ports.get(0))
+                .peers(ports.get(1))
+                .start();
+        Agent unlisted =
+            Agent.builder()
+                .endpoints(cluster.apiAddress(0))
+                .group("web")
+                .member("unlisted")
+                .http(ports.get(2))
+                .runtime(ofStranger)
+                .start()) {
       soon(() -> assertThat(agent.isConnected()).isTrue());
       soon(() -> assertThat(read("stranger", role)).contains("web-1"));
+      soon(() -> assertThat(read("web-2", roleOfUnlisted)).contains("unlisted"));
 
       admin.type("baton access enable --timeout 1m");
       soon(() -> assertThat(read("stranger", role)).contains("no role").doesNotContain("web-1"));
+      soon(() -> assertThat(unlisted.isConnected()).isFalse());
+      soon(
+          () ->
+              assertThat(read("web-2", roleOfUnlisted))
+                  .contains("no role")
+                  .doesNotContain("unlisted"));
       assertThat(read("stranger", ready)).contains("no role");
       assertThat(read("web-2", ready)).contains("n1");
       assertThat(ask("foreign", cluster.raftAddress(0), "")).isNotEqualTo(Status.Code.OK);
@@ -101,7 +119,8 @@ final class SecuredPortsIT {
     cluster.startAll();
     cluster.awaitServing();
     admin.type(
-        "baton group create web --timeout 1m; baton access grant 'web-*' agent --groups web --timeout 1m");
+        "baton group create web --timeout 1m; baton access grant 'web-*' agent --groups web"
+            + " --timeout 1m");
   }
 
   private Path keys(String name) {

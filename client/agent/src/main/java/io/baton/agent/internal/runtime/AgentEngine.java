@@ -12,6 +12,7 @@ import io.baton.agent.internal.protocol.Promise;
 import io.baton.agent.internal.protocol.Reading;
 import io.baton.agent.internal.protocol.StreamEnd;
 import io.baton.agent.internal.protocol.Tenure;
+import io.grpc.Status;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
@@ -342,6 +343,11 @@ final class AgentEngine {
     @Override
     public void ended(long streamNumber, StreamEnd end) {
       drive((c, now) -> c.streamClosed(now, streamNumber, end));
+    }
+
+    @Override
+    public void closedWith(Status status) {
+      audience.forgetIfDenied(status);
     }
 
     @Override

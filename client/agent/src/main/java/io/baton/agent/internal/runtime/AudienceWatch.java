@@ -18,7 +18,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Keeps an agent's {@link Audience} current. The last one counts while no coordinator answers: that
- * is when members need each other. Thread-safe.
+ * is when members need each other. A coordinator that denies this agent is not away, and will not
+ * say what has changed: then nobody is served. Thread-safe.
  */
 final class AudienceWatch implements AutoCloseable {
   private static final long ASK_SECONDS = 2;
@@ -32,6 +33,7 @@ final class AudienceWatch implements AutoCloseable {
   private final AtomicBoolean asking = new AtomicBoolean();
   private volatile Audience audience = Audience.NOBODY;
   private volatile Consumer<Audience> changed = any -> {};
+  private final AtomicInteger denials = new AtomicInteger();
   private final AtomicInteger failures = new AtomicInteger();
   private volatile @Nullable Future<?> timer;
 
@@ -56,7 +58,7 @@ final class AudienceWatch implements AutoCloseable {
     }
   }
 
-  /** Whether it was started, and has had no answer yet. */
+  /** Whether it was started, and has no answer that counts. */
   boolean awaitsFirstAnswer() {
     return timer != null && audience.equals(Audience.NOBODY);
   }
@@ -74,7 +76,37 @@ final class AudienceWatch implements AutoCloseable {
     }
   }
 
+  /** A call to a coordinator, or the session's stream, has ended so. */
+  void forgetIfDenied(Status status) {
+    Status.Code code = status.getCode();
+    if ((code == Status.Code.PERMISSION_DENIED || code == Status.Code.UNAUTHENTICATED)
+        && forget()) {
+      runtime
+          .log()
+          .warn(
+              "serves nobody at its ports while it is denied: " + StatusText.ofCoordinator(status));
+    }
+  }
+
+  /** Whether there was something to forget. */
+  private synchronized boolean forget() {
+    boolean knew = !audience.equals(Audience.NOBODY);
+    audience = Audience.NOBODY;
+    denials.incrementAndGet(); // last: who reads the new count reads NOBODY
+    return knew;
+  }
+
+  /** Not what was asked before a denial: it may say only "as you know", which reads as "all". */
+  private synchronized boolean take(GetAudienceResponse said, int denialsBefore) {
+    if (denials.get() != denialsBefore || said.getVersion().equals(audience.version())) {
+      return false;
+    }
+    audience = new Audience(said.getVersion(), said.getEnforced(), said.getAccountsList());
+    return true;
+  }
+
   private void askAt(String address) {
+    int denialsBefore = denials.get();
     AccessServiceGrpc.newStub(runtime.channels().to(address))
         .withDeadlineAfter(PATIENCE_SECONDS, TimeUnit.SECONDS)
         .getAudience(
@@ -82,15 +114,14 @@ final class AudienceWatch implements AutoCloseable {
             new StreamObserver<>() {
               @Override
               public void onNext(GetAudienceResponse said) {
-                if (!said.getVersion().equals(audience.version())) {
-                  audience =
-                      new Audience(said.getVersion(), said.getEnforced(), said.getAccountsList());
+                if (take(said, denialsBefore)) {
                   changed.accept(audience);
                 }
               }
 
               @Override
               public void onError(Throwable failure) {
+                forgetIfDenied(Status.fromThrowable(failure));
                 asking.set(false);
                 if (failures.incrementAndGet() == FAILURES_TO_TELL) {
                   runtime

@@ -24,6 +24,9 @@ final class SessionStream {
     void received(long streamNumber, Inbound message);
 
     void ended(long streamNumber, StreamEnd end);
+
+    /** How gRPC has closed a stream; before {@link #ended}. */
+    void closedWith(Status status);
   }
 
   private final long number;
@@ -80,6 +83,7 @@ final class SessionStream {
 
     @Override
     public void onClose(Status status, Metadata trailers) {
+      receiver.closedWith(status);
       receiver.ended(number, FromWire.streamEnd(status, trailers));
     }
   }
