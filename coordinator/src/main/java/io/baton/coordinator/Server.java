@@ -108,7 +108,10 @@ final class Server {
             });
     resources.add(core::stop);
     PeerClients peers = resources.add(new PeerClients(raft, trust));
-    RatisLog log = resources.add(new RatisLog(raft, directory, store, peers, core, faults));
+    RatisLog log =
+        resources.add(
+            new RatisLog(
+                raft, directory, store, peers, config.limits().connections(), core, faults));
     NodeSettings settings =
         new NodeSettings(
             config.cluster(),

@@ -2,6 +2,7 @@ package io.baton.jepsen;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import io.baton.jepsen.cluster.ClusterPlan;
 import io.baton.jepsen.cluster.Console;
@@ -48,8 +49,8 @@ final class SecuredRecoveryIT {
       cluster.reconnect();
       cluster.startAll();
       cluster.awaitServing();
-      assertRaftRefuses(cluster, Credentials.NONE);
-      assertRaftRefuses(cluster, Credentials.ofThisProcess());
+      assertRaftRefuses(cluster, Credentials.NONE, "it speaks plaintext");
+      assertRaftRefuses(cluster, Credentials.ofThisProcess(), "a coordinator's certificate");
       console.type("baton access grant admin admin --timeout 1m; baton access enable --timeout 1m");
       console.type("for group in sound rotten; do baton group create $group --timeout 1m; done");
       long before = status(cluster).getRevision();
@@ -79,7 +80,7 @@ final class SecuredRecoveryIT {
     return cluster.admin(0, Duration.ofMinutes(1)).getStatus(GetStatusRequest.getDefaultInstance());
   }
 
-  private static void assertRaftRefuses(LocalCluster cluster, Credentials credentials) {
+  private static void assertRaftRefuses(LocalCluster cluster, Credentials credentials, String why) {
     ManagedChannel channel =
         new Dialer(credentials).open(NettyChannelBuilder.forTarget(cluster.raftAddress(0)));
     var vote =
@@ -91,7 +92,14 @@ final class SecuredRecoveryIT {
               () ->
                   ClientCalls.blockingUnaryCall(
                       channel, vote, CallOptions.DEFAULT, HelloRequest.getDefaultInstance()))
-          .hasMessageContaining("a coordinator's certificate");
+          .hasMessageMatching("(?s)(UNAVAILABLE|PERMISSION_DENIED).*");
+      await()
+          .atMost(Duration.ofMinutes(1))
+          .untilAsserted(
+              () ->
+                  assertThat(cluster.log(0))
+                      .content()
+                      .containsPattern("connect to the Raft port.*" + why));
     } finally {
       channel.shutdownNow();
     }

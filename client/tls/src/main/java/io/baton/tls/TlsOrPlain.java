@@ -8,6 +8,7 @@ import io.grpc.netty.shaded.io.grpc.netty.InternalProtocolNegotiators;
 import io.grpc.netty.shaded.io.grpc.netty.NettyServerBuilder;
 import io.grpc.netty.shaded.io.grpc.netty.ProtocolNegotiationEvent;
 import io.grpc.netty.shaded.io.netty.buffer.ByteBuf;
+import io.grpc.netty.shaded.io.netty.channel.Channel;
 import io.grpc.netty.shaded.io.netty.channel.ChannelHandler;
 import io.grpc.netty.shaded.io.netty.channel.ChannelHandlerContext;
 import io.grpc.netty.shaded.io.netty.channel.ChannelInboundHandlerAdapter;
@@ -17,6 +18,7 @@ import io.grpc.netty.shaded.io.netty.handler.ssl.SslContextBuilder;
 import io.grpc.netty.shaded.io.netty.handler.ssl.util.InsecureTrustManagerFactory;
 import io.grpc.netty.shaded.io.netty.util.AsciiString;
 import java.net.SocketAddress;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
@@ -29,23 +31,29 @@ public final class TlsOrPlain implements InternalProtocolNegotiator.ProtocolNego
 
   private final Credentials credentials;
   private final Supplier<SslContext> tls;
+  private final Consumer<Channel> accepted;
 
-  private TlsOrPlain(Credentials credentials) {
+  private TlsOrPlain(Credentials credentials, Consumer<Channel> accepted) {
+    this.accepted = accepted;
     this.credentials = credentials;
     this.tls = credentials.following(keys -> GrpcSslContexts.configure(server(keys)).build());
   }
 
   /** A server at that address, which speaks TLS from when on the credentials have a certificate. */
   public static NettyServerBuilder at(SocketAddress address, Credentials credentials) {
-    NettyServerBuilder builder = NettyServerBuilder.forAddress(address);
-    if (credentials.equals(Credentials.NONE)) {
-      return builder;
-    }
-    TlsOrPlain either = new TlsOrPlain(credentials);
+    return credentials.equals(Credentials.NONE)
+        ? NettyServerBuilder.forAddress(address)
+        : at(address, credentials, any -> {});
+  }
+
+  /** The same; {@code accepted} is told of each connection before its first byte, on its loop. */
+  public static NettyServerBuilder at(
+      SocketAddress address, Credentials credentials, Consumer<Channel> accepted) {
+    TlsOrPlain either = new TlsOrPlain(credentials, accepted);
     if (credentials.canServe()) {
       var unused = either.tls.get(); // the first takes long, and would on an event loop
     }
-    return builder.protocolNegotiator(either);
+    return NettyServerBuilder.forAddress(address).protocolNegotiator(either);
   }
 
   /** Its handshake shows that a client holds its certificate's key, and no more. */
@@ -64,6 +72,11 @@ public final class TlsOrPlain implements InternalProtocolNegotiator.ProtocolNego
   @Override
   public ChannelHandler newHandler(GrpcHttp2ConnectionHandler grpc) {
     return new ChannelInboundHandlerAdapter() {
+      @Override
+      public void handlerAdded(ChannelHandlerContext context) {
+        accepted.accept(context.channel());
+      }
+
       @Override
       public void userEventTriggered(ChannelHandlerContext context, Object event) {
         if (!(event instanceof ProtocolNegotiationEvent)) {

@@ -1,10 +1,10 @@
 package io.baton.coordinator.raft;
 
 import com.google.common.base.Throwables;
-import io.baton.tls.Audit;
 import io.baton.tls.Credentials;
 import io.baton.tls.Keys;
 import io.baton.tls.TlsOrPlain;
+import java.util.Objects;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLException;
 import org.apache.ratis.thirdparty.io.grpc.netty.GrpcHttp2ConnectionHandler;
@@ -22,14 +22,17 @@ import org.apache.ratis.thirdparty.io.netty.handler.ssl.SslContext;
 import org.apache.ratis.thirdparty.io.netty.handler.ssl.SslContextBuilder;
 import org.apache.ratis.thirdparty.io.netty.handler.ssl.SslHandler;
 import org.apache.ratis.thirdparty.io.netty.util.AsciiString;
+import org.jspecify.annotations.Nullable;
 
 /** {@link TlsOrPlain} for Ratis's copy of gRPC. Its handshake takes trusted certificates only. */
 final class RaftNegotiator implements InternalProtocolNegotiator.ProtocolNegotiator {
   private final Supplier<SslContext> tls;
-  private final Audit audit;
+  private final boolean secure;
+  private final RaftConnections connections;
 
-  RaftNegotiator(Credentials credentials, Audit audit) {
-    this.audit = audit;
+  RaftNegotiator(Credentials credentials, RaftConnections connections) {
+    this.connections = connections;
+    secure = credentials.isSecure();
     tls =
         credentials.following(
             keys ->
@@ -39,7 +42,9 @@ final class RaftNegotiator implements InternalProtocolNegotiator.ProtocolNegotia
                     .clientAuth(ClientAuth.REQUIRE)
                     .trustManager(keys.trust())
                     .build());
-    var unused = tls.get(); // the first takes long, and would on an event loop
+    if (secure) {
+      var unused = tls.get(); // the first takes long, and would on an event loop
+    }
   }
 
   @Override
@@ -50,6 +55,17 @@ final class RaftNegotiator implements InternalProtocolNegotiator.ProtocolNegotia
   @Override
   public ChannelHandler newHandler(GrpcHttp2ConnectionHandler grpc) {
     return new ChannelInboundHandlerAdapter() {
+      private RaftConnections.@Nullable Visit admitted;
+
+      @Override
+      public void handlerAdded(ChannelHandlerContext context) {
+        admitted = connections.admit(context.channel());
+        if (!secure) {
+          ChannelHandler plain = InternalProtocolNegotiators.serverPlaintext().newHandler(grpc);
+          context.pipeline().addAfter(context.name(), null, plain).remove(this);
+        }
+      }
+
       @Override
       public void userEventTriggered(ChannelHandlerContext context, Object event) {
         if (!(event instanceof ProtocolNegotiationEvent)) {
@@ -60,36 +76,39 @@ final class RaftNegotiator implements InternalProtocolNegotiator.ProtocolNegotia
       @Override
       public void channelRead(ChannelHandlerContext context, Object message) {
         ByteBuf bytes = (ByteBuf) message;
+        RaftConnections.Visit visit = Objects.requireNonNull(admitted);
+        boolean withTls = bytes.getByte(bytes.readerIndex()) == TlsOrPlain.HANDSHAKE;
+        if (!visit.begins(withTls)) {
+          bytes.release();
+          return;
+        }
         InternalProtocolNegotiator.ProtocolNegotiator chosen =
-            bytes.getByte(bytes.readerIndex()) == TlsOrPlain.HANDSHAKE
+            withTls
                 ? InternalProtocolNegotiators.serverTls(tls.get())
                 : InternalProtocolNegotiators.serverPlaintext();
         context.pipeline().addAfter(context.name(), null, chosen.newHandler(grpc));
         context.fireUserEventTriggered(InternalProtocolNegotiationEvent.getDefault());
-        auditHandshake(context);
+        judgeHandshake(context, visit);
         context.fireChannelRead(bytes);
         context.pipeline().remove(this);
       }
     };
   }
 
-  private void auditHandshake(ChannelHandlerContext context) {
+  private static void judgeHandshake(ChannelHandlerContext context, RaftConnections.Visit visit) {
     SslHandler handler = context.pipeline().get(SslHandler.class);
     if (handler == null) {
       return;
     }
-    String from = Audit.host(context.channel().remoteAddress());
     var unused =
         handler
             .handshakeFuture()
             .addListener(
                 done -> {
-                  if (done.cause() instanceof SSLException failure) {
-                    audit.refused(
-                        "",
-                        from,
-                        "connect to the Raft port",
-                        String.valueOf(Throwables.getRootCause(failure).getMessage()));
+                  if (done.isSuccess()) {
+                    visit.proved(RaftPort.name(handler.engine().getSession()));
+                  } else if (done.cause() instanceof SSLException failure) {
+                    visit.refuse("", String.valueOf(Throwables.getRootCause(failure).getMessage()));
                   }
                 });
   }

@@ -28,6 +28,9 @@ import org.jspecify.annotations.Nullable;
  * its files (trap 21); we have no use for either.
  */
 final class RaftPort implements ServerInterceptor {
+  static final String COORDINATORS_ONLY =
+      "this port serves only who shows a coordinator's certificate";
+
   private static final String RAFT = "ratis.grpc.RaftServerProtocolService";
   private static final String APPEND_ENTRIES = RAFT + "/appendEntries";
 
@@ -44,23 +47,24 @@ final class RaftPort implements ServerInterceptor {
   /**
    * What to pass to Ratis beside its properties.
    *
+   * @param limit {@code limits.connections}
    * @param follows whether this coordinator only follows: then taking entries waits for nobody
    * @param entriesEnded called when a stream ends on which a leader has sent entries; on an event
    *     loop, so it must not block
    */
-  static Parameters parameters(Trust trust, BooleanSupplier follows, Runnable entriesEnded) {
+  static Parameters parameters(
+      Trust trust, int limit, BooleanSupplier follows, Runnable entriesEnded) {
     Parameters parameters = new Parameters();
     Audit audit = AuditLog.open();
+    RaftConnections connections =
+        new RaftConnections(trust, limit, RaftConnections.HANDSHAKE, audit);
     GrpcConfigKeys.Server.setServicesCustomizer(
         parameters,
-        (builder, types) -> {
-          if (trust.credentials().isSecure()) {
-            builder.protocolNegotiator(new RaftNegotiator(trust.credentials(), audit));
-          }
-          return builder
-              .intercept(new RaftPort(trust, audit, entriesEnded))
-              .callExecutor(new Entries(follows));
-        });
+        (builder, types) ->
+            builder
+                .protocolNegotiator(new RaftNegotiator(trust.credentials(), connections))
+                .intercept(new RaftPort(trust, audit, entriesEnded))
+                .callExecutor(new Entries(follows)));
     PeerTransport.dialWith(parameters, trust.outward());
     return parameters;
   }
@@ -84,13 +88,12 @@ final class RaftPort implements ServerInterceptor {
     MethodDescriptor<Q, A> method = call.getMethodDescriptor();
     String name = name(call.getAttributes().get(Grpc.TRANSPORT_ATTR_SSL_SESSION));
     if (name.isEmpty() ? trust.requiresProof() : !trust.isCoordinator(name)) {
-      String why = "this port serves only who shows a coordinator's certificate";
       audit.refused(
           name,
           Audit.host(call.getAttributes().get(Grpc.TRANSPORT_ATTR_REMOTE_ADDR)),
           method.getFullMethodName(),
-          why);
-      call.close(Status.PERMISSION_DENIED.withDescription(why), new Metadata());
+          COORDINATORS_ONLY);
+      call.close(Status.PERMISSION_DENIED.withDescription(COORDINATORS_ONLY), new Metadata());
       return new ServerCall.Listener<>() {};
     }
     if (APPEND_ENTRIES.equals(method.getFullMethodName())) {
@@ -105,7 +108,7 @@ final class RaftPort implements ServerInterceptor {
   }
 
   /** In the certificate that the handshake has verified; empty where there is none. */
-  private static String name(@Nullable SSLSession session) {
+  static String name(@Nullable SSLSession session) {
     X509Certificate[] shown = Keys.shown(session);
     try {
       return shown.length == 0 ? "" : Keys.name(shown[0]);

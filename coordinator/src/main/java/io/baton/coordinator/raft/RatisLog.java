@@ -58,6 +58,7 @@ public final class RatisLog implements Log, AutoCloseable {
   private final FaultHandler faults;
   private final RaftPeerId self;
   private final PeerClients peers;
+  private final int connections;
   private final ClientId client = ClientId.randomId();
   private final AtomicLong calls = new AtomicLong();
 
@@ -91,6 +92,7 @@ public final class RatisLog implements Log, AutoCloseable {
   /**
    * A log that isn't started.
    *
+   * @param connections of one address to the Raft port
    * @param core one thread, with an unbounded queue, that lives longer than the log
    */
   public RatisLog(
@@ -98,6 +100,7 @@ public final class RatisLog implements Log, AutoCloseable {
       DataDirectory directory,
       Snapshots snapshots,
       PeerClients peers,
+      int connections,
       Executor core,
       FaultHandler faults) {
     this.config = config;
@@ -107,6 +110,7 @@ public final class RatisLog implements Log, AutoCloseable {
     this.faults = faults;
     this.self = RaftPeerId.valueOf(config.self());
     this.peers = peers;
+    this.connections = connections;
   }
 
   /**
@@ -132,7 +136,8 @@ public final class RatisLog implements Log, AutoCloseable {
             .setGroup(RaftGroup.valueOf(group, Peers.founders(config, directory.marker())))
             .setOption(StartupOption.RECOVER)
             .setProperties(properties)
-            .setParameters(RaftPort.parameters(peers.trust(), this::follows, this::entriesEnded))
+            .setParameters(
+                RaftPort.parameters(peers.trust(), connections, this::follows, this::entriesEnded))
             .setStateMachine(machine)
             .build();
     // Before Ratis sees any other address of theirs: it keeps the first for each id (trap 24).

@@ -2,6 +2,7 @@ package io.baton.coordinator.raft;
 
 import io.baton.coordinator.disk.DataDirectory;
 import io.baton.coordinator.disk.Disks;
+import io.baton.coordinator.security.ClientLimits;
 import io.baton.coordinator.security.Trust;
 import io.baton.coordinator.service.FaultHandler;
 import io.baton.coordinator.state.Actor;
@@ -76,7 +77,9 @@ final class TestNode {
                         replica.state.cluster().id(),
                         Optional.ofNullable(replica.state.coordinators().get(id))),
                 core));
-    log = new RatisLog(config, directory, store, peers, core, handler);
+    log =
+        new RatisLog(
+            config, directory, store, peers, ClientLimits.DEFAULT.connections(), core, handler);
     service.testifyBy(log::testify);
     membership = new RatisMembership(config, directory, log, peers, this::propose);
     server =

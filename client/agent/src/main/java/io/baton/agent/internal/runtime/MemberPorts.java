@@ -48,6 +48,11 @@ final class MemberPorts implements AutoCloseable {
             : PeerServer.start(
                 settings.peers(),
                 new PeerGuard(credentials, watch::audience, audit),
+                new PeerConnections(
+                    PeerConnections.STRANGERS,
+                    PeerConnections.MEMBERS,
+                    PeerConnections.PATIENCE,
+                    audit),
                 runtime.io(),
                 core);
     this.http =

@@ -23,6 +23,7 @@ final class PeerServer implements AutoCloseable {
   private static final int LARGEST_MESSAGE_BYTES = 64 * 1024;
   private static final int CALLS_A_CONNECTION = 64;
   private static final int PING_SECONDS = 5;
+  private static final int IDLE_SECONDS = 60;
 
   private final Server server;
 
@@ -36,7 +37,11 @@ final class PeerServer implements AutoCloseable {
    * @throws UncheckedIOException it can't listen there
    */
   static PeerServer start(
-      PeerSettings settings, PeerGuard guard, Executor executor, Function<Ask, Promise> core) {
+      PeerSettings settings,
+      PeerGuard guard,
+      PeerConnections connections,
+      Executor executor,
+      Function<Ask, Promise> core) {
     Credentials credentials = guard.credentials();
     if (credentials.isSecure() && !credentials.canServe()) {
       throw new IllegalArgumentException(
@@ -49,8 +54,11 @@ final class PeerServer implements AutoCloseable {
     Endpoint bind = Endpoint.parse(settings.bind());
     try {
       return new PeerServer(
-          TlsOrPlain.at(new InetSocketAddress(bind.host(), bind.port()), credentials)
+          TlsOrPlain.at(
+                  new InetSocketAddress(bind.host(), bind.port()), credentials, connections::admit)
               .intercept(guard)
+              .intercept(connections)
+              .maxConnectionIdle(IDLE_SECONDS, TimeUnit.SECONDS)
               .maxInboundMessageSize(LARGEST_MESSAGE_BYTES)
               .maxConcurrentCallsPerConnection(CALLS_A_CONNECTION)
               .permitKeepAliveTime(PING_SECONDS, TimeUnit.SECONDS)
