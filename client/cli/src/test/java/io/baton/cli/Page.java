@@ -27,7 +27,12 @@ record Page(Path path, String text) {
   static List<Page> all() throws IOException {
     try (Stream<Path> docs = Files.list(ROOT.resolve("docs"))) {
       return Stream.concat(
-              Stream.of("README.md", "CONTRIBUTING.md", "tests-jepsen-style/README.md")
+              Stream.of(
+                      "README.md",
+                      "CONTRIBUTING.md",
+                      "tests-jepsen-style/README.md",
+                      "tests-jepsen-style/simulation.md",
+                      "tests-jepsen-style/real-processes.md")
                   .map(ROOT::resolve),
               docs.filter(path -> path.toString().endsWith(".md")).sorted())
           .map(Page::of)
