@@ -9,12 +9,12 @@ import java.util.Set;
  * stopped has no callback running (rule 16).
  */
 final class CallbacksArePaired extends Invariant {
-  private record Listener(SimProcess process, SimSlot slot) {}
+  private record SlotOfProcess(SimProcess process, SimSlot slot) {}
 
-  private final Set<Listener> active = new HashSet<>();
+  private final Set<SlotOfProcess> active = new HashSet<>();
 
   void started(SimAgent agent, SimSlot slot) {
-    if (!active.add(new Listener(agent.life(), slot))) {
+    if (!active.add(new SlotOfProcess(agent.life(), slot))) {
       violated(agent.id() + " gets onActive twice in a row");
     }
   }
@@ -29,7 +29,7 @@ final class CallbacksArePaired extends Invariant {
   }
 
   void ended(SimAgent agent, SimSlot slot) {
-    if (!active.remove(new Listener(agent.life(), slot))) {
+    if (!active.remove(new SlotOfProcess(agent.life(), slot))) {
       violated(agent.id() + " gets onPassive without onActive");
     }
   }

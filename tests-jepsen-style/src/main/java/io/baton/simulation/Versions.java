@@ -30,7 +30,7 @@ final class Versions {
   private static final long OFTEN = 12 * Scheduler.SECOND;
 
   /** How a world begins, and what becomes of it. */
-  private enum Course {
+  private enum UpgradePlan {
     /** Everything is old, and stays so. */
     OLD,
     /** Founded by new ones. */
@@ -41,7 +41,7 @@ final class Versions {
 
   private final World world;
   private final SplittableRandom random;
-  private final Course plan;
+  private final UpgradePlan plan;
   private final OldOnesUnderstand understood = new OldOnesUnderstand();
   private final Set<String> upgraded = new HashSet<>();
   private boolean raising;
@@ -51,9 +51,9 @@ final class Versions {
     this.world = world;
     this.random = new SplittableRandom(seed ^ 0x5deece66dL);
     boolean mixed = scenario.shapes() == Shapes.ANY;
-    Course drawn = Course.values()[random.nextInt(Course.values().length)];
-    this.plan = mixed ? drawn : Course.OLD;
-    this.raising = plan == Course.NEW;
+    UpgradePlan drawn = UpgradePlan.values()[random.nextInt(UpgradePlan.values().length)];
+    this.plan = mixed ? drawn : UpgradePlan.OLD;
+    this.raising = plan == UpgradePlan.NEW;
   }
 
   Invariant invariant() {
@@ -62,13 +62,15 @@ final class Versions {
 
   /** The highest feature level that a process knows. */
   private int known(String id) {
-    return plan == Course.NEW || upgraded.contains(id) ? FeatureLevel.LATEST : FeatureLevel.FIRST;
+    return plan == UpgradePlan.NEW || upgraded.contains(id)
+        ? FeatureLevel.LATEST
+        : FeatureLevel.FIRST;
   }
 
   /** A new cluster's first commands: it begins at the highest level that its founders know. */
   List<Command> founding(ClusterCommand.Found found) {
     int level = FeatureLevel.LATEST;
-    return plan == Course.NEW
+    return plan == UpgradePlan.NEW
         ? List.of(found, new ClusterCommand.RaiseLevel(level, FeatureLevel.version(level)))
         : List.of(found);
   }
@@ -114,7 +116,7 @@ final class Versions {
   // ------------------------------------------------------------------ what changes
 
   void begin() {
-    if (plan == Course.UPGRADED) {
+    if (plan == UpgradePlan.UPGRADED) {
       later();
     }
   }

@@ -55,12 +55,12 @@ public final class Bootstrap {
     while (directory.marker().phase() == Marker.Phase.EMPTY) {
       Map<String, Optional<Description>> answers = askAll();
       Founding.Verdict verdict = new Founding(config, directory.marker()).judge(answers);
-      if (verdict instanceof Founding.Verdict.Found || !directory.restoredFrom().isEmpty()) {
+      if (verdict instanceof Founding.Verdict.Begin || !directory.restoredFrom().isEmpty()) {
         verdict = Founding.ofOtherBackup(directory.restoredFrom(), answers).orElse(verdict);
       }
       if (verdict instanceof Founding.Verdict.Refuse refuse) {
         throw new RefusedDirectoryException(refuse.why());
-      } else if (verdict instanceof Founding.Verdict.Found found) {
+      } else if (verdict instanceof Founding.Verdict.Begin found) {
         level = known(answers);
         directory.decide(found.group(), found.founders());
         LOG.info("founds cluster {} with {}", config.clusterName(), found.founders().keySet());

@@ -48,7 +48,7 @@ public final class Founding {
   /** What to do. */
   public sealed interface Verdict {
     /** Vote from the beginning, together with these. */
-    record Found(String clusterName, SortedMap<String, String> founders) implements Verdict {
+    record Begin(String clusterName, SortedMap<String, String> founders) implements Verdict {
       /**
        * The Raft group that they found. Its id is drawn from who they are, so that a vote or an
        * entry of one founding means nothing to another, whatever the two clusters are called.
@@ -232,10 +232,10 @@ public final class Founding {
     heard.forEach(answer -> present.put(answer.getCoordinator(), answer.getDirectory()));
     for (Description answer : heard) {
       if (answer.getPhase() == Phase.PHASE_INITIALISED) {
-        return new Verdict.Found(config.clusterName(), founders(answer));
+        return new Verdict.Begin(config.clusterName(), founders(answer));
       }
     }
-    return new Verdict.Found(config.clusterName(), present);
+    return new Verdict.Begin(config.clusterName(), present);
   }
 
   private static SortedMap<String, String> founders(Description answer) {

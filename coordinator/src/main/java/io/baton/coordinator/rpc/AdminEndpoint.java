@@ -303,7 +303,7 @@ final class AdminEndpoint extends AdminServiceGrpc.AdminServiceImplBase {
     parse(
         out,
         () -> {
-          Function<View, ExplainQuery.Result> query = ExplainQuery.of(request);
+          Function<View, ExplainQuery.Explained> query = ExplainQuery.of(request);
           enqueue(
               out,
               () ->

@@ -22,9 +22,11 @@ final class ExplainQuery {
   private ExplainQuery() {}
 
   /** An explanation, or why there is none. */
-  record Result(@Nullable ExplainResponse response, Outcome.@Nullable Rejected refusal) {
-    private static Result of(Optional<ExplainResponse> found, Supplier<Outcome.Rejected> none) {
-      return found.map(r -> new Result(r, null)).orElseGet(() -> new Result(null, none.get()));
+  record Explained(@Nullable ExplainResponse response, Outcome.@Nullable Rejected refusal) {
+    private static Explained of(Optional<ExplainResponse> found, Supplier<Outcome.Rejected> none) {
+      return found
+          .map(r -> new Explained(r, null))
+          .orElseGet(() -> new Explained(null, none.get()));
     }
 
     void send(StreamObserver<ExplainResponse> out) {
@@ -36,13 +38,13 @@ final class ExplainQuery {
     }
   }
 
-  static Function<View, Result> of(ExplainRequest request) {
+  static Function<View, Explained> of(ExplainRequest request) {
     String group = Checks.name("group", request.getGroup());
     int slot = Checks.number("slot", request.getSlot());
     long at = Checks.number("at_revision", request.getAtRevision());
     return at == 0
-        ? view -> Result.of(present(view, group, slot), () -> noSlot(view, group, slot))
-        : view -> Result.of(past(view, group, at), () -> noDecision(view, group, at));
+        ? view -> Explained.of(present(view, group, slot), () -> noSlot(view, group, slot))
+        : view -> Explained.of(past(view, group, at), () -> noDecision(view, group, at));
   }
 
   private static Outcome.Rejected noSlot(View view, String groupName, int slot) {

@@ -69,14 +69,14 @@ final class GroupsApply {
   // ------------------------------------------------------------------ what there is to do
 
   /** A group's result as far as it is known, and the command that is left; null: none. */
-  private record Planned(AppliedGroup result, @Nullable GroupCommand command) {}
+  private record GroupStep(AppliedGroup result, @Nullable GroupCommand command) {}
 
-  private List<Planned> plan(View view) {
+  private List<GroupStep> plan(View view) {
     revision = view.state().revision();
     return request.getGroupsList().stream().map(group -> plan(view, group)).toList();
   }
 
-  private Planned plan(View view, GroupToApply wanted) {
+  private GroupStep plan(View view, GroupToApply wanted) {
     AppliedGroup.Builder result = AppliedGroup.newBuilder();
     Group present = view.state().group(wanted.getName());
     GroupInfo before = present == null ? null : present.info();
@@ -88,14 +88,14 @@ final class GroupsApply {
       GroupCommand command = command(wanted, before, after);
       Outcome.Rejected refused = view.state().refusal(command);
       if (before != null && before.spec().equals(after) && !before.deleting()) {
-        return new Planned(stored(result, after), null);
+        return new GroupStep(stored(result, after), null);
       }
       if (refused != null && (request.getValidateOnly() || !mayHaveBeenDone(refused))) {
-        return new Planned(refused(result, refused), null);
+        return new GroupStep(refused(result, refused), null);
       }
-      return new Planned(stored(result, after), request.getValidateOnly() ? null : command);
+      return new GroupStep(stored(result, after), request.getValidateOnly() ? null : command);
     } catch (InvalidRequest invalid) {
-      return new Planned(refused(result, Errors.detail(invalid)), null);
+      return new GroupStep(refused(result, Errors.detail(invalid)), null);
     }
   }
 
@@ -140,7 +140,7 @@ final class GroupsApply {
 
   // ------------------------------------------------------------------ doing it
 
-  private void submit(List<Planned> steps) {
+  private void submit(List<GroupStep> steps) {
     steps.forEach(step -> results.add(step.result()));
     waiting = 1;
     for (int i = 0; i < steps.size(); i++) {

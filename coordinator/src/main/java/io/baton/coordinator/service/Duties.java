@@ -88,7 +88,7 @@ final class Duties {
         return;
       }
       if ((expire || !isExpiry(command)) && pending.add(timeless(command))) {
-        submit.accept(command, new Verdict(command));
+        submit.accept(command, new VerdictReply(command));
       }
     }
   }
@@ -144,10 +144,10 @@ final class Duties {
   }
 
   /** Lets a verdict be proposed again once its fate is known. */
-  private final class Verdict implements ReplyTo<Outcome> {
+  private final class VerdictReply implements ReplyTo<Outcome> {
     private final Command command;
 
-    Verdict(Command command) {
+    VerdictReply(Command command) {
       this.command = timeless(command);
     }
 

@@ -23,7 +23,7 @@ final class SelfSuspicion {
   private long suspectingSince;
 
   /** What to do about verdicts on silent sessions. */
-  enum Verdict {
+  enum Advice {
     /** Propose them. */
     EXPIRE,
     /** Say that this leader suspects itself, then hand leadership on. */
@@ -70,7 +70,7 @@ final class SelfSuspicion {
    * @param ledForNanos since this leader was ready: the incident that it was handed leadership for
    *     ends within the grace and a TTL
    */
-  Verdict judge(Set<Long> silent, long nowNanos, long ttlNanos, long ledForNanos) {
+  Advice judge(Set<Long> silent, long nowNanos, long ttlNanos, long ledForNanos) {
     forgetOld(nowNanos, ttlNanos);
     if (lost.isEmpty()) {
       incidentIsOver();
@@ -84,10 +84,10 @@ final class SelfSuspicion {
         !silent.isEmpty() && lost.size() >= AT_LEAST && lost.size() * 2 > renewed.size();
     if (!incident) {
       suspecting = false;
-      return Verdict.EXPIRE;
+      return Advice.EXPIRE;
     }
     if (exempt || (inherited && ledForNanos <= 2 * ttlNanos)) {
-      return Verdict.EXPIRE;
+      return Advice.EXPIRE;
     }
     return suspect(nowNanos);
   }
@@ -109,18 +109,18 @@ final class SelfSuspicion {
             });
   }
 
-  private Verdict suspect(long nowNanos) {
+  private Advice suspect(long nowNanos) {
     if (!suspecting) {
       suspecting = true;
       suspectingSince = nowNanos;
-      return Verdict.SUSPECT;
+      return Advice.SUSPECT;
     }
     if (nowNanos - suspectingSince > patienceNanos) {
       suspecting = false;
       exempt = true;
-      return Verdict.EXPIRE;
+      return Advice.EXPIRE;
     }
-    return Verdict.WAIT;
+    return Advice.WAIT;
   }
 
   int lost() {

@@ -23,13 +23,13 @@ class FoundingTest {
     Founding founding = new Founding(config(List.of("a")), marker("a", "dir-a"));
 
     assertThat(founding.judge(Map.of()))
-        .isEqualTo(new Verdict.Found("test", new TreeMap<>(Map.of("a", "dir-a"))));
+        .isEqualTo(new Verdict.Begin("test", new TreeMap<>(Map.of("a", "dir-a"))));
   }
 
   @Test
   void threeThatAreEmptyFoundTogether() {
     assertThat(judge(empty("b"), empty("c")))
-        .isEqualTo(new Verdict.Found("test", new TreeMap<>(FOUNDERS)));
+        .isEqualTo(new Verdict.Begin("test", new TreeMap<>(FOUNDERS)));
   }
 
   @Test
@@ -45,7 +45,7 @@ class FoundingTest {
     Map<String, String> older = Map.of("a", "dir-a", "b", "dir-b", "c", "older-c");
 
     assertThat(judge(founder("b", older), empty("c")))
-        .isEqualTo(new Verdict.Found("test", new TreeMap<>(older)));
+        .isEqualTo(new Verdict.Begin("test", new TreeMap<>(older)));
   }
 
   @Test
@@ -103,10 +103,10 @@ class FoundingTest {
 
   @Test
   void whoFoundsWithAnotherSetFoundsAnotherRaftGroup() {
-    Verdict.Found three = new Verdict.Found("test", new TreeMap<>(FOUNDERS));
-    Verdict.Found same = new Verdict.Found("test", new TreeMap<>(FOUNDERS));
-    Verdict.Found alone = new Verdict.Found("test", new TreeMap<>(Map.of("a", "dir-a")));
-    Verdict.Found wiped = new Verdict.Found("test", new TreeMap<>(Map.of("a", "dir-new")));
+    Verdict.Begin three = new Verdict.Begin("test", new TreeMap<>(FOUNDERS));
+    Verdict.Begin same = new Verdict.Begin("test", new TreeMap<>(FOUNDERS));
+    Verdict.Begin alone = new Verdict.Begin("test", new TreeMap<>(Map.of("a", "dir-a")));
+    Verdict.Begin wiped = new Verdict.Begin("test", new TreeMap<>(Map.of("a", "dir-new")));
 
     assertThat(three.group()).isEqualTo(same.group());
     assertThat(List.of(three.group(), alone.group(), wiped.group())).doesNotHaveDuplicates();

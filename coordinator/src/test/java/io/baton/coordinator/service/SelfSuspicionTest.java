@@ -2,7 +2,7 @@ package io.baton.coordinator.service;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.baton.coordinator.service.SelfSuspicion.Verdict;
+import io.baton.coordinator.service.SelfSuspicion.Advice;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
@@ -25,66 +25,66 @@ final class SelfSuspicionTest {
     return LongStream.rangeClosed(from, to).boxed().collect(Collectors.toSet());
   }
 
-  private Verdict judge(Set<Long> silent, long now) {
+  private Advice judge(Set<Long> silent, long now) {
     return suspicion.judge(silent, now, TTL, now);
   }
 
   @Test
   void rule10_moreThanHalfAndAtLeastTenAreAnIncident() {
     renewed(1, 19);
-    assertThat(judge(sessions(1, 9), 0)).isEqualTo(Verdict.EXPIRE);
-    assertThat(judge(sessions(1, 10), 0)).isEqualTo(Verdict.SUSPECT);
+    assertThat(judge(sessions(1, 9), 0)).isEqualTo(Advice.EXPIRE);
+    assertThat(judge(sessions(1, 10), 0)).isEqualTo(Advice.SUSPECT);
   }
 
   @Test
   void rule10_exactlyHalfIsNone() {
     renewed(1, 20);
-    assertThat(judge(sessions(1, 10), 0)).isEqualTo(Verdict.EXPIRE);
-    assertThat(judge(sessions(1, 11), 0)).isEqualTo(Verdict.SUSPECT);
+    assertThat(judge(sessions(1, 10), 0)).isEqualTo(Advice.EXPIRE);
+    assertThat(judge(sessions(1, 11), 0)).isEqualTo(Advice.SUSPECT);
   }
 
   @Test
   void rule10_nineOfNineAreNone() {
     renewed(1, 9);
-    assertThat(judge(sessions(1, 9), 0)).isEqualTo(Verdict.EXPIRE);
+    assertThat(judge(sessions(1, 9), 0)).isEqualTo(Advice.EXPIRE);
   }
 
   @Test
   void rule10_sessionsThatNeverRenewedInThisTermDontCount() {
     renewed(1, 5);
-    assertThat(judge(sessions(1, 50), 0)).isEqualTo(Verdict.EXPIRE);
+    assertThat(judge(sessions(1, 50), 0)).isEqualTo(Advice.EXPIRE);
   }
 
   @Test
   void rule10_lossesCountTogetherWithinOneTtlOnly() {
     renewed(1, 12);
-    assertThat(judge(sessions(1, 6), 0)).isEqualTo(Verdict.EXPIRE);
-    assertThat(judge(sessions(7, 12), TTL + 1)).isEqualTo(Verdict.EXPIRE);
+    assertThat(judge(sessions(1, 6), 0)).isEqualTo(Advice.EXPIRE);
+    assertThat(judge(sessions(7, 12), TTL + 1)).isEqualTo(Advice.EXPIRE);
   }
 
   @Test
   void rule10_itWaitsForTheTransferAndExpiresWhenThatFails() {
     renewed(1, 12);
-    assertThat(judge(sessions(1, 12), 0)).isEqualTo(Verdict.SUSPECT);
-    assertThat(judge(sessions(1, 12), ELECTION)).isEqualTo(Verdict.WAIT);
-    assertThat(judge(sessions(1, 12), ELECTION + 1)).isEqualTo(Verdict.EXPIRE);
+    assertThat(judge(sessions(1, 12), 0)).isEqualTo(Advice.SUSPECT);
+    assertThat(judge(sessions(1, 12), ELECTION)).isEqualTo(Advice.WAIT);
+    assertThat(judge(sessions(1, 12), ELECTION + 1)).isEqualTo(Advice.EXPIRE);
     assertThat(judge(sessions(1, 12), ELECTION + 2))
         .as("once an incident")
-        .isEqualTo(Verdict.EXPIRE);
+        .isEqualTo(Advice.EXPIRE);
   }
 
   @Test
   void rule10_whoLeadsByASuspectsTransferExpiresNormally() {
     suspicion.begin(true);
     renewed(1, 12);
-    assertThat(judge(sessions(1, 12), 0)).isEqualTo(Verdict.EXPIRE);
+    assertThat(judge(sessions(1, 12), 0)).isEqualTo(Advice.EXPIRE);
   }
 
   @Test
   void rule10_whoLeadsByASuspectsTransferDoubtsItselfInALaterIncident() {
     suspicion.begin(true);
     renewed(1, 12);
-    assertThat(judge(sessions(1, 12), 100 * TTL)).isEqualTo(Verdict.SUSPECT);
+    assertThat(judge(sessions(1, 12), 100 * TTL)).isEqualTo(Advice.SUSPECT);
   }
 
   @Test
@@ -94,35 +94,35 @@ final class SelfSuspicionTest {
     judge(sessions(1, 12), ELECTION + 1);
     suspicion.begin(false);
     renewed(1, 12);
-    assertThat(judge(sessions(1, 12), ELECTION + 2)).isEqualTo(Verdict.SUSPECT);
+    assertThat(judge(sessions(1, 12), ELECTION + 2)).isEqualTo(Advice.SUSPECT);
   }
 
   @Test
   void rule10_aSecondIncidentIsDoubtedAsTheFirstWas() {
     renewed(1, 12);
-    assertThat(judge(sessions(1, 12), 0)).isEqualTo(Verdict.SUSPECT);
+    assertThat(judge(sessions(1, 12), 0)).isEqualTo(Advice.SUSPECT);
     renewed(1, 12);
-    assertThat(judge(Set.of(), 1)).as("all are back").isEqualTo(Verdict.EXPIRE);
-    assertThat(judge(sessions(1, 12), 100 * TTL)).isEqualTo(Verdict.SUSPECT);
+    assertThat(judge(Set.of(), 1)).as("all are back").isEqualTo(Advice.EXPIRE);
+    assertThat(judge(sessions(1, 12), 100 * TTL)).isEqualTo(Advice.SUSPECT);
   }
 
   @Test
   void rule10_anIncidentThatExpiredItsSessionsDoesntExcuseTheNext() {
     renewed(1, 12);
     judge(sessions(1, 12), 0);
-    assertThat(judge(sessions(1, 12), ELECTION + 1)).isEqualTo(Verdict.EXPIRE);
+    assertThat(judge(sessions(1, 12), ELECTION + 1)).isEqualTo(Advice.EXPIRE);
     LongStream.rangeClosed(1, 12).forEach(s -> suspicion.ended(s, true));
     renewed(21, 40);
-    assertThat(judge(sessions(21, 40), 100 * TTL)).isEqualTo(Verdict.SUSPECT);
+    assertThat(judge(sessions(21, 40), 100 * TTL)).isEqualTo(Advice.SUSPECT);
   }
 
   @Test
   void rule10_nobodyIsSuspectedWhileNobodyIsSilent() {
     renewed(1, 25);
-    assertThat(judge(sessions(1, 10), 0)).isEqualTo(Verdict.EXPIRE);
+    assertThat(judge(sessions(1, 10), 0)).isEqualTo(Advice.EXPIRE);
     LongStream.rangeClosed(1, 10).forEach(s -> suspicion.ended(s, true));
     LongStream.rangeClosed(11, 20).forEach(s -> suspicion.ended(s, false));
-    assertThat(judge(Set.of(), 1)).isEqualTo(Verdict.EXPIRE);
+    assertThat(judge(Set.of(), 1)).isEqualTo(Advice.EXPIRE);
   }
 
   @Test
@@ -130,6 +130,6 @@ final class SelfSuspicionTest {
     renewed(1, 20);
     judge(sessions(1, 9), 0);
     LongStream.rangeClosed(1, 9).forEach(s -> suspicion.ended(s, false));
-    assertThat(judge(sessions(10, 14), 1)).isEqualTo(Verdict.EXPIRE);
+    assertThat(judge(sessions(10, 14), 1)).isEqualTo(Advice.EXPIRE);
   }
 }

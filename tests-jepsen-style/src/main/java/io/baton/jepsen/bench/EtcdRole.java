@@ -11,15 +11,15 @@ import java.util.concurrent.CompletableFuture;
 /** Two candidates in an election of etcd's; the elected one resigns. */
 final class EtcdRole implements Role {
   private final ByteString name = EtcdNodes.key();
-  private Campaign elected;
-  private Campaign waiting;
+  private Candidacy elected;
+  private Candidacy waiting;
 
-  private final class Campaign {
+  private final class Candidacy {
     private final ManagedChannel channel;
     private final long lease;
     private CompletableFuture<CampaignResponse> campaign;
 
-    Campaign(String address) {
+    Candidacy(String address) {
       channel = Calls.channel(address);
       // Kept alive by nobody: it is gone soon after the measurement.
       lease = EtcdNodes.lease(channel, 600).join();
@@ -40,9 +40,9 @@ final class EtcdRole implements Role {
   }
 
   EtcdRole(EtcdNodes nodes) {
-    elected = new Campaign(nodes.address(0));
+    elected = new Candidacy(nodes.address(0));
     CampaignResponse unused = elected.campaign.join();
-    waiting = new Campaign(nodes.address(1));
+    waiting = new Candidacy(nodes.address(1));
   }
 
   @Override
@@ -51,7 +51,7 @@ final class EtcdRole implements Role {
     long asked = System.nanoTime();
     elected.resign();
     long nanos = promotion.join() - asked;
-    Campaign before = elected;
+    Candidacy before = elected;
     elected = waiting;
     waiting = before;
     waiting.campaign = waiting.campaign();

@@ -103,14 +103,14 @@ public final class Linearizability {
 
   private record Visited<S>(BitSet taken, S state) {}
 
-  private record Choice<S, A>(Entry<A> call, S before) {}
+  private record BacktrackPoint<S, A>(Entry<A> call, S before) {}
 
   private static final class Search<S, A> {
     private final Model<S, A> model;
     private final int mostWays;
     private final Place<A> head;
     private final Set<Visited<S>> tried = new HashSet<>();
-    private final Deque<Choice<S, A>> steps = new ArrayDeque<>();
+    private final Deque<BacktrackPoint<S, A>> steps = new ArrayDeque<>();
     private final BitSet taken = new BitSet();
     private int known;
     private List<Operation<A>> farthest = List.of();
@@ -177,7 +177,7 @@ public final class Linearizability {
         taken.clear(call.id);
         return false;
       }
-      steps.push(new Choice<>(call, state));
+      steps.push(new BacktrackPoint<>(call, state));
       state = next.get();
       known -= operation.isOpen() ? 0 : 1;
       call.unlink();
@@ -186,7 +186,7 @@ public final class Linearizability {
     }
 
     private Entry<A> putBack() {
-      Choice<S, A> step = steps.pop();
+      BacktrackPoint<S, A> step = steps.pop();
       Entry<A> call = step.call();
       state = step.before();
       known += call.operation.isOpen() ? 0 : 1;

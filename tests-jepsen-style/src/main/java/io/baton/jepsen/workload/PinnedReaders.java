@@ -66,7 +66,7 @@ public final class PinnedReaders implements AutoCloseable {
         for (Coordinator coordinator : target.coordinators().get()) {
           AdminServiceGrpc.newStub(coordinator.channel())
               .withDeadlineAfter(PATIENCE_MILLIS, TimeUnit.MILLISECONDS)
-              .getGroup(request, new Reader(coordinator.id(), target.newest().get()));
+              .getGroup(request, new ReadObserver(coordinator.id(), target.newest().get()));
         }
         TimeUnit.MILLISECONDS.sleep(everyMillis);
       }
@@ -75,11 +75,11 @@ public final class PinnedReaders implements AutoCloseable {
     }
   }
 
-  private final class Reader implements StreamObserver<GetGroupResponse> {
+  private final class ReadObserver implements StreamObserver<GetGroupResponse> {
     private final String node;
     private final long floor;
 
-    Reader(String node, long floor) {
+    ReadObserver(String node, long floor) {
       this.node = node;
       this.floor = floor;
     }

@@ -1,6 +1,6 @@
 package io.baton.coordinator.disk;
 
-import io.baton.jepsen.fuzz.Target;
+import io.baton.jepsen.fuzz.FuzzTarget;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -10,13 +10,13 @@ import java.util.TreeMap;
 public final class DiskTargets {
   private DiskTargets() {}
 
-  public static List<Target> all() {
+  public static List<FuzzTarget> all() {
     byte[] marker =
         new Marker(
                 "trials", "n1", "d1", Marker.Phase.MEMBER, "g", new TreeMap<>(Map.of("n1", "d1")))
             .encode();
     return List.of(
-        Target.ofBytes("Marker", m -> m.bytes(marker), Marker::decode)
+        FuzzTarget.ofBytes("Marker", m -> m.bytes(marker), Marker::decode)
             .refusingWith(IOException.class));
   }
 }

@@ -5,7 +5,7 @@ import io.baton.coordinator.disk.DiskSpace;
 import io.baton.coordinator.disk.DurableFiles;
 import io.baton.coordinator.storage.RocksStore;
 import io.baton.internal.v1.SnapshotChunk;
-import io.baton.jepsen.fuzz.Target;
+import io.baton.jepsen.fuzz.FuzzTarget;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
@@ -19,7 +19,7 @@ import java.util.zip.CRC32C;
 public final class RaftTargets {
   private RaftTargets() {}
 
-  public static List<Target> all() {
+  public static List<FuzzTarget> all() {
     ByteBuffer segment = ByteBuffer.allocate(40);
     for (byte index = 1; index <= 3; index++) {
       byte[] lengthAndEntry = {4, 1 << 3, 1, 2 << 3, index};
@@ -29,19 +29,19 @@ public final class RaftTargets {
     }
     UUID group = new UUID(1, 2);
     return List.of(
-        Target.of(
+        FuzzTarget.of(
             "VoteFile",
             m -> m.text("#Thu Jan 01\nvotedFor=n1\nterm=17\n"),
             bytes -> VoteFile.termIn(bytes).isPresent()),
-        Target.of(
+        FuzzTarget.of(
             "CommitMark",
             m -> m.bytes(CommitMark.encode(group, 17)),
             bytes -> CommitMark.decode(group, bytes).isPresent()),
-        Target.ofMessage(
+        FuzzTarget.ofMessage(
                 "received snapshot", SnapshotChunk.getDefaultInstance(), RaftTargets::receive)
             .refusingWith(IOException.class)
             .withShare(1),
-        Target.of("SegmentRecords", m -> m.bytes(segment.array()), RaftTargets::isCleanOrTorn));
+        FuzzTarget.of("SegmentRecords", m -> m.bytes(segment.array()), RaftTargets::isCleanOrTorn));
   }
 
   /** As the first chunk and, with a checksum that fits, as the content of a snapshot's files. */

@@ -2,7 +2,7 @@ package io.baton.coordinator.rpc;
 
 import com.google.protobuf.Message;
 import io.baton.coordinator.state.GroupSpec;
-import io.baton.jepsen.fuzz.Target;
+import io.baton.jepsen.fuzz.FuzzTarget;
 import io.baton.proto.v1.AcknowledgeRequest;
 import io.baton.proto.v1.AddCoordinatorRequest;
 import io.baton.proto.v1.AgentMessage;
@@ -23,24 +23,25 @@ import java.util.stream.Stream;
 public final class RpcTargets {
   private RpcTargets() {}
 
-  public static List<Target> all() {
+  public static List<FuzzTarget> all() {
     return Stream.of(
-            Target.ofMessage(
+            FuzzTarget.ofMessage(
                     "AgentMessageCodec",
                     AgentMessage.getDefaultInstance(),
                     AgentMessageCodec::decode)
                 .withShare(50),
-            Target.ofMessage(
+            FuzzTarget.ofMessage(
                 "AgentMessageCodec",
                 Open.getDefaultInstance(),
                 open -> AgentMessageCodec.open(AgentMessage.newBuilder().setOpen(open).build())),
-            Target.ofMessage(
+            FuzzTarget.ofMessage(
                 "SpecCodec",
                 io.baton.proto.v1.GroupSpec.getDefaultInstance(),
                 spec -> SpecCodec.decode(spec, GroupSpec.DEFAULT)),
-            Target.ofMessage(
+            FuzzTarget.ofMessage(
                 "AccountCodec", ChangeAccessRequest.getDefaultInstance(), AccountCodec::command),
-            Target.ofText("PageToken", text -> PageToken.parse(text).slot(), "orders", "orders/17"),
+            FuzzTarget.ofText(
+                "PageToken", text -> PageToken.parse(text).slot(), "orders", "orders/17"),
             request(
                 UpdateGroupRequest.getDefaultInstance(),
                 update -> RequestCodec.update(update, GroupSpec.DEFAULT, 0)),
@@ -57,7 +58,7 @@ public final class RpcTargets {
         .toList();
   }
 
-  private static <M extends Message> Target request(M type, Target.Decoder<M> decoder) {
-    return Target.ofMessage("RequestCodec", type, decoder).withShare(6);
+  private static <M extends Message> FuzzTarget request(M type, FuzzTarget.Decoder<M> decoder) {
+    return FuzzTarget.ofMessage("RequestCodec", type, decoder).withShare(6);
   }
 }

@@ -1,8 +1,8 @@
 package io.baton.coordinator.storage;
 
 import com.google.protobuf.ByteString;
+import io.baton.jepsen.fuzz.FuzzTarget;
 import io.baton.jepsen.fuzz.Mutator;
-import io.baton.jepsen.fuzz.Target;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.List;
@@ -13,7 +13,7 @@ import java.util.zip.CRC32C;
 public final class StorageTargets {
   private StorageTargets() {}
 
-  public static List<Target> all() {
+  public static List<FuzzTarget> all() {
     ByteString small = record(5).concat(record(0)).concat(record(20));
     ByteString block =
         record(ManifestRecords.BLOCK_BYTES - 10).concat(ByteString.copyFrom(new byte[3]));
@@ -22,8 +22,8 @@ public final class StorageTargets {
         manifest(m -> withOddEnd(block.concat(small), m)).withShare(3));
   }
 
-  private static Target manifest(Function<Mutator, byte[]> input) {
-    return Target.of(
+  private static FuzzTarget manifest(Function<Mutator, byte[]> input) {
+    return FuzzTarget.of(
         "ManifestRecords", input, bytes -> new ManifestRecords(bytes).damaged().isEmpty());
   }
 

@@ -36,29 +36,29 @@ final class Campaign {
   }
 
   /** Shares out at least that many messages. */
-  void run(List<Target> targets, long messages, int threads) throws InterruptedException {
-    int shares = targets.stream().mapToInt(Target::share).sum();
-    for (String name : targets.stream().map(Target::name).distinct().toList()) {
-      List<Target> turns =
+  void run(List<FuzzTarget> targets, long messages, int threads) throws InterruptedException {
+    int shares = targets.stream().mapToInt(FuzzTarget::share).sum();
+    for (String name : targets.stream().map(FuzzTarget::name).distinct().toList()) {
+      List<FuzzTarget> turns =
           targets.stream()
               .filter(target -> target.name().equals(name))
               .flatMap(target -> Stream.generate(() -> target).limit(target.share()))
               .toList();
-      new Row(name, turns, (messages * turns.size() + shares - 1) / shares).run(threads);
+      new TargetRun(name, turns, (messages * turns.size() + shares - 1) / shares).run(threads);
     }
   }
 
   /** The targets of one name, each as often as its share says. */
-  private final class Row {
+  private final class TargetRun {
     private final String name;
-    private final List<Target> turns;
+    private final List<FuzzTarget> turns;
     private final long messages;
     private final long firstSeed;
     private final AtomicLong next = new AtomicLong();
     private final AtomicLong taken = new AtomicLong();
     private final AtomicLong refused = new AtomicLong();
 
-    Row(String name, List<Target> turns, long messages) {
+    TargetRun(String name, List<FuzzTarget> turns, long messages) {
       this.name = name;
       this.turns = turns;
       this.messages = messages;
@@ -93,7 +93,7 @@ final class Campaign {
       @Override
       public void run() {
         while ((number = next.getAndIncrement()) < messages) {
-          Target target = turns.get((int) (number % turns.size()));
+          FuzzTarget target = turns.get((int) (number % turns.size()));
           try {
             input = target.input().apply(new Mutator(firstSeed + number));
             (target.reader().takes(input) ? taken : refused).incrementAndGet();

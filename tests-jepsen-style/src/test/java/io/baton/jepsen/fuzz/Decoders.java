@@ -57,39 +57,39 @@ final class Decoders {
       """;
   private static final String[] SPECS = {
     """
-      group: orders
-      ttl: ${A}
-      failover: automatic
-      flap-budget: 3
-      max-lag: any
-      on-coordinator-loss: stop
-      ---
-      - &a {group: gateways, mode: n-active, slots: 2, spread: host}
-      - {<<: *a, group: "others"}
-      """,
+    group: orders
+    ttl: ${A}
+    failover: automatic
+    flap-budget: 3
+    max-lag: any
+    on-coordinator-loss: stop
+    ---
+    - &a {group: gateways, mode: n-active, slots: 2, spread: host}
+    - {<<: *a, group: "others"}
+    """,
     """
-      group: reports
-      mode: sharded
-      slots: 64
-      history: 720h
-      zones: [berlin, paris]
-      members: &a
-        reports-1: {priority: 10, weight: 3}
-      """,
+    group: reports
+    mode: sharded
+    slots: 64
+    history: 720h
+    zones: [berlin, paris]
+    members: &a
+      reports-1: {priority: 10, weight: 3}
+    """,
     """
-      group: checked
-      checks:
-        web: &a {http: "http://127.0.0.1:8080/health", interval: 2s, fall: 3}
-        database: {tcp: "[::1]:5432"}
-        rpc: {grpc: "localhost:50051", service: reports}
-        space: {disk: /var/lib, min-free: 2GB}
-        script: {command: [check, --quick]}
-      """
+    group: checked
+    checks:
+      web: &a {http: "http://127.0.0.1:8080/health", interval: 2s, fall: 3}
+      database: {tcp: "[::1]:5432"}
+      rpc: {grpc: "localhost:50051", service: reports}
+      space: {disk: /var/lib, min-free: 2GB}
+      script: {command: [check, --quick]}
+    """
   };
 
   private Decoders() {}
 
-  static List<Target> all() {
+  static List<FuzzTarget> all() {
     return Stream.of(
             stored(),
             files(),
@@ -104,13 +104,13 @@ final class Decoders {
         .toList();
   }
 
-  private static List<Target> stored() {
+  private static List<FuzzTarget> stored() {
     return Stream.of(
-            Target.ofBytes(
+            FuzzTarget.ofBytes(
                 "LogCodec", m -> m.message(LogEntry.getDefaultInstance()), LogCodec::decode),
-            Target.ofBytes(
+            FuzzTarget.ofBytes(
                 "ImageCodec", m -> m.message(EntityImage.getDefaultInstance()), ImageCodec::decode),
-            Target.ofBytes(
+            FuzzTarget.ofBytes(
                 "HistoryCodec",
                 m -> m.message(EventImage.getDefaultInstance()),
                 HistoryCodec::decode))
@@ -118,10 +118,10 @@ final class Decoders {
         .toList();
   }
 
-  private static List<Target> files() {
+  private static List<FuzzTarget> files() {
     return Stream.of(
-            Target.ofBytes("ConfigLoader", m -> m.text(CONFIG), Decoders::configuration),
-            Target.ofBytes(
+            FuzzTarget.ofBytes("ConfigLoader", m -> m.text(CONFIG), Decoders::configuration),
+            FuzzTarget.ofBytes(
                 "SpecFile",
                 m -> m.text(SPECS),
                 bytes -> SpecFile.read("groups.yaml", SavedText.decode(bytes), ENVIRONMENT)))
@@ -136,7 +136,7 @@ final class Decoders {
         new Sources("baton.yaml", SavedText.decode(bytes), ENVIRONMENT, Map.of(), "n1", places));
   }
 
-  private static List<Target> words() {
+  private static List<FuzzTarget> words() {
     return List.of(
         word("Quantities", Quantities::duration, "500ms", "1.5 h", "1m30s", "PT1.5S", "P1DT2H"),
         word("Quantities", Quantities::bytes, "64KB", "1.5 GiB"),
@@ -148,8 +148,9 @@ final class Decoders {
             "8:15",
             "2026-11-21T08:06:57.980Z"),
         word("EpochHeader", text -> EpochHeader.epochOf("jobs", text), "mail=3, jobs=17"),
-        Target.ofBytes("SavedText", m -> m.text("\ufeffcaf\u00e9: 1", "a\0:\0"), SavedText::decode),
-        Target.of(
+        FuzzTarget.ofBytes(
+            "SavedText", m -> m.text("\ufeffcaf\u00e9: 1", "a\0:\0"), SavedText::decode),
+        FuzzTarget.of(
             "CheckTarget",
             m -> m.text("https://a.b-c.test:80/d?e=%20", "[1:2::3]:80", "127.0.0.1:80"),
             bytes -> {
@@ -160,7 +161,8 @@ final class Decoders {
             }));
   }
 
-  private static Target word(String name, Target.Decoder<String> decoder, String... samples) {
-    return Target.ofText(name, decoder, samples).refusingWith(IllegalArgumentException.class);
+  private static FuzzTarget word(
+      String name, FuzzTarget.Decoder<String> decoder, String... samples) {
+    return FuzzTarget.ofText(name, decoder, samples).refusingWith(IllegalArgumentException.class);
   }
 }

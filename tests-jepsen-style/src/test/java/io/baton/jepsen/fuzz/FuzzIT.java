@@ -28,9 +28,9 @@ final class FuzzIT {
 
   @Test
   void anotherExceptionThanTheRefusalIsAFaultThatItsSeedShowsAgain() throws InterruptedException {
-    List<Target> careless =
+    List<FuzzTarget> careless =
         List.of(
-            Target.ofText("careless on purpose", Long::decode, "17")
+            FuzzTarget.ofText("careless on purpose", Long::decode, "17")
                 .refusingWith(IOException.class));
     Campaign again = new Campaign(1);
 

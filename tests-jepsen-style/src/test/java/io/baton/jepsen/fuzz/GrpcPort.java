@@ -58,7 +58,7 @@ final class GrpcPort implements AutoCloseable {
   }
 
   /** Every method of these. */
-  List<Target> methods(ServiceDescriptor... services) {
+  List<FuzzTarget> methods(ServiceDescriptor... services) {
     return Stream.of(services)
         .flatMap(service -> service.getMethods().stream())
         .map(method -> target(type(method), input -> takes(method, List.of(), input)))
@@ -69,7 +69,7 @@ final class GrpcPort implements AutoCloseable {
    * A method whose stream begins with messages that are right. Each call has a connection of its
    * own: gRPC may end all of it, if what is no Protobuf comes while the first answer is being sent.
    */
-  Target after(MethodDescriptor<?, ?> method, Function<byte[], List<Message>> opening) {
+  FuzzTarget after(MethodDescriptor<?, ?> method, Function<byte[], List<Message>> opening) {
     return target(
         type(method),
         input -> {
@@ -101,7 +101,7 @@ final class GrpcPort implements AutoCloseable {
    * Every method of Ratis, which refuses with any status. No message has the true id of the group:
    * Raft believes whoever has it.
    */
-  List<Target> methodsOfRatis() throws IOException, DescriptorValidationException {
+  List<FuzzTarget> methodsOfRatis() throws IOException, DescriptorValidationException {
     // Its Protobuf is shaded, so the descriptors come over as bytes.
     FileDescriptor types =
         FileDescriptor.buildFrom(
@@ -129,15 +129,15 @@ final class GrpcPort implements AutoCloseable {
   }
 
   /** Those, and a tenth as many mutated bytes of a call of that method. */
-  List<Target> withRawBytes(List<Target> methods, String method) {
-    List<Target> all = new ArrayList<>();
+  List<FuzzTarget> withRawBytes(List<FuzzTarget> methods, String method) {
+    List<FuzzTarget> all = new ArrayList<>();
     methods.forEach(target -> all.add(target.withShare(10)));
     all.add(RawPort.grpc(name + ", raw", port, method).withShare(methods.size()));
     return all;
   }
 
-  private Target target(Message type, Target.Reader reader) {
-    return Target.of(
+  private FuzzTarget target(Message type, FuzzTarget.Reader reader) {
+    return FuzzTarget.of(
         name,
         mutator -> {
           // Not from the stock: a request with a known id is only answered again.

@@ -96,7 +96,7 @@ final class PortFuzz {
       send(
           raft.withRawBytes(
               raft.methodsOfRatis(), "ratis.grpc.RaftServerProtocolService/requestVote"));
-      List<Target> methods =
+      List<FuzzTarget> methods =
           new ArrayList<>(
               api.methods(
                   AdminServiceGrpc.getServiceDescriptor(),
@@ -132,7 +132,7 @@ final class PortFuzz {
         AgentMessage.newBuilder().setJoin(join).build());
   }
 
-  private void send(List<Target> targets) throws InterruptedException {
+  private void send(List<FuzzTarget> targets) throws InterruptedException {
     campaign.run(targets, messages, CALLERS);
   }
 

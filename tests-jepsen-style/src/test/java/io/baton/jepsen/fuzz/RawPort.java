@@ -28,7 +28,7 @@ final class RawPort {
   private RawPort() {}
 
   /** Requests for these pages; taken is what gets 200. */
-  static Target http(String name, int port, String... pages) {
+  static FuzzTarget http(String name, int port, String... pages) {
     String[] requests =
         Stream.of(pages)
             .flatMap(
@@ -38,9 +38,13 @@ final class RawPort {
                         "HEAD http://localhost" + page + " HTTP/1.0\r\nContent-Length: 2\r\n\r\n{}",
                         "POST "
                             + page
-                            + " HTTP/1.1\r\nTransfer-Encoding: chunked\r\n\r\n2\r\n{}\r\n0\r\n\r\n"))
+                            + " HTTP/1.1\r\n"
+                            + "Transfer-Encoding: chunked\r\n\r\n"
+                            + "2\r\n"
+                            + "{}\r\n"
+                            + "0\r\n\r\n"))
             .toArray(String[]::new);
-    return Target.of(name, m -> m.text(requests), bytes -> isOk(exchange(port, bytes)));
+    return FuzzTarget.of(name, m -> m.text(requests), bytes -> isOk(exchange(port, bytes)));
   }
 
   /** Whether a request that is right gets 200. */
@@ -53,7 +57,7 @@ final class RawPort {
   }
 
   /** All that HTTP/2 says for an empty call of that method; taken is what is not reset. */
-  static Target grpc(String name, int port, String method) {
+  static FuzzTarget grpc(String name, int port, String method) {
     ByteBuffer call =
         ByteBuffer.allocate(512).put("PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n".getBytes(UTF_8));
     frame(call, SETTINGS, 0, "\0\4\0\1\0\0");
@@ -70,7 +74,7 @@ final class RawPort {
             + header("grpc-timeout", "5S"));
     frame(call, DATA, END_STREAM, "\0".repeat(5));
     byte[] sample = Arrays.copyOf(call.array(), call.position());
-    return Target.of(name, m -> m.bytes(sample), bytes -> !isReset(exchange(port, bytes)));
+    return FuzzTarget.of(name, m -> m.bytes(sample), bytes -> !isReset(exchange(port, bytes)));
   }
 
   private static String header(String name, String value) {

@@ -28,19 +28,19 @@ import javax.net.ssl.X509TrustManager;
 final class SecurityTargets {
   private SecurityTargets() {}
 
-  static List<Target> all() {
+  static List<FuzzTarget> all() {
     X509Certificate known = ofThisJava();
     String certificate = Pem.block("CERTIFICATE", encoded(known));
     byte[] pkcs1 =
         HexFormat.of().parseHex("305a020100" + "0240" + "17".repeat(64) + "020103".repeat(7));
     return List.of(
-        Target.ofBytes("BackupFile", SecurityTargets::backup, BackupFile::read)
+        FuzzTarget.ofBytes("BackupFile", SecurityTargets::backup, BackupFile::read)
             .refusingWith(IOException.class)
             .withShare(4),
-        Target.ofText("Pem", text -> Keys.name(Pem.certificates(text).get(0)), certificate)
+        FuzzTarget.ofText("Pem", text -> Keys.name(Pem.certificates(text).get(0)), certificate)
             .refusingWith(GeneralSecurityException.class)
             .withShare(2),
-        Target.ofBytes(
+        FuzzTarget.ofBytes(
                 "Pem",
                 m -> m.bytes(pkcs1),
                 der -> Pem.key(Pem.block("RSA PRIVATE KEY", der), known))

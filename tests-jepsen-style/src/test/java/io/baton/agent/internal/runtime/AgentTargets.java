@@ -1,7 +1,7 @@
 package io.baton.agent.internal.runtime;
 
 import io.baton.agent.internal.grpc.FromWire;
-import io.baton.jepsen.fuzz.Target;
+import io.baton.jepsen.fuzz.FuzzTarget;
 import io.baton.proto.v1.CoordinatorMessage;
 import io.baton.proto.v1.ErrorDetail;
 import io.baton.proto.v1.GetAudienceResponse;
@@ -15,20 +15,21 @@ import java.util.UUID;
 public final class AgentTargets {
   private AgentTargets() {}
 
-  public static List<Target> all() {
+  public static List<FuzzTarget> all() {
     return List.of(
-        Target.ofText(
+        FuzzTarget.ofText(
             "StateDirectory",
             text -> StateDirectory.listed(text, "boot:1:2"),
             ("\nboot:1:2 " + new UUID(1, 2) + "\n").repeat(3)),
-        Target.ofMessage("Audience", GetAudienceResponse.getDefaultInstance(), AgentTargets::judge),
-        Target.ofMessage("FromWire", CoordinatorMessage.getDefaultInstance(), FromWire::message)
+        FuzzTarget.ofMessage(
+            "Audience", GetAudienceResponse.getDefaultInstance(), AgentTargets::judge),
+        FuzzTarget.ofMessage("FromWire", CoordinatorMessage.getDefaultInstance(), FromWire::message)
             .withShare(50),
-        Target.ofBytes(
+        FuzzTarget.ofBytes(
             "FromWire", m -> m.message(ErrorDetail.getDefaultInstance()), AgentTargets::trailer),
-        Target.ofMessage(
+        FuzzTarget.ofMessage(
             "GroupStates", WatchGroupResponse.getDefaultInstance(), AgentTargets::news),
-        Target.ofText(
+        FuzzTarget.ofText(
                 "CoordinatorAddresses",
                 text -> CoordinatorAddresses.parse(List.of(text)).forEach(Endpoint::parse),
                 "n1:7000, http://n2.test/",

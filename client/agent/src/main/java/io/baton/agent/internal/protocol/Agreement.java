@@ -20,13 +20,13 @@ final class Agreement {
   private final LeaseLength length;
   private final TreeMap<Long, PeerList> later = new TreeMap<>();
   private final Map<Peer, Long> promised = new HashMap<>();
-  private final Map<Long, Sent> asked = new HashMap<>();
+  private final Map<Long, SentQuestion> asked = new HashMap<>();
   private PeerList acknowledged = PeerList.NONE;
   private long said;
   private boolean everRelied;
   private long askAt = Times.NEVER_YET;
 
-  private record Sent(Peer peer, long at, int suspensions) {}
+  private record SentQuestion(Peer peer, long at, int suspensions) {}
 
   /** How a question goes out, under a number. */
   interface Out {
@@ -111,7 +111,7 @@ final class Agreement {
     asked.values().removeIf(sent -> now.nanos() - sent.at() > Promises.MILLIS * Times.MILLI);
     for (Peer peer : relied()) {
       long number = numbers.getAsLong();
-      asked.put(number, new Sent(peer, now.nanos(), now.suspensions()));
+      asked.put(number, new SentQuestion(peer, now.nanos(), now.suspensions()));
       out.ask(number, peer);
     }
   }
@@ -124,7 +124,7 @@ final class Agreement {
 
   /** A promise counts from the sending of its question, and not across a suspension. */
   void answered(long number, long millis, Reading now) {
-    Sent sent = asked.remove(number);
+    SentQuestion sent = asked.remove(number);
     if (sent != null && millis > 0 && sent.suspensions() == now.suspensions()) {
       long counted = Math.min(millis, Promises.MILLIS);
       promised.merge(sent.peer(), length.deadline(sent.at(), counted), Math::max);

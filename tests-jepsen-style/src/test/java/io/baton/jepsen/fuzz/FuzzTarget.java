@@ -12,7 +12,7 @@ import java.util.function.Function;
  * @param name those of one name are counted together
  * @param share of all messages, beside the shares of the others
  */
-public record Target(String name, int share, Function<Mutator, byte[]> input, Reader reader) {
+public record FuzzTarget(String name, int share, Function<Mutator, byte[]> input, Reader reader) {
   private static final int USUAL_SHARE = 20;
 
   /** Takes input or refuses it. Whatever it throws is a fault. */
@@ -26,12 +26,12 @@ public record Target(String name, int share, Function<Mutator, byte[]> input, Re
   }
 
   /** One that says whether it takes its input. */
-  public static Target of(String name, Function<Mutator, byte[]> input, Reader reader) {
-    return new Target(name, USUAL_SHARE, input, reader);
+  public static FuzzTarget of(String name, Function<Mutator, byte[]> input, Reader reader) {
+    return new FuzzTarget(name, USUAL_SHARE, input, reader);
   }
 
   /** A decoder of bytes. */
-  public static Target ofBytes(
+  public static FuzzTarget ofBytes(
       String name, Function<Mutator, byte[]> input, Decoder<byte[]> decoder) {
     return of(
         name,
@@ -43,13 +43,13 @@ public record Target(String name, int share, Function<Mutator, byte[]> input, Re
   }
 
   /** A decoder of texts like these. */
-  public static Target ofText(String name, Decoder<String> decoder, String... samples) {
+  public static FuzzTarget ofText(String name, Decoder<String> decoder, String... samples) {
     return ofBytes(name, m -> m.text(samples), bytes -> decoder.decode(new String(bytes, UTF_8)));
   }
 
   /** A decoder of what Protobuf has parsed. */
   @SuppressWarnings("unchecked") // a message's parser makes its own type
-  public static <M extends Message> Target ofMessage(String name, M type, Decoder<M> decoder) {
+  public static <M extends Message> FuzzTarget ofMessage(String name, M type, Decoder<M> decoder) {
     return ofBytes(
             name,
             m -> m.message(type),
@@ -58,8 +58,8 @@ public record Target(String name, int share, Function<Mutator, byte[]> input, Re
   }
 
   /** The same, which may throw that. */
-  public Target refusingWith(Class<? extends Exception> refusal) {
-    return new Target(
+  public FuzzTarget refusingWith(Class<? extends Exception> refusal) {
+    return new FuzzTarget(
         name,
         share,
         input,
@@ -76,7 +76,7 @@ public record Target(String name, int share, Function<Mutator, byte[]> input, Re
   }
 
   /** The same with another share than {@value #USUAL_SHARE}: less for what is slow. */
-  public Target withShare(int other) {
-    return new Target(name, other, input, reader);
+  public FuzzTarget withShare(int other) {
+    return new FuzzTarget(name, other, input, reader);
   }
 }
