@@ -74,7 +74,7 @@ final class Campaign {
       }
       System.out.printf(
           Locale.ROOT,
-          "%-28s %,10d taken %,10d refused %,7d failed %6.1f s%n",
+          "%-36s %,10d taken %,10d refused %,7d failed %6.1f s%n",
           name,
           taken.get(),
           refused.get(),

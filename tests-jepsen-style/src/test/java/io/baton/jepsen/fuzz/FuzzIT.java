@@ -27,6 +27,13 @@ final class FuzzIT {
   }
 
   @Test
+  void securedProcessesOutliveStrangersAndThoseWithRoles() throws Exception {
+    PortFuzz.runSecured(campaign, 20);
+
+    assertThat(campaign.faults()).isEmpty();
+  }
+
+  @Test
   void anotherExceptionThanTheRefusalIsAFaultThatItsSeedShowsAgain() throws InterruptedException {
     List<FuzzTarget> careless =
         List.of(

@@ -2,6 +2,9 @@ package io.baton.jepsen.fuzz;
 
 /** What {@code scripts/fuzz} runs. It is compiled without JUnit, as is all that it uses. */
 public final class FuzzMain {
+  /** A secured port gets some ten kinds of messages, and handshakes are dear. */
+  private static final int SECURED_DIVISOR = 50;
+
   private FuzzMain() {}
 
   /** Takes the seed, the messages for all decoders, and those for each port. */
@@ -13,6 +16,8 @@ public final class FuzzMain {
           Decoders.all(), Long.parseLong(args[1]), Runtime.getRuntime().availableProcessors());
       if (portMessages > 0) {
         PortFuzz.run(campaign, portMessages);
+        System.out.println("With TLS required, and access control on:");
+        PortFuzz.runSecured(campaign, portMessages / SECURED_DIVISOR + 1);
       }
     } finally {
       campaign.faults().forEach(System.out::println);

@@ -1,5 +1,7 @@
 package io.baton.jepsen.fuzz;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
 import com.google.protobuf.DescriptorProtos.FileDescriptorProto;
 import com.google.protobuf.Descriptors.DescriptorValidationException;
 import com.google.protobuf.Descriptors.FieldDescriptor;
@@ -7,8 +9,11 @@ import com.google.protobuf.Descriptors.FileDescriptor;
 import com.google.protobuf.DynamicMessage;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
+import io.baton.proto.v1.AdminServiceGrpc;
+import io.baton.tls.Dialer;
 import io.grpc.CallOptions;
 import io.grpc.ClientCall;
+import io.grpc.ConnectivityState;
 import io.grpc.ManagedChannel;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
@@ -40,21 +45,30 @@ import org.apache.ratis.proto.grpc.GrpcProtos;
  */
 final class GrpcPort implements AutoCloseable {
   private static final long MOMENT_MILLIS = 20;
+  private static final String LIST_GROUPS =
+      AdminServiceGrpc.getListGroupsMethod().getFullMethodName();
+
+  /** Longer headers are refused by gRPC, before Baton sees them. */
+  private static final int MOST_HEADER_BYTES = 4_000;
 
   private final String name;
   private final int port;
+  private final Visitor visitor;
   private final ManagedChannel channel;
 
-  GrpcPort(String name, int port) {
+  GrpcPort(String name, int port, Visitor visitor) {
     this.name = name;
     this.port = port;
+    this.visitor = visitor;
     this.channel =
-        NettyChannelBuilder.forAddress(
-                new InetSocketAddress(InetAddress.getLoopbackAddress(), port))
-            .usePlaintext()
-            .directExecutor()
-            .disableRetry()
-            .build();
+        visitor
+            .dialer()
+            .open(
+                NettyChannelBuilder.forAddress(
+                        new InetSocketAddress(InetAddress.getLoopbackAddress(), port))
+                    .overrideAuthority("127.0.0.1:" + port)
+                    .directExecutor()
+                    .disableRetry());
   }
 
   /** Every method of these. */
@@ -73,7 +87,7 @@ final class GrpcPort implements AutoCloseable {
     return target(
         type(method),
         input -> {
-          try (GrpcPort own = new GrpcPort(name, port)) {
+          try (GrpcPort own = new GrpcPort(name, port, visitor)) {
             return own.takes(method, opening.apply(input), input);
           }
         });
@@ -81,15 +95,52 @@ final class GrpcPort implements AutoCloseable {
 
   private boolean takes(MethodDescriptor<?, ?> method, List<Message> opening, byte[] input) {
     boolean watch = method.getType() == MethodType.SERVER_STREAMING;
-    Status status = call(method.getFullMethodName(), opening, input, watch).orElse(Status.OK);
+    Status status =
+        call(method.getFullMethodName(), new Metadata(), opening, input, watch).orElse(Status.OK);
     boolean broke =
         status.getCode() == Status.Code.UNKNOWN
             || status.getCode() == Status.Code.INTERNAL
             || status.getCause() instanceof IOException;
-    if (broke && parsed(type(method), input).isPresent()) {
+    if (broke && !shutOut(status) && parsed(type(method), input).isPresent()) {
       throw new IllegalStateException(method.getFullMethodName() + " answers " + status);
     }
     return status.isOk();
+  }
+
+  /**
+   * Whether a secured port has ended the connection, which it may. What it answers has no cause.
+   */
+  private boolean shutOut(Status status) {
+    return visitor.secure()
+        && (status.getCause() != null
+            || String.valueOf(status.getDescription()).contains("GOAWAY"));
+  }
+
+  /** A call that is right, behind mutations of that token; none of them may open the port. */
+  FuzzTarget tokens(String token) {
+    return FuzzTarget.of(
+        name,
+        mutator -> mutator.text(Dialer.BEARER + token),
+        input -> {
+          String header =
+              new String(input, 0, Math.min(input.length, MOST_HEADER_BYTES), ISO_8859_1)
+                  .replaceAll("[^ -~]", "?");
+          Metadata headers = new Metadata();
+          headers.put(Dialer.AUTHORIZATION, header);
+          Status status = call(LIST_GROUPS, headers, List.of(), new byte[0], false).orElseThrow();
+          boolean right = List.of(header.split(" ", -1)).contains(token);
+          if (status.isOk()
+              ? !right
+              : status.getCode() == Status.Code.UNKNOWN && !shutOut(status)) {
+            throw new IllegalStateException("a mutated token is answered with " + status);
+          }
+          return status.isOk();
+        });
+  }
+
+  /** Whether a call that is right, and needs a role, is served. */
+  boolean listsGroups() {
+    return call(LIST_GROUPS, new Metadata(), List.of(), new byte[0], false).orElseThrow().isOk();
   }
 
   private static Message type(MethodDescriptor<?, ?> method) {
@@ -100,8 +151,11 @@ final class GrpcPort implements AutoCloseable {
   /**
    * Every method of Ratis, which refuses with any status. No message has the true id of the group:
    * Raft believes whoever has it.
+   *
+   * @param alone whether each call has a connection of its own, for a visitor whom the port shuts
+   *     out
    */
-  List<FuzzTarget> methodsOfRatis() throws IOException, DescriptorValidationException {
+  List<FuzzTarget> methodsOfRatis(boolean alone) throws IOException, DescriptorValidationException {
     // Its Protobuf is shaded, so the descriptors come over as bytes.
     FileDescriptor types =
         FileDescriptor.buildFrom(
@@ -115,14 +169,21 @@ final class GrpcPort implements AutoCloseable {
               Message type =
                   DynamicMessage.getDefaultInstance(
                       types.findMessageTypeByName(method.getInputType().getName()));
-              return target(type, input -> ratisTakes(path, input));
+              return target(
+                  type, input -> alone ? ratisTakesAlone(path, input) : ratisTakes(path, input));
             })
         .toList();
   }
 
+  private boolean ratisTakesAlone(String path, byte[] input) throws IOException {
+    try (GrpcPort own = new GrpcPort(name, port, visitor)) {
+      return own.ratisTakes(path, input);
+    }
+  }
+
   private boolean ratisTakes(String path, byte[] input) throws IOException {
-    Status status = call(path, List.of(), input, false).orElseThrow();
-    if (status.getCause() instanceof IOException lost) {
+    Status status = call(path, new Metadata(), List.of(), input, false).orElseThrow();
+    if (status.getCause() instanceof IOException lost && !shutOut(status)) {
       throw lost;
     }
     return status.isOk();
@@ -132,7 +193,7 @@ final class GrpcPort implements AutoCloseable {
   List<FuzzTarget> withRawBytes(List<FuzzTarget> methods, String method) {
     List<FuzzTarget> all = new ArrayList<>();
     methods.forEach(target -> all.add(target.withShare(10)));
-    all.add(RawPort.grpc(name + ", raw", port, method).withShare(methods.size()));
+    all.add(RawPort.grpc(name + ", raw", visitor, port, method).withShare(methods.size()));
     return all;
   }
 
@@ -187,7 +248,7 @@ final class GrpcPort implements AutoCloseable {
    * what hangs.
    */
   private Optional<Status> call(
-      String path, List<Message> opening, byte[] input, boolean mayStayOpen) {
+      String path, Metadata headers, List<Message> opening, byte[] input, boolean mayStayOpen) {
     ClientCall<byte[], byte[]> call =
         channel.newCall(
             MethodDescriptor.newBuilder(new AsItIs(), new AsItIs())
@@ -210,7 +271,7 @@ final class GrpcPort implements AutoCloseable {
             end.complete(Optional.of(status));
           }
         },
-        new Metadata());
+        headers);
     call.request(Integer.MAX_VALUE);
     opening.forEach(message -> call.sendMessage(message.toByteArray()));
     call.sendMessage(input);
@@ -221,6 +282,9 @@ final class GrpcPort implements AutoCloseable {
                 : end)
             .join();
     call.cancel("heard enough", null);
+    if (visitor.secure() && channel.getState(false) == ConnectivityState.TRANSIENT_FAILURE) {
+      channel.enterIdle(); // or the next messages would fail without being sent
+    }
     return status;
   }
 

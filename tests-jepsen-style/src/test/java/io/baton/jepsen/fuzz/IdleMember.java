@@ -6,6 +6,7 @@ import io.baton.agent.Lease;
 import io.baton.agent.RoleListener;
 import io.baton.jepsen.cluster.ChildProcess;
 import io.baton.jepsen.cluster.LocalCluster;
+import io.baton.tls.Credentials;
 import java.io.IOException;
 import java.nio.file.Path;
 
@@ -13,7 +14,7 @@ import java.nio.file.Path;
 public final class IdleMember implements RoleListener {
   private IdleMember() {}
 
-  static ChildProcess start(LocalCluster cluster, int httpPort, int peerPort) {
+  static ChildProcess start(LocalCluster cluster, int httpPort, int peerPort, String credentials) {
     String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
     return ChildProcess.start(
         "agent",
@@ -23,6 +24,7 @@ public final class IdleMember implements RoleListener {
                 "-XX:+UseSerialGC",
                 "-XX:TieredStopAtLevel=1",
                 "-XX:+ExitOnOutOfMemoryError",
+                "-D" + Credentials.PROPERTY + "=" + credentials,
                 "-cp",
                 System.getProperty("java.class.path"),
                 IdleMember.class.getName(),

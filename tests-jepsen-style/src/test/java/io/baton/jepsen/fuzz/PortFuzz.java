@@ -35,25 +35,45 @@ import java.util.UUID;
  * <p>The agent is gone before the API's turn, since it would run the checks of a mutated spec.
  */
 final class PortFuzz {
-  private static final int CALLERS = 8;
-
-  private final Campaign campaign;
-  private final long messages;
   private final LocalCluster cluster;
+  private final Traffic traffic;
 
-  private PortFuzz(Campaign campaign, long messages, LocalCluster cluster) {
-    this.campaign = campaign;
-    this.messages = messages;
+  private PortFuzz(LocalCluster cluster, Traffic traffic) {
     this.cluster = cluster;
+    this.traffic = traffic;
   }
 
-  /** Sends that many messages into each port. */
+  /** Sends that many messages into each port of a cluster without TLS. */
   static void run(Campaign campaign, long messages) throws Exception {
-    try (LocalCluster cluster = LocalCluster.started(ClusterPlan.of(1))) {
+    run(
+        campaign,
+        cluster -> {
+          cluster.startAll();
+          cluster.awaitServing();
+          return new PlainTraffic(campaign, messages);
+        });
+  }
+
+  /** Sends that many of each cheap kind into each port of a cluster with TLS and roles. */
+  static void runSecured(Campaign campaign, long messages) throws Exception {
+    run(
+        campaign,
+        cluster -> {
+          SecuredCluster.start(cluster);
+          return new SecuredTraffic(campaign, messages, cluster.directory());
+        });
+  }
+
+  private interface Starter {
+    Traffic start(LocalCluster cluster) throws Exception;
+  }
+
+  private static void run(Campaign campaign, Starter starter) throws Exception {
+    try (LocalCluster cluster = LocalCluster.prepared(ClusterPlan.of(1))) {
       int known = campaign.faults().size();
       boolean well = false;
       try {
-        PortFuzz fuzz = new PortFuzz(campaign, messages, cluster);
+        PortFuzz fuzz = new PortFuzz(cluster, starter.start(cluster));
         fuzz.create("orders");
         fuzz.agent();
         fuzz.coordinator();
@@ -67,20 +87,19 @@ final class PortFuzz {
     }
   }
 
-  private void agent() throws InterruptedException {
+  private void agent() throws Exception {
     List<Integer> ports = Ports.free(2);
     int http = ports.get(0);
-    ChildProcess agent = IdleMember.start(cluster, http, ports.get(1));
-    try (GrpcPort peers = new GrpcPort("agent's peer port", ports.get(1))) {
+    ChildProcess agent = IdleMember.start(cluster, http, ports.get(1), traffic.memberCredentials());
+    try {
       awaitPage(http, "/active");
       Footprint before = Footprint.of(agent.process().pid());
-      send(
-          List.of(
-              RawPort.http(
-                  "agent's HTTP port", http, "/role", "/groups/orders/active?draining=404")));
-      send(
-          peers.withRawBytes(
-              peers.methods(PeerServiceGrpc.getServiceDescriptor()), "baton.v1.PeerService/Agree"));
+      traffic.http("agent's HTTP port", http, "/role", "/groups/orders/active?draining=404");
+      traffic.grpc(
+          "agent's peer port",
+          ports.get(1),
+          "baton.v1.PeerService/Agree",
+          peers -> peers.methods(PeerServiceGrpc.getServiceDescriptor()));
       awaitPage(http, "/active");
       before.awaitAgain("the agent", agent.process().pid());
     } finally {
@@ -91,29 +110,35 @@ final class PortFuzz {
   private void coordinator() throws Exception {
     Footprint before = Footprint.of(cluster.pid(0));
     int http = port(cluster.httpAddress(0));
-    try (GrpcPort raft = new GrpcPort("Raft port", port(cluster.raftAddress(0)));
-        GrpcPort api = new GrpcPort("API port", port(cluster.apiAddress(0)))) {
-      send(
-          raft.withRawBytes(
-              raft.methodsOfRatis(), "ratis.grpc.RaftServerProtocolService/requestVote"));
-      List<FuzzTarget> methods =
-          new ArrayList<>(
-              api.methods(
-                  AdminServiceGrpc.getServiceDescriptor(),
-                  SessionServiceGrpc.getServiceDescriptor(),
-                  WatchServiceGrpc.getServiceDescriptor(),
-                  AccessServiceGrpc.getServiceDescriptor(),
-                  BackupServiceGrpc.getServiceDescriptor(),
-                  PeerGrpc.getServiceDescriptor(),
-                  HealthGrpc.getServiceDescriptor(),
-                  ServerReflectionGrpc.getServiceDescriptor()));
-      methods.add(api.after(SessionServiceGrpc.getSessionMethod(), PortFuzz::openAndJoin));
-      send(api.withRawBytes(methods, "baton.v1.AdminService/Hello"));
-      send(List.of(RawPort.http("HTTP port", http, "/health", "/ready")));
-      create("afterwards");
-      awaitPage(http, "/ready");
-      before.awaitAgain("the coordinator", cluster.pid(0));
-    }
+    traffic.raft(
+        "Raft port",
+        port(cluster.raftAddress(0)),
+        "ratis.grpc.RaftServerProtocolService/requestVote");
+    traffic.api(
+        "API port",
+        port(cluster.apiAddress(0)),
+        "baton.v1.AdminService/Hello",
+        PortFuzz::methodsOfApi);
+    traffic.http("HTTP port", http, "/health", "/ready");
+    create("afterwards");
+    awaitPage(http, "/ready");
+    before.awaitAgain("the coordinator", cluster.pid(0));
+  }
+
+  private static List<FuzzTarget> methodsOfApi(GrpcPort api) {
+    List<FuzzTarget> methods =
+        new ArrayList<>(
+            api.methods(
+                AdminServiceGrpc.getServiceDescriptor(),
+                SessionServiceGrpc.getServiceDescriptor(),
+                WatchServiceGrpc.getServiceDescriptor(),
+                AccessServiceGrpc.getServiceDescriptor(),
+                BackupServiceGrpc.getServiceDescriptor(),
+                PeerGrpc.getServiceDescriptor(),
+                HealthGrpc.getServiceDescriptor(),
+                ServerReflectionGrpc.getServiceDescriptor()));
+    methods.add(api.after(SessionServiceGrpc.getSessionMethod(), PortFuzz::openAndJoin));
+    return methods;
   }
 
   private static List<Message> openAndJoin(byte[] input) {
@@ -132,18 +157,20 @@ final class PortFuzz {
         AgentMessage.newBuilder().setJoin(join).build());
   }
 
-  private void send(List<FuzzTarget> targets) throws InterruptedException {
-    campaign.run(targets, messages, CALLERS);
+  private void create(String group) {
+    cluster
+        .admin(0, Campaign.PATIENCE)
+        .createGroup(
+            CreateGroupRequest.newBuilder().setId(newRequestId(cluster)).setName(group).build());
   }
 
-  private void create(String group) {
+  static RequestId newRequestId(LocalCluster cluster) {
     var admin = cluster.admin(0, Campaign.PATIENCE);
-    RequestId.Builder id =
-        RequestId.newBuilder()
-            .setClient(UUID.randomUUID().toString())
-            .setSequence(1)
-            .setBaseRevision(admin.hello(HelloRequest.getDefaultInstance()).getRevision());
-    admin.createGroup(CreateGroupRequest.newBuilder().setId(id).setName(group).build());
+    return RequestId.newBuilder()
+        .setClient(UUID.randomUUID().toString())
+        .setSequence(1)
+        .setBaseRevision(admin.hello(HelloRequest.getDefaultInstance()).getRevision())
+        .build();
   }
 
   private static void awaitPage(int port, String page) throws InterruptedException {

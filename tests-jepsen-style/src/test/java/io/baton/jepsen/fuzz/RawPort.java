@@ -10,6 +10,9 @@ import java.net.SocketException;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.stream.Stream;
+import javax.net.ssl.SSLException;
+import javax.net.ssl.SSLParameters;
+import javax.net.ssl.SSLSocket;
 
 /**
  * Mutated bytes for a port on loopback, each on a connection of their own, which the other side
@@ -28,7 +31,7 @@ final class RawPort {
   private RawPort() {}
 
   /** Requests for these pages; taken is what gets 200. */
-  static FuzzTarget http(String name, int port, String... pages) {
+  static FuzzTarget http(String name, Visitor visitor, int port, String... pages) {
     String[] requests =
         Stream.of(pages)
             .flatMap(
@@ -44,20 +47,22 @@ final class RawPort {
                             + "{}\r\n"
                             + "0\r\n\r\n"))
             .toArray(String[]::new);
-    return FuzzTarget.of(name, m -> m.text(requests), bytes -> isOk(exchange(port, bytes)));
+    return FuzzTarget.of(
+        name, m -> m.text(requests), bytes -> isOk(exchange(visitor, port, bytes)));
   }
 
   /** Whether a request that is right gets 200. */
   static boolean serves(int port, String page) {
     try {
-      return isOk(exchange(port, ("GET " + page + " HTTP/1.0\r\n\r\n").getBytes(UTF_8)));
+      return isOk(
+          exchange(Visitor.PLAIN, port, ("GET " + page + " HTTP/1.0\r\n\r\n").getBytes(UTF_8)));
     } catch (IOException notListening) {
       return false;
     }
   }
 
   /** All that HTTP/2 says for an empty call of that method; taken is what is not reset. */
-  static FuzzTarget grpc(String name, int port, String method) {
+  static FuzzTarget grpc(String name, Visitor visitor, int port, String method) {
     ByteBuffer call =
         ByteBuffer.allocate(512).put("PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n".getBytes(UTF_8));
     frame(call, SETTINGS, 0, "\0\4\0\1\0\0");
@@ -74,7 +79,19 @@ final class RawPort {
             + header("grpc-timeout", "5S"));
     frame(call, DATA, END_STREAM, "\0".repeat(5));
     byte[] sample = Arrays.copyOf(call.array(), call.position());
-    return FuzzTarget.of(name, m -> m.bytes(sample), bytes -> !isReset(exchange(port, bytes)));
+    return FuzzTarget.of(
+        name, m -> m.bytes(sample), bytes -> !isReset(exchange(visitor, port, bytes)));
+  }
+
+  /** Beginnings of TLS; taken is what the port goes on with. */
+  static FuzzTarget hellos(String name, int port) {
+    return FuzzTarget.of(
+        name,
+        ClientHellos::mutated,
+        bytes -> {
+          byte[] answer = exchange(Visitor.PLAIN, port, bytes);
+          return answer.length > 0 && answer[0] == ClientHellos.HANDSHAKE;
+        });
   }
 
   private static String header(String name, String value) {
@@ -103,14 +120,21 @@ final class RawPort {
     return at == 0;
   }
 
-  private static byte[] exchange(int port, byte[] bytes) throws IOException {
-    try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
+  private static byte[] exchange(Visitor visitor, int port, byte[] bytes) throws IOException {
+    try (Socket socket = visitor.sockets().createSocket(InetAddress.getLoopbackAddress(), port)) {
       socket.setSoTimeout(3 * (int) Campaign.PATIENCE.toMillis());
       try {
+        if (socket instanceof SSLSocket tls) {
+          SSLParameters parameters = tls.getSSLParameters();
+          parameters.setApplicationProtocols(new String[] {"http/1.1", "h2"});
+          tls.setSSLParameters(parameters);
+          tls.setTcpNoDelay(true);
+          tls.startHandshake();
+        }
         socket.getOutputStream().write(bytes);
         socket.shutdownOutput();
         return socket.getInputStream().readAllBytes();
-      } catch (SocketException reset) {
+      } catch (SocketException | SSLException reset) {
         return new byte[0];
       }
     }

@@ -1,0 +1,82 @@
+package io.baton.jepsen.fuzz;
+
+import io.baton.jepsen.cluster.Console;
+import io.baton.jepsen.cluster.LocalCluster;
+import io.baton.proto.v1.AccessRole;
+import io.baton.proto.v1.AccessServiceGrpc;
+import io.baton.proto.v1.Account;
+import io.baton.proto.v1.ChangeAccessRequest;
+import io.baton.tls.Credentials;
+import io.baton.tls.Tokens;
+import io.baton.tls.authority.Authority;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+
+/**
+ * Starts one coordinator that requires TLS and has access control on. Its directory gets one of
+ * credentials for each kind of visitor.
+ */
+final class SecuredCluster {
+  /** The operator's. Not drawn, so that a seed gives the same mutations of it. */
+  static final String TOKEN = "baton_0123456789abcdefghijklmnopqrstuvwxyzABCDEFG";
+
+  private SecuredCluster() {}
+
+  static void start(LocalCluster cluster)
+      throws IOException, GeneralSecurityException, InterruptedException {
+    writeCredentials(cluster.directory());
+    Path own = cluster.directory().resolve("coordinator");
+    cluster.configure(0, Console.tlsFlags(own, "require"));
+    System.setProperty(Credentials.PROPERTY, own.toString());
+    try {
+      cluster.reconnect();
+    } finally {
+      System.clearProperty(Credentials.PROPERTY);
+    }
+    cluster.startAll();
+    cluster.awaitServing();
+    Account.Builder member =
+        Account.newBuilder()
+            .setName("n1")
+            .setRole(AccessRole.ACCESS_ROLE_AGENT)
+            .addGroups("*")
+            .setMembers("*");
+    Account.Builder operator =
+        Account.newBuilder()
+            .setName("operator")
+            .setRole(AccessRole.ACCESS_ROLE_OPERATOR)
+            .setTokenHash(Tokens.hash(TOKEN));
+    change(cluster, ChangeAccessRequest.newBuilder().setGrant(member));
+    change(cluster, ChangeAccessRequest.newBuilder().setGrant(operator));
+    change(cluster, ChangeAccessRequest.newBuilder().setEnforce(true));
+  }
+
+  /** The foreign certificate has a coordinator's name, from another authority. */
+  private static void writeCredentials(Path in) throws IOException, GeneralSecurityException {
+    Instant until = Instant.now().plus(Duration.ofDays(30));
+    List<String> hosts = List.of("127.0.0.1");
+    Authority own = Authority.create(in.resolve("ca"), until);
+    own.issue("coordinator-n1", hosts, until, in.resolve("coordinator"));
+    own.issue("n1", hosts, until, in.resolve("member"));
+    own.issue("stranger", hosts, until, in.resolve("role-less"));
+    Authority.create(in.resolve("other-ca"), until)
+        .issue("coordinator-n1", hosts, until, in.resolve("foreign"));
+    String trusted = Files.readString(in.resolve("ca/ca.crt"));
+    for (String visitor : List.of("anonymous", "foreign", "token")) {
+      Files.writeString(Files.createDirectories(in.resolve(visitor)).resolve("ca.crt"), trusted);
+    }
+    Files.writeString(in.resolve("token/token"), TOKEN);
+  }
+
+  private static void change(LocalCluster cluster, ChangeAccessRequest.Builder change) {
+    var unused =
+        AccessServiceGrpc.newBlockingStub(cluster.channel(0))
+            .withDeadlineAfter(Campaign.PATIENCE)
+            .changeAccess(change.setId(PortFuzz.newRequestId(cluster)).build());
+  }
+}

@@ -1,0 +1,35 @@
+package io.baton.jepsen.fuzz;
+
+import io.baton.tls.Credentials;
+import io.baton.tls.Dialer;
+import io.baton.tls.Keys;
+import io.grpc.netty.shaded.io.netty.handler.ssl.JdkSslContext;
+import io.grpc.netty.shaded.io.netty.handler.ssl.SslContextBuilder;
+import io.grpc.netty.shaded.io.netty.handler.ssl.SslProvider;
+import java.nio.file.Path;
+import javax.net.SocketFactory;
+import javax.net.ssl.SSLException;
+
+/**
+ * Who comes to a port, and how it connects.
+ *
+ * @param secure whether it speaks TLS; a secured port may end its connection at any point
+ */
+record Visitor(String name, boolean secure, Dialer dialer, SocketFactory sockets) {
+  static final Visitor PLAIN =
+      new Visitor("plaintext", false, new Dialer(Credentials.NONE), SocketFactory.getDefault());
+
+  /** With the credentials in that directory, whose name it has. */
+  static Visitor of(Path directory) throws SSLException {
+    Credentials credentials = Credentials.in(directory);
+    Keys keys = credentials.keys();
+    SslContextBuilder tls =
+        SslContextBuilder.forClient().sslProvider(SslProvider.JDK).trustManager(keys.trust());
+    keys.key().ifPresent(key -> tls.keyManager(key, keys.chain()));
+    return new Visitor(
+        directory.getFileName().toString(),
+        true,
+        new Dialer(credentials),
+        ((JdkSslContext) tls.build()).context().getSocketFactory());
+  }
+}
