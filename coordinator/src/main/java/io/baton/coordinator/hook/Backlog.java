@@ -23,7 +23,7 @@ final class Backlog {
   static final int AT_ONCE = 4;
   static final int MOST = 10_000;
 
-  private static final class Waiting {
+  private static final class PendingCall {
     final FailoverNotice notice;
     final long sinceNanos;
     int attempts;
@@ -31,7 +31,7 @@ final class Backlog {
     long dueNanos;
     boolean calling;
 
-    Waiting(FailoverNotice notice, long nowNanos) {
+    PendingCall(FailoverNotice notice, long nowNanos) {
       this.notice = notice;
       this.sinceNanos = nowNanos;
       this.dueNanos = nowNanos;
@@ -39,7 +39,7 @@ final class Backlog {
   }
 
   /** The oldest first. */
-  private final Map<FailoverNotice.Incident, Waiting> waiting = new LinkedHashMap<>();
+  private final Map<FailoverNotice.Incident, PendingCall> waiting = new LinkedHashMap<>();
 
   /** The newest that were added, since a failover's further slots may follow its call. */
   private final Map<FailoverNotice.Incident, Boolean> known =
@@ -64,7 +64,7 @@ final class Backlog {
     if (waiting.size() >= MOST) {
       warnings.accept("is not called for " + notice.name() + ": " + MOST + " others wait");
     } else {
-      waiting.putIfAbsent(notice.incident(), new Waiting(notice, nowNanos));
+      waiting.putIfAbsent(notice.incident(), new PendingCall(notice, nowNanos));
     }
   }
 
@@ -80,7 +80,7 @@ final class Backlog {
     }
     List<FailoverNotice> begun = new ArrayList<>();
     Set<String> groupsAhead = new HashSet<>();
-    for (Waiting one : waiting.values()) {
+    for (PendingCall one : waiting.values()) {
       if (calling == AT_ONCE) {
         break;
       }
@@ -102,7 +102,7 @@ final class Backlog {
   /** The pause doubles each time, until a minute has passed since the first attempt. */
   void failed(FailoverNotice notice, String why, long nowNanos) {
     calling--;
-    Waiting one = Objects.requireNonNull(waiting.get(notice.incident()));
+    PendingCall one = Objects.requireNonNull(waiting.get(notice.incident()));
     one.calling = false;
     one.dueNanos = nowNanos + (FIRST_PAUSE_NANOS << (one.attempts - 1));
     boolean givesUp = nowNanos - one.firstAttemptNanos >= PATIENCE_NANOS;

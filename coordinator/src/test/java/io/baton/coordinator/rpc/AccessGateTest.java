@@ -90,13 +90,13 @@ final class AccessGateTest {
   private final Path directory;
   private final Authority authority;
   private final FakeApi api = new FakeApi().founded();
-  private final Core core = new Core(Executors.newSingleThreadExecutor());
+  private final OneThreadCore core = new OneThreadCore(Executors.newSingleThreadExecutor());
   private final List<String> audit = new CopyOnWriteArrayList<>();
   private final List<ManagedChannel> channels = new ArrayList<>();
   private final FakeMembership membership = new FakeMembership();
   private final ApiServer server;
 
-  private record Core(ExecutorService thread) implements CoreQueue {
+  private record OneThreadCore(ExecutorService thread) implements CoreQueue {
     @Override
     public boolean offer(Runnable work) {
       execute(work);
