@@ -143,7 +143,7 @@ public final class AccessGate extends ServerTransportFilter implements ServerInt
       Optional<ErrorDetail> why =
           Permissions.ofStranger(access(), trust.requiresProof(), caller, method);
       if (why.isPresent()) {
-        throw refused(caller, method, why.get());
+        throw denied(caller, method, why.get());
       }
       return caller;
     } catch (StatusRuntimeException refusal) {
@@ -249,6 +249,16 @@ public final class AccessGate extends ServerTransportFilter implements ServerInt
             ErrorCode.ERROR_CODE_NOT_LEADER,
             "",
             "this coordinator does not know all accounts yet; nothing was done: try another one"));
+  }
+
+  /**
+   * A refusal by the accounts. An agent that is denied serves no peer any more, so it is not told
+   * that by a coordinator which may know nothing newer than its last snapshot.
+   */
+  StatusRuntimeException denied(Caller caller, String method, ErrorDetail why) {
+    return !caughtUp && caller.isProven() && Permissions.isOfAgents(method)
+        ? notCaughtUp()
+        : refused(caller, method, why);
   }
 
   /** Writes the audit line; returns what the caller is told. */

@@ -90,7 +90,7 @@ final class GuardedCall<Q, A> extends SimpleForwardingServerCall<Q, A> {
           Permissions.refusal(now, gate.trust().requiresProof(), caller, method, first);
       if (why.isPresent()) {
         refused = true;
-        Errors.close(this, gate.refused(caller, method, why.get()));
+        Errors.close(this, gate.denied(caller, method, why.get()));
       }
     }
     return !refused;

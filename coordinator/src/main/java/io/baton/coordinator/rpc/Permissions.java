@@ -58,6 +58,11 @@ final class Permissions {
     return Map.copyOf(needed);
   }
 
+  /** Whether agents alone make that call. */
+  static boolean isOfAgents(String method) {
+    return NEEDED.get(method) == Account.Role.AGENT;
+  }
+
   /** Probes have no credentials. */
   static boolean isOpen(String method) {
     return method.equals("grpc.health.v1.Health/Check");

@@ -125,7 +125,12 @@ final class AccessGateTest {
             new ClientLimits(CONNECTIONS, 5, RATE, 2, 2, 1),
             api.state::access,
             new Audit(audit::add));
-    server =
+    server = start(gate);
+    server.ready(true);
+  }
+
+  private ApiServer start(AccessGate gate) throws IOException {
+    ApiServer started =
         ApiServer.start(
             new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
             new Identity("prod", "n1", "1", 3_500),
@@ -139,8 +144,8 @@ final class AccessGateTest {
             List.of(
                 new PeerGrpc.PeerImplBase() {},
                 new LoggingServiceGrpc.LoggingServiceImplBase() {}));
-    server.serving();
-    server.ready(true);
+    started.serving();
+    return started;
   }
 
   @AfterEach
@@ -269,6 +274,27 @@ final class AccessGateTest {
                     .build());
 
     assertThat(membership.guarded).isTrue();
+  }
+
+  @Test
+  void aCoordinatorThatHasNotCaughtUpDeniesNoAgent() throws Exception {
+    Trust trust = new Trust(issued("coordinator-n1", tomorrow), TlsMode.REQUIRE, List.of());
+    AccessGate gate =
+        new AccessGate(trust, ClientLimits.DEFAULT, api.state::access, new Audit(audit::add));
+    try (ApiServer restarted = start(gate)) {
+      ManagedChannel channel =
+          new Dialer(issued("granted-lately", tomorrow))
+              .open(NettyChannelBuilder.forAddress("127.0.0.1", restarted.port()));
+      channels.add(channel);
+      ThrowingCallable ask =
+          () ->
+              AccessServiceGrpc.newBlockingStub(channel)
+                  .getAudience(GetAudienceRequest.getDefaultInstance());
+
+      assertThatThrownBy(ask).hasMessageContaining("does not know all accounts yet");
+      restarted.ready(true);
+      refused("PERMISSION_DENIED", "has no role", ask);
+    }
   }
 
   @Test
