@@ -18,7 +18,8 @@ final class NewLeaderGivesGrace extends Invariant {
 
   void proposed(
       SimCoordinator leader, DutyCommand.Expire expiry, @Nullable Group group, World world) {
-    if (group == null) {
+    // One that was decided under an earlier spec had that one's grace, and apply rejects it.
+    if (group == null || group.info().specRevision() != expiry.specRevision()) {
       return;
     }
     long ttl = group.info().spec().ttlMillis() * Scheduler.MILLI;

@@ -209,6 +209,13 @@ final class SimulationTest {
     return (at, who, what) -> lines.add(at + " " + who + " " + what);
   }
 
+  /** A TTL is raised between a leader's verdict and the round that carries it. */
+  @Test
+  void anExpiryIsNotJudgedByALaterSpec() {
+    assertThat(Simulation.play(Scenario.EVERY_MODE, 1_798_226_347L, Trace.OFF).coverage().faults())
+        .isPositive();
+  }
+
   /**
    * What a member loses may be part of a failure of long ago, or of a new one: seeds found that.
    */
