@@ -15,10 +15,8 @@ import io.grpc.StatusRuntimeException;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
+import java.util.SortedMap;
 import java.util.UUID;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
@@ -39,7 +37,7 @@ public final class ClusterClient implements AutoCloseable {
   /** A frozen coordinator accepts connections; another one may know better. */
   private static final Duration ATTEMPT = Duration.ofMillis(1_500);
 
-  private static final Duration HELLO = Duration.ofSeconds(1);
+  private static final Duration HELLO = Greetings.PATIENCE;
   private static final long PAUSE_MILLIS = 100;
 
   /** An attempt with less time than this would only cast doubt on a clear refusal before it. */
@@ -169,36 +167,17 @@ public final class ClusterClient implements AutoCloseable {
    * second at most.
    */
   public List<String> answering(Collection<String> addresses) {
-    Map<String, Boolean> answers = new ConcurrentHashMap<>();
-    List<Thread> threads =
-        addresses.stream()
-            .filter(address -> !address.isEmpty())
-            .map(address -> new Thread(() -> answers.put(address, answers(address)), "hello"))
-            .toList();
-    threads.forEach(thread -> thread.setDaemon(true));
-    threads.forEach(Thread::start);
-    Deadline deadline = Deadline.in(HELLO.plusMillis(200));
-    for (Thread thread : threads) {
-      join(thread, deadline);
-    }
-    return new TreeMap<>(answers)
-        .entrySet().stream().filter(Map.Entry::getValue).map(Map.Entry::getKey).toList();
+    return List.copyOf(greetings(addresses).keySet());
   }
 
-  private boolean answers(String address) {
-    return revisionAt(address) >= 0;
+  /** The same, with what each says of itself. */
+  public SortedMap<String, HelloResponse> greetings(Collection<String> addresses) {
+    return new Greetings(channels).at(addresses);
   }
 
   /** What the coordinator there has applied; -1 where it does not answer within a second. */
   public long revisionAt(String address) {
-    try {
-      return AdminServiceGrpc.newBlockingStub(channels.to(Endpoint.parse(address)))
-          .withDeadlineAfter(HELLO.toMillis(), TimeUnit.MILLISECONDS)
-          .hello(HelloRequest.getDefaultInstance())
-          .getRevision();
-    } catch (StatusRuntimeException | Failure silent) {
-      return -1;
-    }
+    return new Greetings(channels).at(address).map(HelloResponse::getRevision).orElse(-1L);
   }
 
   /**
@@ -222,14 +201,6 @@ public final class ClusterClient implements AutoCloseable {
       }
     }
     return false;
-  }
-
-  private static void join(Thread thread, Deadline deadline) {
-    try {
-      thread.join(Math.max(1, deadline.left().toMillis()));
-    } catch (InterruptedException interrupted) {
-      throw interrupted();
-    }
   }
 
   /** Follows the cluster's events; see {@link EventStream}. */

@@ -7,6 +7,7 @@ import io.baton.proto.v1.Lease;
 import io.baton.proto.v1.Member;
 import io.baton.proto.v1.Presence;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Collectors;
 
 /** The tables of the listing verbs. */
@@ -134,6 +135,12 @@ public final class Tables {
 
   /** One row a coordinator. */
   public static String coordinators(List<Coordinator> coordinators, Display display) {
+    return coordinators(coordinators, Map.of(), display);
+  }
+
+  /** The same with their versions, by id; the column is left out where none is known. */
+  public static String coordinators(
+      List<Coordinator> coordinators, Map<String, String> versions, Display display) {
     return new Table<Coordinator>()
         .text("ID", Coordinator::getId)
         .text("RAFT", Coordinator::getRaftRole)
@@ -145,6 +152,8 @@ public final class Tables {
         .optional()
         .number("MATCHED", Coordinator::getMatchIndex)
         .number("LAST CONTACT", Tables::contact)
+        .text("VERSION", c -> versions.getOrDefault(c.getId(), ""))
+        .ifAny()
         .render(coordinators, display);
   }
 

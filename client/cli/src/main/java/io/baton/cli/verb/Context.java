@@ -61,16 +61,29 @@ final class Context {
   }
 
   ClusterClient connect() {
-    return connect(timeoutOr(TIMEOUT));
+    return connect(timeout());
+  }
+
+  Duration timeout() {
+    return timeoutOr(TIMEOUT);
   }
 
   ClusterClient connect(Duration timeout) {
+    return new ClusterClient(parsedEndpoints(), credentials(), timeout, this::notice);
+  }
+
+  /** Whether they are the environment's, and not this call's or the default. */
+  boolean hasStandingEndpoints() {
+    return options.endpoints.isEmpty() && shell.environment().containsKey(ENDPOINTS);
+  }
+
+  List<Endpoint> parsedEndpoints() {
     if (options.endpoints.isEmpty() && !shell.environment().containsKey(ENDPOINTS)) {
       Spelling.nearest(ENDPOINTS, shell.environment().keySet())
           .ifPresent(
               name -> notice("warning: " + name + " is ignored (did you mean " + ENDPOINTS + "?)"));
     }
-    return new ClusterClient(Endpoint.parseList(endpoints()), credentials(), timeout, this::notice);
+    return Endpoint.parseList(endpoints());
   }
 
   /** To the one coordinator at that address. */
@@ -79,7 +92,7 @@ final class Context {
         List.of(Endpoint.parse(address)), credentials(), timeoutOr(TIMEOUT), this::notice);
   }
 
-  private Credentials credentials() {
+  Credentials credentials() {
     try {
       return Credentials.named(shell.environment().get(Credentials.VARIABLE))
           .renewing(renewed -> {}, this::notice);
@@ -152,9 +165,17 @@ final class Context {
    * @param plain for programs since then
    */
   void print(Message first, Supplier<JsonElement> plain, Function<Display, String> text) {
+    if (options.output == Format.json) {
+      print(Json.pretty(first));
+    } else {
+      printPlain(plain, text);
+    }
+  }
+
+  /** Data that is no reply, and that the first release did not print: it has one JSON. */
+  void printPlain(Supplier<JsonElement> plain, Function<Display, String> text) {
     switch (options.output) {
-      case json -> print(Json.pretty(first));
-      case json2 -> print(PlainJson.pretty(plain.get()));
+      case json, json2 -> print(PlainJson.pretty(plain.get()));
       case yaml -> print(PlainYaml.of(plain.get()));
       case table, wide -> {
         Display display = display();

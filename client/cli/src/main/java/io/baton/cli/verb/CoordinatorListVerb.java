@@ -1,15 +1,26 @@
 package io.baton.cli.verb;
 
+import com.google.gson.JsonArray;
+import com.google.gson.JsonElement;
+import com.google.gson.JsonObject;
+import com.google.gson.JsonParser;
 import io.baton.cli.cluster.ClusterClient;
 import io.baton.cli.exit.ExitCode;
 import io.baton.cli.text.Tables;
+import io.baton.proto.v1.Coordinator;
+import io.baton.proto.v1.HelloResponse;
 import io.baton.proto.v1.ListCoordinatorsRequest;
 import io.baton.proto.v1.ListCoordinatorsResponse;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
 /** The coordinators, as the leader sees them. */
-@Command(name = "list", description = "List the coordinators.")
+@Command(
+    name = "list",
+    description = "List the coordinators, and the version of each that answers.")
 final class CoordinatorListVerb extends Verb {
   @Mixin ReadOptions read = new ReadOptions();
 
@@ -23,10 +34,41 @@ final class CoordinatorListVerb extends Verb {
         ListCoordinatorsRequest.newBuilder().setLocal(read.local).build();
     ListCoordinatorsResponse reply =
         cluster.read(read.local, stub -> stub.listCoordinators(request));
-    context.print(
-        reply,
-        reply.getCoordinatorsList(),
-        display -> Tables.coordinators(reply.getCoordinatorsList(), display));
+    List<Coordinator> coordinators = reply.getCoordinatorsList();
+    Map<String, String> versions = versions(cluster, coordinators);
+    if (context.format() == Format.json) {
+      JsonObject json = JsonParser.parseString(Json.pretty(reply)).getAsJsonObject();
+      addVersions(json.getAsJsonArray("coordinators"), versions);
+      context.print(PlainJson.pretty(json));
+    } else {
+      JsonArray json = PlainJson.of(coordinators);
+      addVersions(json, versions);
+      context.printPlain(
+          () -> json, display -> Tables.coordinators(coordinators, versions, display));
+    }
     return ExitCode.OK;
+  }
+
+  /** By id. Each is asked itself, which works with every version, and without a leader. */
+  private static Map<String, String> versions(
+      ClusterClient cluster, List<Coordinator> coordinators) {
+    Map<String, HelloResponse> greetings =
+        cluster.greetings(coordinators.stream().map(Coordinator::getApiAddress).toList());
+    Map<String, String> versions = new HashMap<>();
+    for (Coordinator each : coordinators) {
+      HelloResponse hello = greetings.get(each.getApiAddress());
+      if (hello != null && hello.getCoordinatorId().equals(each.getId())) {
+        versions.put(each.getId(), hello.getVersion());
+      }
+    }
+    return versions;
+  }
+
+  private static void addVersions(JsonArray coordinators, Map<String, String> versions) {
+    for (JsonElement each : coordinators) {
+      JsonObject coordinator = each.getAsJsonObject();
+      coordinator.addProperty(
+          "version", versions.getOrDefault(coordinator.get("id").getAsString(), ""));
+    }
   }
 }
