@@ -53,6 +53,8 @@ final class Permissions {
     needed.put("baton.v1.WatchService/Watch", Account.Role.VIEWER);
     needed.put("baton.v1.WatchService/WatchGroup", Account.Role.VIEWER);
     needed.put("baton.v1.LoggingService/GetLogLevels", Account.Role.VIEWER);
+    needed.put("baton.v1.DoctorService/ReadClocks", Account.Role.VIEWER);
+    needed.put("baton.v1.DoctorService/Examine", Account.Role.VIEWER);
     needed.put("baton.v1.SessionService/Session", Account.Role.AGENT);
     needed.put("baton.v1.AccessService/GetAudience", Account.Role.AGENT);
     return Map.copyOf(needed);

@@ -1,0 +1,125 @@
+package io.baton.coordinator.rpc;
+
+import com.google.protobuf.ByteString;
+import io.baton.coordinator.service.Api;
+import io.baton.coordinator.service.Checkup;
+import io.baton.coordinator.service.ReplyTo;
+import io.baton.coordinator.service.View;
+import io.baton.coordinator.state.Coordinator;
+import io.baton.proto.v1.DiskExamination;
+import io.baton.proto.v1.DoctorServiceGrpc;
+import io.baton.proto.v1.ExamineRequest;
+import io.baton.proto.v1.ExamineResponse;
+import io.baton.proto.v1.ReadClocksRequest;
+import io.baton.proto.v1.ReadClocksResponse;
+import io.baton.proto.v1.WayExamination;
+import io.grpc.stub.StreamObserver;
+import java.security.cert.CertificateEncodingException;
+import java.security.cert.X509Certificate;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * What {@code baton doctor} asks. It needs neither a log nor a leader, and waits little for the
+ * core thread: it is asked when these are broken. A request names no address and no file.
+ */
+public final class DoctorEndpoint extends DoctorServiceGrpc.DoctorServiceImplBase {
+  private static final long CORE_MILLIS = 500;
+
+  private final Identity identity;
+  private final Api api;
+  private final CoreQueue core;
+  private final Checkup checkup;
+
+  /** Measures nothing before it is asked. */
+  public DoctorEndpoint(Identity identity, Api api, CoreQueue core, Checkup checkup) {
+    this.identity = identity;
+    this.api = api;
+    this.core = core;
+    this.checkup = checkup;
+  }
+
+  @Override
+  public void readClocks(ReadClocksRequest request, StreamObserver<ReadClocksResponse> out) {
+    Answer.send(
+        out,
+        ReadClocksResponse.newBuilder()
+            .setWallMillis(System.currentTimeMillis())
+            .setMonotonicNanos(System.nanoTime())
+            .build());
+  }
+
+  @Override
+  public void examine(ExamineRequest request, StreamObserver<ExamineResponse> out) {
+    var unused =
+        checkup
+            .disk()
+            .thenCombine(ways(), this::response)
+            .whenComplete(
+                (response, failure) -> {
+                  if (failure == null) {
+                    Answer.send(out, response);
+                  } else {
+                    out.onError(failure);
+                  }
+                });
+  }
+
+  /** None, where the state can't be asked who the others are. */
+  private CompletableFuture<List<Checkup.Way>> ways() {
+    CompletableFuture<List<Coordinator>> known = new CompletableFuture<>();
+    if (!core.offer(() -> api.read(false, DoctorEndpoint::present, ReplyTo.into(known)))) {
+      return CompletableFuture.completedFuture(List.of());
+    }
+    return known
+        .orTimeout(CORE_MILLIS, TimeUnit.MILLISECONDS)
+        .thenCompose(checkup::ways)
+        .exceptionally(busy -> List.of());
+  }
+
+  private static List<Coordinator> present(View view) {
+    return view.state().coordinators().values().stream().filter(each -> !each.retired()).toList();
+  }
+
+  private ExamineResponse response(Checkup.Disk disk, List<Checkup.Way> ways) {
+    Checkup.Setup setup = checkup.setup();
+    DiskExamination.Builder ofDisk =
+        DiskExamination.newBuilder()
+            .addAllFsyncMicros(disk.fsyncMicros())
+            .setFailure(disk.failure())
+            .setWatermarkBytes(setup.watermarkBytes());
+    disk.freeBytes().ifPresent(ofDisk::setFreeBytes);
+    return ExamineResponse.newBuilder()
+        .setCoordinatorId(identity.coordinatorId())
+        .setVersion(identity.version())
+        .setDisk(ofDisk)
+        .addAllWays(ways.stream().map(DoctorEndpoint::encode).toList())
+        .setElectionMinMillis(setup.electionMinMillis())
+        .setElectionMaxMillis(setup.electionMaxMillis())
+        .setTlsMode(setup.tlsMode())
+        .setExposed(setup.exposed())
+        .addAllCertificates(setup.certificates().stream().map(DoctorEndpoint::encode).toList())
+        .addAllAuthorities(setup.authorities().stream().map(DoctorEndpoint::encode).toList())
+        .build();
+  }
+
+  private static WayExamination encode(Checkup.Way way) {
+    return WayExamination.newBuilder()
+        .setCoordinatorId(way.id())
+        .setApiAddress(way.apiAddress())
+        .setApiFailure(way.apiFailure())
+        .setRoundTripMicros(way.roundTripMicros())
+        .setRaftAddress(way.raftAddress())
+        .setRaftFailure(way.raftFailure())
+        .build();
+  }
+
+  private static ByteString encode(X509Certificate certificate) {
+    try {
+      return ByteString.copyFrom(certificate.getEncoded());
+    } catch (CertificateEncodingException e) {
+      throw new IllegalStateException("it was read from its encoding", e);
+    }
+  }
+}
