@@ -19,11 +19,13 @@ import io.baton.coordinator.raft.Founding;
 import io.baton.coordinator.raft.PeerClients;
 import io.baton.coordinator.raft.PeerRevisions;
 import io.baton.coordinator.raft.PeerService;
+import io.baton.coordinator.raft.PeerWays;
 import io.baton.coordinator.raft.RaftConfig;
 import io.baton.coordinator.raft.RatisLog;
 import io.baton.coordinator.raft.RatisMembership;
 import io.baton.coordinator.rpc.AccessGate;
 import io.baton.coordinator.rpc.ApiServer;
+import io.baton.coordinator.rpc.DoctorEndpoint;
 import io.baton.coordinator.rpc.EventText;
 import io.baton.coordinator.rpc.Identity;
 import io.baton.coordinator.rpc.LoggingEndpoint;
@@ -147,6 +149,9 @@ final class Server {
     Identity identity =
         new Identity(config.cluster(), config.node().id(), version, settings.safeTtlMillis());
 
+    DoctorEndpoint doctor =
+        new DoctorEndpoint(
+            identity, node, core, new OwnCheckup(config, trust, new PeerWays(raft, peers)));
     LiveBackups backups = new LiveBackups(config.cluster(), node, core);
     ApiServer api =
         resources.add(
@@ -164,7 +169,7 @@ final class Server {
                         backups,
                         System::currentTimeMillis,
                         Server::hash,
-                        List.of(peerService, new LoggingEndpoint(own.id(), gate, levels)))));
+                        List.of(peerService, doctor, new LoggingEndpoint(own.id(), gate, levels)))));
 
     disk.watch(faults);
     foundersLevel = new Bootstrap(raft, directory, peerService, peers).await();

@@ -49,6 +49,7 @@ final class ProveTest {
             "trials",
             "demo",
             "demo-real",
+            "doctor-faults",
             "fuzz",
             "transcript")) {
       write("scripts/" + check, CHECK);

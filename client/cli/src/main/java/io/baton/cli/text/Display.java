@@ -20,7 +20,7 @@ public record Display(int columns, boolean coloured) {
   }
 
   /** A word about a state in its colour; any other as it is. */
-  String paint(String word) {
+  public String paint(String word) {
     String colour = coloured ? colourOf(word) : "";
     return colour.isEmpty() ? word : colour + word + Lines.PLAIN;
   }
@@ -30,7 +30,7 @@ public record Display(int columns, boolean coloured) {
       case "ACTIVE", "OK", "READY", "LEADER" -> Lines.GREEN;
       case "WARNING", "STARTING", "SYNCING", "SUSPECT", "DELETING" -> Lines.YELLOW;
       case "DOWN", "UNHEALTHY", "UNKNOWN", "UNREACHABLE", "NO" -> Lines.RED;
-      case "GONE", "PASSIVE" -> Lines.FAINT;
+      case "GONE", "PASSIVE", "SKIPPED" -> Lines.FAINT;
       default -> word.startsWith("REVOKED") ? Lines.YELLOW : "";
     };
   }

@@ -9,7 +9,7 @@ import java.util.function.Function;
  *
  * @param <T> a row's type
  */
-final class Table<T> {
+public final class Table<T> {
   private record ColumnSource<T>(TableLayout.Kind kind, boolean ifAny, Function<T, Object> value) {}
 
   private final List<ColumnSource<T>> columns = new ArrayList<>();
@@ -20,7 +20,7 @@ final class Table<T> {
   }
 
   /** A column of words. */
-  Table<T> text(String header, Function<T, Object> value) {
+  public Table<T> text(String header, Function<T, Object> value) {
     return add(new TableLayout.Kind(header, false, false, false), false, value);
   }
 
@@ -30,7 +30,7 @@ final class Table<T> {
   }
 
   /** The last column, of sentences. It is left out where no row has any. */
-  Table<T> message(String header, Function<T, Object> value) {
+  public Table<T> message(String header, Function<T, Object> value) {
     return add(new TableLayout.Kind(header, false, false, true), true, value);
   }
 
@@ -47,7 +47,7 @@ final class Table<T> {
   }
 
   /** Lines that end without a line break. */
-  String render(List<T> rows, Display display) {
+  public String render(List<T> rows, Display display) {
     List<TableLayout.Column> filled = new ArrayList<>();
     for (ColumnSource<T> column : columns) {
       List<String> cells = rows.stream().map(row -> cell(column, row)).toList();

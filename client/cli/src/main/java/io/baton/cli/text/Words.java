@@ -57,7 +57,7 @@ public final class Words {
   }
 
   /** What others wrote must not move the cursor of a terminal. */
-  static String printable(String text) {
+  public static String printable(String text) {
     return text.codePoints().anyMatch(Character::isISOControl)
         ? text.replaceAll("\\p{Cntrl}+", " ")
         : text;

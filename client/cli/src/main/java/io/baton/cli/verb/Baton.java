@@ -25,7 +25,7 @@ import picocli.CommandLine.ScopeType;
       "Exit codes: 0 done, 1 failed, 2 usage, 3 no coordinator reachable, "
           + "4 no leader or quorum, 5 precondition failed, 6 not found, "
           + "7 waiting ran out of time, 8 permission denied, 130/143 interrupted; "
-          + "of status --check: 10 WARNING, 11 DOWN.",
+          + "of status --check and doctor: 10 WARNING, 11 DOWN.",
       "$BATON_CREDENTIALS names the directory of a certificate or token.",
       "All times are UTC. \"baton VERB --help\" says more."
     })
@@ -34,6 +34,7 @@ public final class Baton implements Runnable {
   private static final List<String> VERBS =
       List.of(
           "status",
+          "doctor",
           "top",
           "members",
           "groups",
@@ -141,6 +142,7 @@ public final class Baton implements Runnable {
   private static Object verb(String name, Context context) {
     return switch (name) {
       case "status" -> new StatusVerb(context);
+      case "doctor" -> new DoctorVerb(context);
       case "top" -> new TopVerb(context);
       case "members" -> new MembersVerb(context);
       case "groups" -> new GroupsVerb(context);

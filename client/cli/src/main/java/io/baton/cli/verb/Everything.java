@@ -32,8 +32,12 @@ final class Everything {
   /** The status with every group and member. Several answers show no one moment. */
   GetStatusResponse status() {
     GetStatusRequest request = GetStatusRequest.newBuilder().setLocal(local).build();
-    GetStatusResponse.Builder status =
-        cluster.read(local, stub -> stub.getStatus(request)).toBuilder();
+    return completed(cluster.read(local, stub -> stub.getStatus(request)));
+  }
+
+  /** The same from its first answer; asks nothing where that has all. */
+  GetStatusResponse completed(GetStatusResponse first) {
+    GetStatusResponse.Builder status = first.toBuilder();
     if (status.getGroupsCount() >= GROUPS_ANSWERED) {
       status.clearGroups().addAllGroups(groups());
     }

@@ -21,7 +21,7 @@ final class VersionVerb implements Runnable {
     context.print(context.json() ? "{\"version\": \"" + version + "\"}" : "baton " + version);
   }
 
-  private static String version() {
+  static String version() {
     Properties properties = new Properties();
     try (InputStream file =
         VersionVerb.class.getResourceAsStream("/io/baton/cli/version.properties")) {

@@ -1,0 +1,82 @@
+package io.baton.cli.doctor;
+
+import io.baton.cli.exit.ExitCode;
+import io.baton.cli.text.Health;
+import io.baton.proto.v1.GetStatusResponse;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.function.Function;
+
+/**
+ * What the doctor makes of the facts.
+ *
+ * @param cluster its name; empty where nobody has said it
+ * @param code as {@code status --check} would end
+ */
+public record Assessment(String cluster, Instant at, List<Subject> subjects, ExitCode code) {
+  /** What keeps the doctor from seeing the rest comes first. */
+  private static final List<Function<Facts, Subject>> CHECKS =
+      List.of(
+          EndpointCheck::of,
+          CredentialCheck::of,
+          CertificateCheck::of,
+          PortCheck::of,
+          QuorumCheck::of,
+          VersionCheck::of,
+          SettingCheck::of,
+          ClockCheck::of,
+          StorageCheck::of,
+          TimingCheck::of,
+          ServiceCheck::of);
+
+  public Assessment {
+    subjects = List.copyOf(subjects);
+  }
+
+  /** Judges every subject. */
+  public static Assessment of(Facts facts) {
+    List<Subject> subjects = CHECKS.stream().map(check -> check.apply(facts)).toList();
+    return new Assessment(
+        facts.roster().status().map(GetStatusResponse::getClusterName).orElse(""),
+        facts.now(),
+        subjects,
+        facts.confirmed().isPresent() ? bySeverity(subjects) : byObstacle(facts.roster()));
+  }
+
+  private static ExitCode bySeverity(List<Subject> subjects) {
+    Finding.Severity worst =
+        subjects.stream()
+            .flatMap(subject -> subject.findings().stream())
+            .map(Finding::severity)
+            .max(Comparator.naturalOrder())
+            .orElse(Finding.Severity.NOTE);
+    return switch (worst) {
+      case NOTE -> ExitCode.OK;
+      case WARNING -> ExitCode.WARNING;
+      case DOWN -> ExitCode.DOWN;
+    };
+  }
+
+  private static ExitCode byObstacle(Roster roster) {
+    List<Contact> contacts = roster.contacts();
+    if (contacts.stream().allMatch(contact -> contact.status().isEmpty())
+        && contacts.stream().anyMatch(CredentialCheck::isRefusal)) {
+      return ExitCode.PERMISSION;
+    }
+    return contacts.stream()
+            .anyMatch(contact -> contact.hello().isPresent() || contact.met(Obstacle.Kind.STARTING))
+        ? ExitCode.NO_LEADER
+        : ExitCode.UNREACHABLE;
+  }
+
+  /** In one word; UNKNOWN where the cluster could not be asked. */
+  public Health health() {
+    return switch (code) {
+      case OK -> Health.OK;
+      case WARNING -> Health.WARNING;
+      case DOWN, NO_LEADER -> Health.DOWN;
+      default -> Health.UNKNOWN;
+    };
+  }
+}

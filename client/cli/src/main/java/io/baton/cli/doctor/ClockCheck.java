@@ -1,0 +1,150 @@
+package io.baton.cli.doctor;
+
+import io.baton.cli.text.Times;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.ToLongFunction;
+
+/**
+ * Whether wall clocks agree, and monotonic clocks run at one rate. A reading is only as exact as
+ * its round trip, so each is a range, and a finding holds for all of it: a slow network makes none.
+ */
+final class ClockCheck {
+  private static final String HERE = "this machine";
+  private static final double APART_MILLIS = 1_000;
+
+  /** Half of what leases allow between two machines: one may be fast, and another slow. */
+  private static final double APART_PERCENT = 0.5;
+
+  private ClockCheck() {}
+
+  /** The truth is somewhere in it. */
+  private record Range(double low, double high) {
+    double middle() {
+      return (low + high) / 2;
+    }
+
+    boolean isWithin(double tolerance, Range other) {
+      return low - other.high <= tolerance && other.low - high <= tolerance;
+    }
+  }
+
+  static Subject of(Facts facts) {
+    Map<String, Range> offsets = ranges(facts, ClockCheck::offsetMillis);
+    Map<String, Range> rates = ranges(facts, ClockCheck::fasterPercent);
+    List<Finding> findings = new ArrayList<>();
+    findings.addAll(odd(offsets, APART_MILLIS, ClockCheck::wrongTime));
+    findings.addAll(odd(rates, APART_PERCENT, ClockCheck::wrongRate));
+    String measured =
+        offsets.size() < 2
+            ? ""
+            : "wall clocks at most " + Times.span((long) Math.ceil(spread(offsets))) + " apart";
+    if (rates.size() > 1) {
+      measured += ", their rates " + percent(spread(rates));
+    }
+    return new Subject("clocks", measured, findings);
+  }
+
+  /** Each compared with this machine, which is the first. */
+  private static Map<String, Range> ranges(
+      Facts facts, Function<List<ClockReading>, Optional<Range>> range) {
+    Map<String, Range> ranges = new LinkedHashMap<>(Map.of(HERE, new Range(0, 0)));
+    for (Examination each : facts.examinations()) {
+      range.apply(each.clocks()).ifPresent(found -> ranges.put(each.id(), found));
+    }
+    return ranges;
+  }
+
+  private static Optional<Range> offsetMillis(List<ClockReading> readings) {
+    return readings.stream()
+        .min(Comparator.comparingLong(ClockReading::roundTripNanos))
+        .map(
+            best -> {
+              double most = (double) (best.wallMillis() - best.sentWallMillis());
+              return new Range(most - best.roundTripNanos() / 1e6, most);
+            });
+  }
+
+  private static Optional<Range> fasterPercent(List<ClockReading> readings) {
+    List<ClockReading> known =
+        readings.stream().filter(each -> each.monotonicNanos().isPresent()).toList();
+    if (known.size() < 2) {
+      return Optional.empty();
+    }
+    ClockReading first = known.get(0);
+    ClockReading last = known.get(known.size() - 1);
+    long there = last.monotonicNanos().getAsLong() - first.monotonicNanos().getAsLong();
+    long longest = last.receivedNanos() - first.sentNanos();
+    long shortest = last.sentNanos() - first.receivedNanos();
+    return Optional.of(new Range(100.0 * there / longest - 100, 100.0 * there / shortest - 100));
+  }
+
+  private interface Wording {
+    Finding of(String who, double ahead, String reference);
+  }
+
+  /** Those that are apart from the clock with which most agree; in a tie, that is the first. */
+  private static List<Finding> odd(Map<String, Range> ranges, double tolerance, Wording wording) {
+    ToLongFunction<Range> agreeing =
+        one -> ranges.values().stream().filter(other -> one.isWithin(tolerance, other)).count();
+    // A wide range agrees with all, and would hide them.
+    Map.Entry<String, Range> usual =
+        ranges.entrySet().stream()
+            .filter(each -> each.getValue().high() - each.getValue().low() <= tolerance)
+            .max(Comparator.comparingLong(each -> agreeing.applyAsLong(each.getValue())))
+            .orElseThrow();
+    return ranges.entrySet().stream()
+        .filter(each -> !each.getValue().isWithin(tolerance, usual.getValue()))
+        .map(
+            each ->
+                wording.of(
+                    each.getKey(),
+                    each.getValue().middle() - usual.getValue().middle(),
+                    usual.getKey()))
+        .toList();
+  }
+
+  private static double spread(Map<String, Range> ranges) {
+    return ranges.values().stream().mapToDouble(Range::high).max().orElseThrow()
+        - ranges.values().stream().mapToDouble(Range::low).min().orElseThrow();
+  }
+
+  private static Finding wrongTime(String who, double aheadMillis, String reference) {
+    return new Finding(
+        "clock-offset",
+        who.equals(HERE) ? Finding.Severity.NOTE : Finding.Severity.WARNING,
+        who,
+        "the wall clock of %s is %s %s that of %s"
+            .formatted(
+                who,
+                Times.span(Math.round(Math.abs(aheadMillis))),
+                aheadMillis > 0 ? "ahead of" : "behind",
+                reference),
+        "run NTP on " + who + ": certificates and history's times go by it, though leases don't");
+  }
+
+  private static Finding wrongRate(String who, double fasterPercent, String reference) {
+    return Finding.warning(
+        "clock-rate",
+        who,
+        "the monotonic clock of %s runs %s %s than that of %s; from 1 %% on, two may be active at once"
+            .formatted(
+                who,
+                percent(Math.abs(fasterPercent)),
+                fasterPercent > 0 ? "faster" : "slower",
+                reference),
+        "limit how fast the time service of "
+            + who
+            + " slews (chrony: maxslewrate 1000), and look at its clock source");
+  }
+
+  private static String percent(double percent) {
+    return String.format(Locale.ROOT, "%.1f %%", percent);
+  }
+}

@@ -1,0 +1,102 @@
+package io.baton.cli.doctor;
+
+import io.baton.proto.v1.Coordinator;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/** Whether the endpoints that this command was given are those of the cluster as it is today. */
+final class EndpointCheck {
+  private EndpointCheck() {}
+
+  static Subject of(Facts facts) {
+    Roster roster = facts.roster();
+    List<Contact> given =
+        facts.asker().endpoints().stream().flatMap(each -> roster.contact(each).stream()).toList();
+    List<Finding> findings = new ArrayList<>();
+    if (roster.status().isPresent()) {
+      given.stream()
+          .filter(contact -> roster.advertiser(contact.address()).isEmpty())
+          .forEach(contact -> stale(roster, contact).ifPresent(findings::add));
+      if (facts.asker().standing() && findings.isEmpty()) {
+        missing(roster, given).ifPresent(findings::add);
+      }
+    } else if (roster.contacts().stream().allMatch(Contact::isAbsent)) {
+      findings.add(
+          Finding.down(
+              "nobody-answers",
+              "",
+              "no coordinator answers at " + String.join(", ", facts.asker().endpoints()),
+              "start one (baton server), or name others with -e or BATON_ENDPOINTS"));
+    }
+    long ours = given.stream().filter(roster::isOurs).count();
+    return new Subject(
+        "endpoints", ours + " of " + given.size() + " answer for the cluster", findings);
+  }
+
+  private static Optional<Finding> stale(Roster roster, Contact contact) {
+    String address = contact.address();
+    if (roster.isForeign(contact)) {
+      return Optional.of(
+          Finding.warning(
+              "endpoint-foreign",
+              address,
+              "%s is coordinator %s of another cluster: %s, with id %s"
+                  .formatted(
+                      address,
+                      contact.id(),
+                      contact.hello().orElseThrow().getClusterName(),
+                      contact.clusterId()),
+              mend(roster)));
+    }
+    if (contact.isAbsent()) {
+      return Optional.of(
+          Finding.warning(
+              "endpoint-stale",
+              address,
+              "%s is no coordinator's address, and none answers there (%s)"
+                  .formatted(address, contact.why()),
+              mend(roster)));
+    }
+    if (contact.hello().isPresent() && !roster.isOurs(contact)) {
+      return Optional.of(
+          Finding.warning(
+              "endpoint-stale",
+              address,
+              "%s answers at %s, but is not in the cluster: it was removed, or never added"
+                  .formatted(contact.id(), address),
+              mend(roster)));
+    }
+    return Optional.empty();
+  }
+
+  private static Optional<Finding> missing(Roster roster, List<Contact> given) {
+    List<String> missing =
+        roster.coordinators().stream()
+            .filter(each -> given.stream().noneMatch(contact -> leadsTo(contact, each)))
+            .map(Coordinator::getId)
+            .toList();
+    return missing.isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            Finding.note(
+                "endpoint-missing",
+                "",
+                "BATON_ENDPOINTS lacks "
+                    + String.join(", ", missing)
+                    + ": what starts while the others are away finds no cluster",
+                mend(roster)));
+  }
+
+  private static boolean leadsTo(Contact contact, Coordinator coordinator) {
+    return contact.id().equals(coordinator.getId())
+        || contact.address().equals(coordinator.getApiAddress());
+  }
+
+  private static String mend(Roster roster) {
+    return roster.coordinators().stream()
+        .map(Coordinator::getApiAddress)
+        .collect(Collectors.joining(",", "set BATON_ENDPOINTS=", " here and for the services"));
+  }
+}

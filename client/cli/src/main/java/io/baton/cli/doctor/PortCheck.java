@@ -1,0 +1,173 @@
+package io.baton.cli.doctor;
+
+import io.baton.proto.v1.Coordinator;
+import io.baton.proto.v1.ExamineResponse;
+import io.baton.proto.v1.WayExamination;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Function;
+
+/**
+ * Whether the ports of coordinators that run can be reached: from here, and by one another. One
+ * that does not run is {@link QuorumCheck}'s, and gets no finding for each of its ports.
+ */
+final class PortCheck {
+  private final Facts facts;
+  private final Roster roster;
+  private final List<Finding> findings = new ArrayList<>();
+
+  private PortCheck(Facts facts) {
+    this.facts = facts;
+    this.roster = facts.roster();
+  }
+
+  static Subject of(Facts facts) {
+    PortCheck check = new PortCheck(facts);
+    facts.roster().contacts().forEach(check::api);
+    check.waysByTarget().forEach(check::ways);
+    facts.examinations().forEach(check::http);
+    return new Subject("ports", check.measured(), check.findings);
+  }
+
+  private String measured() {
+    List<WayExamination> ways =
+        facts.told().stream().flatMap(each -> each.getWaysList().stream()).toList();
+    long open =
+        ways.stream()
+            .filter(way -> way.getApiFailure().isEmpty() && way.getRaftFailure().isEmpty())
+            .count();
+    long there = roster.contacts().stream().filter(contact -> !contact.isAbsent()).count();
+    return "%d of %d API addresses are open from here".formatted(there, roster.contacts().size())
+        + (ways.isEmpty()
+            ? ""
+            : ", %d of %d ways between coordinators".formatted(open, ways.size()));
+  }
+
+  private void api(Contact contact) {
+    Optional<Coordinator> owner = roster.advertiser(contact.address());
+    if (contact.isAbsent() && owner.map(facts::runs).orElse(roster.status().isEmpty())) {
+      findings.add(
+          Finding.warning(
+              "api-unreachable",
+              roster.about(contact),
+              "%s can't be reached from here (%s)%s"
+                  .formatted(
+                      roster.who(contact),
+                      contact.why(),
+                      owner.isPresent() ? ", though it runs" : ""),
+              advice(contact)));
+    } else if (owner.isPresent()
+        && contact.hello().isPresent()
+        && (roster.isForeign(contact) || !contact.id().equals(owner.get().getId()))) {
+      findings.add(
+          Finding.warning(
+              "address-taken",
+              owner.get().getId(),
+              "at %s, the address of %s, answers %s%s"
+                  .formatted(
+                      contact.address(),
+                      owner.get().getId(),
+                      contact.id(),
+                      roster.isForeign(contact) ? " of another cluster" : ""),
+              "see where that name or forwarded port leads: each coordinator needs its own"));
+    }
+  }
+
+  private static String advice(Contact contact) {
+    if (contact.met(Obstacle.Kind.UNKNOWN_HOST)) {
+      return "see that the name is spelt right, and that this machine resolves it";
+    }
+    if (contact.met(Obstacle.Kind.UNKNOWN_CALL)) {
+      return "name the API port (7000 by default), not the one for HTTP or Raft";
+    }
+    return contact.met(Obstacle.Kind.SILENT)
+        ? "open the port in the firewall, and see that the process does not stand still"
+        : "see that it runs and listens there (api.bind), and open the port in the firewall";
+  }
+
+  /** By whom they lead to, and then by whom they start from. */
+  private Map<String, Map<String, WayExamination>> waysByTarget() {
+    Map<String, Map<String, WayExamination>> ways = new TreeMap<>();
+    for (ExamineResponse from : facts.told()) {
+      for (WayExamination way : from.getWaysList()) {
+        ways.computeIfAbsent(way.getCoordinatorId(), any -> new TreeMap<>())
+            .put(from.getCoordinatorId(), way);
+      }
+    }
+    return ways;
+  }
+
+  private void ways(String to, Map<String, WayExamination> ways) {
+    Optional<Coordinator> target = roster.coordinator(to);
+    if (!target.map(facts::runs).orElse(roster.status().isEmpty())) {
+      return;
+    }
+    failures(to, "API", ways, WayExamination::getApiAddress, WayExamination::getApiFailure)
+        .map(
+            text ->
+                Finding.warning(
+                    "peer-unreachable",
+                    to,
+                    text,
+                    "see that it runs, open the port to the other coordinators, and with TLS give"
+                        + " all of them one authority: snapshots and new coordinators go this way"))
+        .ifPresent(findings::add);
+    // The Raft port is opened last.
+    if (target
+        .flatMap(each -> roster.contact(each.getApiAddress()))
+        .filter(contact -> !contact.met(Obstacle.Kind.STARTING))
+        .isPresent()) {
+      failures(to, "Raft", ways, WayExamination::getRaftAddress, WayExamination::getRaftFailure)
+          .map(
+              text ->
+                  Finding.warning(
+                      "raft-unreachable",
+                      to,
+                      text,
+                      "open the port to the other coordinators, and see that "
+                          + to
+                          + " listens there (raft.bind)"))
+          .ifPresent(findings::add);
+    }
+  }
+
+  private static Optional<String> failures(
+      String to,
+      String port,
+      Map<String, WayExamination> ways,
+      Function<WayExamination, String> address,
+      Function<WayExamination, String> failure) {
+    SortedMap<String, String> failed = new TreeMap<>();
+    ways.forEach(
+        (from, way) -> {
+          if (!failure.apply(way).isEmpty()) {
+            failed.put(from, address.apply(way) + ": " + failure.apply(way));
+          }
+        });
+    return failed.isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            "the %s port of %s is not reached by other coordinators: %s"
+                .formatted(port, to, Figures.byValue(failed)));
+  }
+
+  private void http(Examination examination) {
+    if (!examination.httpFailure().isEmpty()) {
+      String id = examination.id();
+      findings.add(
+          Finding.note(
+              "http-unreachable",
+              id,
+              "the HTTP port of %s, %s, can't be reached from here (%s)"
+                  .formatted(
+                      id,
+                      roster.coordinator(id).map(Coordinator::getHttpAddress).orElse(""),
+                      examination.httpFailure()),
+              "open it, if probes or people are to use it from this machine"));
+    }
+  }
+}

@@ -1,0 +1,77 @@
+package io.baton.cli.doctor;
+
+import io.baton.cli.text.Diagnosis;
+import io.baton.cli.text.Health;
+import io.baton.proto.v1.GetStatusResponse;
+import io.baton.proto.v1.Group;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+
+/** What {@code baton status} says of the groups, in short: it has the rest. */
+final class ServiceCheck {
+  private ServiceCheck() {}
+
+  static Subject of(Facts facts) {
+    return facts.confirmed().map(ServiceCheck::of).orElse(new Subject("groups", "", List.of()));
+  }
+
+  private static Subject of(GetStatusResponse status) {
+    Map<Health, List<Group>> groups = new EnumMap<>(Health.class);
+    for (Group group : status.getGroupsList()) {
+      // What a spec risks was said when it was applied; TTLs are judged with the round trips.
+      Group plain = group.toBuilder().clearWarnings().build();
+      groups.computeIfAbsent(Health.of(status, plain), any -> new ArrayList<>()).add(plain);
+    }
+    List<Finding> findings = new ArrayList<>();
+    List<Group> down = groups.getOrDefault(Health.DOWN, List.of());
+    if (!down.isEmpty()) {
+      findings.add(finding("no-active", Finding.Severity.DOWN, status, down));
+    }
+    List<Group> troubled = groups.getOrDefault(Health.WARNING, List.of());
+    if (!troubled.isEmpty()) {
+      findings.add(finding("group-problem", Finding.Severity.WARNING, status, troubled));
+    }
+    if (status.getGroupsOfOldCopy() > 0) {
+      findings.add(
+          Finding.warning(
+              "old-copy",
+              "",
+              "the coordinators run on an older copy of their data, and grant nothing in "
+                  + Figures.count(status.getGroupsOfOldCopy(), "group"),
+              "baton recover --help"));
+    }
+    if (status.hasPaused()) {
+      findings.add(
+          Finding.warning(
+              "paused", "", "the cluster is paused: nothing fails over", "baton resume --cluster"));
+    }
+    for (String host : status.getDrainedHostsList()) {
+      findings.add(
+          Finding.warning(
+              "host-drained",
+              host,
+              "host " + host + " is drained",
+              "baton undrain --host " + host));
+    }
+    return new Subject(
+        "groups",
+        Figures.count(status.getGroupsCount(), "group") + ", " + down.size() + " without an active",
+        findings);
+  }
+
+  private static Finding finding(
+      String id, Finding.Severity severity, GetStatusResponse status, List<Group> groups) {
+    Group first = groups.get(0);
+    String problem =
+        Diagnosis.ofGroup(status, first).problems().get(0).split("\\. Try: |: see ", 2)[0];
+    List<String> others = groups.stream().skip(1).map(Group::getName).toList();
+    return new Finding(
+        id,
+        severity,
+        first.getName(),
+        problem + (others.isEmpty() ? "" : "; look also at " + Figures.some(others)),
+        others.isEmpty() ? "baton status " + first.getName() : "baton status");
+  }
+}

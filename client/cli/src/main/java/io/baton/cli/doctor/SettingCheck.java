@@ -1,0 +1,70 @@
+package io.baton.cli.doctor;
+
+import io.baton.cli.text.Times;
+import io.baton.proto.v1.ExamineResponse;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Function;
+
+/** Whether the coordinators are configured alike where that matters, and not open to all. */
+final class SettingCheck {
+  private SettingCheck() {}
+
+  static Subject of(Facts facts) {
+    SortedMap<String, String> elections = each(facts, SettingCheck::elections);
+    SortedMap<String, String> modes =
+        each(facts, told -> told.getTlsMode().isEmpty() ? "none" : told.getTlsMode());
+    List<Finding> findings = new ArrayList<>();
+    if (Figures.differ(elections)) {
+      findings.add(
+          Finding.warning(
+              "settings-differ",
+              "timing.election-timeout",
+              "timing.election-timeout differs, and with it the safe TTL: "
+                  + Figures.byValue(elections),
+              "give all the same, and restart them one at a time"));
+    }
+    if (Figures.differ(modes)) {
+      findings.add(
+          Finding.warning(
+              "settings-differ",
+              "tls.mode",
+              "tls.mode differs, and the cluster is as open as the most lenient: "
+                  + Figures.byValue(modes),
+              "bring all to the same step, up to require, one restart at a time"));
+    }
+    List<String> exposed =
+        facts.told().stream()
+            .filter(ExamineResponse::getExposed)
+            .map(ExamineResponse::getCoordinatorId)
+            .toList();
+    if (!exposed.isEmpty()) {
+      findings.add(
+          Finding.note(
+              "insecure",
+              "",
+              "whoever reaches the ports of "
+                  + String.join(", ", exposed)
+                  + " controls the cluster",
+              "give the coordinators certificates (baton certs --help), and tls.mode require"));
+    }
+    String measured =
+        "election timeout " + Figures.byValue(elections) + "; TLS " + Figures.byValue(modes);
+    return new Subject("settings", elections.isEmpty() ? "" : measured, findings);
+  }
+
+  private static String elections(ExamineResponse told) {
+    return Times.setting(told.getElectionMinMillis())
+        + ".."
+        + Times.setting(told.getElectionMaxMillis());
+  }
+
+  private static SortedMap<String, String> each(
+      Facts facts, Function<ExamineResponse, String> setting) {
+    SortedMap<String, String> values = new TreeMap<>();
+    facts.told().forEach(told -> values.put(told.getCoordinatorId(), setting.apply(told)));
+    return values;
+  }
+}

@@ -1,0 +1,104 @@
+package io.baton.cli.doctor;
+
+import io.baton.proto.v1.DiskExamination;
+import io.baton.proto.v1.ExamineResponse;
+import io.baton.proto.v1.GetStatusResponse;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** Whether the coordinators' disks are quick, and have room. */
+final class StorageCheck {
+  /** Every renewal waits for an fsync. Spinning disks take a third of this. */
+  private static final long SLOW_MICROS = 50_000;
+
+  private static final String QUICKER =
+      "give its data directory a local SSD that nothing else keeps busy: every renewal and command"
+          + " waits for the disks of a majority";
+
+  private StorageCheck() {}
+
+  static Subject of(Facts facts) {
+    List<Finding> findings = new ArrayList<>();
+    List<String> measured = new ArrayList<>();
+    for (ExamineResponse told : facts.told()) {
+      String id = told.getCoordinatorId();
+      DiskExamination disk = told.getDisk();
+      speed(id, disk).ifPresent(findings::add);
+      room(id, disk).ifPresent(findings::add);
+      if (disk.getFsyncMicrosCount() > 0) {
+        measured.add(
+            "%s fsync %s, %s free"
+                .formatted(id, Figures.micros(usual(disk)), Figures.bytes(disk.getFreeBytes())));
+      }
+    }
+    if (findings.isEmpty()) {
+      facts
+          .confirmed()
+          .filter(GetStatusResponse::getReadOnly)
+          .ifPresent(status -> findings.add(full(status.getLeaderId(), "too little")));
+    }
+    return new Subject("disks", String.join("; ", measured), findings);
+  }
+
+  private static long usual(DiskExamination disk) {
+    return Figures.median(disk.getFsyncMicrosList());
+  }
+
+  private static Optional<Finding> speed(String id, DiskExamination disk) {
+    if (!disk.getFailure().isEmpty()) {
+      return Optional.of(
+          Finding.warning(
+              "disk-failing",
+              id,
+              id + " could not write a file in its data directory: " + disk.getFailure(),
+              "look at the kernel's log there; if the disk is bad: baton coordinator replace "
+                  + id
+                  + " NEW"));
+    }
+    if (disk.getFsyncMicrosCount() == 0) {
+      return Optional.of(
+          Finding.warning(
+              "disk-stalled", id, "an fsync of " + id + " has not ended in 3 s", QUICKER));
+    }
+    return usual(disk) > SLOW_MICROS
+        ? Optional.of(
+            Finding.warning(
+                "disk-slow",
+                id,
+                "an fsync of %s takes %s; it should take well under %s"
+                    .formatted(id, Figures.micros(usual(disk)), Figures.micros(SLOW_MICROS)),
+                QUICKER))
+        : Optional.empty();
+  }
+
+  private static Optional<Finding> room(String id, DiskExamination disk) {
+    long watermark = disk.getWatermarkBytes();
+    if (!disk.hasFreeBytes() || disk.getFreeBytes() / 2 >= watermark) {
+      return Optional.empty();
+    }
+    String free = Figures.bytes(disk.getFreeBytes());
+    return Optional.of(
+        disk.getFreeBytes() < watermark
+            ? full(id, free)
+            : Finding.warning(
+                "disk-low",
+                id,
+                "%s has %s free; below %s it takes no changes"
+                    .formatted(id, free, Figures.bytes(watermark)),
+                makeRoom(id)));
+  }
+
+  private static Finding full(String id, String free) {
+    return Finding.warning(
+        "disk-full",
+        id,
+        "%s has %s free, below advanced.disk-watermark: it takes no changes while it leads, and ends at advanced.disk-floor"
+            .formatted(id, free),
+        makeRoom(id));
+  }
+
+  private static String makeRoom(String id) {
+    return "make room on the disk of " + id + ", but delete nothing in its data directory";
+  }
+}

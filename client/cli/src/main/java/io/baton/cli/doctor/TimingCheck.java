@@ -1,0 +1,159 @@
+package io.baton.cli.doctor;
+
+import io.baton.cli.text.Times;
+import io.baton.proto.v1.ExamineResponse;
+import io.baton.proto.v1.GetStatusResponse;
+import io.baton.proto.v1.Group;
+import io.baton.proto.v1.WayExamination;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.stream.LongStream;
+
+/** Whether TTLs and election timeouts leave room for the round trips that were measured. */
+final class TimingCheck {
+  /** A lease is to outlast a renewal that is lost, a new connection, and the next renewal. */
+  private static final int RENEWALS = 3;
+
+  private TimingCheck() {}
+
+  static Subject of(Facts facts) {
+    List<Finding> findings = new ArrayList<>();
+    List<String> measured = new ArrayList<>();
+    if (facts.confirmed().isPresent()) {
+      GetStatusResponse status = facts.confirmed().get();
+      List<Group> groups =
+          status.getGroupsList().stream()
+              .filter(group -> !group.getDeleting())
+              .sorted(Comparator.comparingLong(TimingCheck::ttl))
+              .toList();
+      long renewalMicros = Figures.median(facts.roundMicros());
+      measured.add("a renewal from here takes " + Figures.micros(renewalMicros));
+      groups.stream()
+          .findFirst()
+          .ifPresent(first -> measured.add("the shortest TTL is " + Times.setting(ttl(first))));
+      unsafe(groups, safeTtlMillis(facts, status)).ifPresent(findings::add);
+      tight(groups, renewalMicros, safeTtlMillis(facts, status), status.getMaxTtlMillis())
+          .ifPresent(findings::add);
+    }
+    List<Trip> trips = trips(facts);
+    trips.stream()
+        .max(Comparator.comparingLong(Trip::micros))
+        .ifPresent(
+            longest ->
+                measured.add("between coordinators up to " + Figures.micros(longest.micros())));
+    trips.stream()
+        .filter(trip -> trip.micros() > trip.electionMinMillis() * 1_000 / 2)
+        .max(Comparator.comparingLong(Trip::micros))
+        .ifPresent(longest -> findings.add(far(longest)));
+    return new Subject("round trips", String.join("; ", measured), findings);
+  }
+
+  private static long ttl(Group group) {
+    return group.getSpec().getTtlMillis();
+  }
+
+  /** Whoever leads next may wait longer than this leader would. */
+  private static long safeTtlMillis(Facts facts, GetStatusResponse leaders) {
+    return facts.roster().answering().stream()
+        .flatMap(contact -> contact.status().stream())
+        .mapToLong(GetStatusResponse::getSafeTtlMillis)
+        .reduce(leaders.getSafeTtlMillis(), Math::max);
+  }
+
+  private static Optional<Finding> unsafe(List<Group> groups, long safeMillis) {
+    List<Group> below = groups.stream().filter(group -> ttl(group) < safeMillis).toList();
+    return below.stream()
+        .findFirst()
+        .map(
+            first ->
+                Finding.warning(
+                    "ttl-unsafe",
+                    first.getName(),
+                    "the TTL of %s is below the safe TTL of %s: the loss of the leading coordinator ends leases"
+                        .formatted(named(below), Times.setting(safeMillis)),
+                    set(below, safeMillis)));
+  }
+
+  private static Optional<Finding> tight(
+      List<Group> groups, long renewalMicros, long safeMillis, long maxMillis) {
+    long needed = RENEWALS * renewalMicros / 1_000;
+    List<Group> tight =
+        groups.stream().filter(group -> roomMillis(group, ttl(group)) < needed).toList();
+    if (tight.isEmpty()) {
+      return Optional.empty();
+    }
+    Group first = tight.get(0);
+    String nearer = "shorten the way: the network to the leader, and the coordinators' disks";
+    OptionalLong enough =
+        LongStream.iterate(safeMillis, ttl -> ttl <= maxMillis, ttl -> ttl / 1_000 * 1_000 + 1_000)
+            .filter(ttl -> tight.stream().allMatch(group -> roomMillis(group, ttl) >= needed))
+            .findFirst();
+    return Optional.of(
+        Finding.warning(
+            "ttl-tight",
+            first.getName(),
+            "a renewal from here takes %s, and the TTL of %s leaves no room for %d in a row: an active as far away loses its lease by one hiccup"
+                .formatted(Figures.micros(renewalMicros), named(tight), RENEWALS),
+            enough.isPresent() ? set(tight, enough.getAsLong()) + "; or " + nearer : nearer));
+  }
+
+  /** From when a renewal is due until the agent gives up: less the drift bound and its margin. */
+  private static long roomMillis(Group group, long ttlMillis) {
+    long said = group.getSpec().getKeepaliveMillis();
+    long keepalive = said == 0 ? Math.min(ttlMillis / 5, 2_000) : said;
+    return ttlMillis - ttlMillis / 100 - Math.max(250, ttlMillis / 10) - keepalive;
+  }
+
+  private static String named(List<Group> groups) {
+    return Figures.some(
+        groups.stream()
+            .map(each -> each.getName() + " (" + Times.setting(ttl(each)) + ")")
+            .toList());
+  }
+
+  private static String set(List<Group> groups, long ttlMillis) {
+    return "baton group set %s --ttl %s%s"
+        .formatted(
+            groups.get(0).getName(),
+            Times.setting(ttlMillis),
+            groups.size() > 1 ? ", and likewise the others" : "");
+  }
+
+  private record Trip(String from, String to, long micros, long electionMinMillis) {}
+
+  private static List<Trip> trips(Facts facts) {
+    List<Trip> trips = new ArrayList<>();
+    for (ExamineResponse from : facts.told()) {
+      for (WayExamination way : from.getWaysList()) {
+        if (way.getApiFailure().isEmpty()) {
+          trips.add(
+              new Trip(
+                  from.getCoordinatorId(),
+                  way.getCoordinatorId(),
+                  way.getRoundTripMicros(),
+                  from.getElectionMinMillis()));
+        }
+      }
+    }
+    return trips;
+  }
+
+  /** Heartbeats go out every half of the shortest election timeout. */
+  private static Finding far(Trip trip) {
+    long minMillis = (trip.micros() * 4 / 100_000 + 1) * 100;
+    return Finding.warning(
+        "election-tight",
+        "",
+        "a round trip from %s to %s takes %s, over half of the shortest election timeout (%s): leaders are lost for nothing"
+            .formatted(
+                trip.from(),
+                trip.to(),
+                Figures.micros(trip.micros()),
+                Times.setting(trip.electionMinMillis())),
+        "set timing.election-timeout to %s..%s on all coordinators, which raises the safe TTL; or place them closer"
+            .formatted(Times.setting(minMillis), Times.setting(2 * minMillis)));
+  }
+}

@@ -1,0 +1,211 @@
+package io.baton.cli.doctor;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.baton.proto.v1.Coordinator;
+import io.baton.proto.v1.DiskExamination;
+import io.baton.proto.v1.ExamineResponse;
+import io.baton.proto.v1.GetStatusResponse;
+import io.baton.proto.v1.Group;
+import io.baton.proto.v1.GroupSpec;
+import io.baton.proto.v1.HelloResponse;
+import io.baton.proto.v1.Lease;
+import io.baton.proto.v1.WayExamination;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
+
+/** The facts of a healthy cluster of n1, n2 and n3, which a test then spoils. n1 leads. */
+final class Patient {
+  static final Instant NOW = Instant.parse("2026-11-21T08:00:00Z");
+  static final long MB = 1 << 20;
+
+  final GetStatusResponse.Builder status =
+      GetStatusResponse.newBuilder()
+          .setClusterName("prod")
+          .setClusterId("c-1")
+          .setLeaderId("n1")
+          .setSafeTtlMillis(3_500)
+          .setMaxTtlMillis(60_000)
+          .setFeatureLevel(2)
+          .setLatestLevel(2);
+  final Map<String, ExamineResponse.Builder> told = new TreeMap<>();
+  final Map<String, Obstacle> unexamined = new TreeMap<>();
+  final Map<String, String> versions = new TreeMap<>();
+  final Map<String, List<ClockReading>> clocks = new TreeMap<>();
+  final Map<String, List<CertificateFacts>> certificates = new TreeMap<>();
+  final Map<String, String> httpFailures = new TreeMap<>();
+
+  /** By address, in the place of the healthy one or beside them. */
+  final Map<String, Contact> contacts = new LinkedHashMap<>();
+
+  final List<String> endpoints = new ArrayList<>();
+  List<Long> roundMicros = List.of(2_000L, 3_000L, 2_500L);
+  boolean standing = true;
+
+  Patient() {
+    this(3);
+  }
+
+  Patient(int size) {
+    List<String> ids = IntStream.rangeClosed(1, size).mapToObj(i -> "n" + i).toList();
+    for (String id : ids) {
+      status.addCoordinators(
+          Coordinator.newBuilder()
+              .setId(id)
+              .setApiAddress(id + ":7000")
+              .setRaftAddress(id + ":7002")
+              .setVoter(true)
+              .setMatchIndex(9_000)
+              .setRaftRole(id.equals("n1") ? "LEADER" : "FOLLOWER"));
+      endpoints.add(id + ":7000");
+      told.put(id, healthy(id, ids));
+      clocks.put(id, clock(0, 1, 1));
+    }
+    status.addGroups(group("web", 5_000));
+  }
+
+  private static ExamineResponse.Builder healthy(String id, List<String> ids) {
+    ExamineResponse.Builder told =
+        ExamineResponse.newBuilder()
+            .setCoordinatorId(id)
+            .setElectionMinMillis(300)
+            .setElectionMaxMillis(600)
+            .setDisk(
+                DiskExamination.newBuilder()
+                    .addAllFsyncMicros(List.of(900L, 1_000L, 1_100L))
+                    .setFreeBytes(2_000 * MB)
+                    .setWatermarkBytes(256 * MB));
+    ids.stream()
+        .filter(other -> !other.equals(id))
+        .forEach(
+            other ->
+                told.addWays(
+                    WayExamination.newBuilder()
+                        .setCoordinatorId(other)
+                        .setApiAddress(other + ":7000")
+                        .setRaftAddress(other + ":7002")
+                        .setRoundTripMicros(500)));
+    return told;
+  }
+
+  /** With an active, and a stand-by. */
+  static Group.Builder group(String name, long ttlMillis) {
+    return Group.newBuilder()
+        .setName(name)
+        .setSpec(GroupSpec.newBuilder().setTtlMillis(ttlMillis).setSlots(1))
+        .setCandidates(1)
+        .addLeases(Lease.newBuilder().setGroup(name).setMember("one").setStarted(true));
+  }
+
+  /** Two readings, two seconds apart, each taken half way through its round trip. */
+  static List<ClockReading> clock(long aheadMillis, double rate, long roundTripMillis) {
+    return LongStream.of(0, 2_000)
+        .mapToObj(
+            sent ->
+                new ClockReading(
+                    sent * 1_000_000,
+                    (sent + roundTripMillis) * 1_000_000,
+                    sent,
+                    sent + roundTripMillis / 2 + aheadMillis,
+                    OptionalLong.of((long) ((sent + roundTripMillis / 2.0) * rate * 1e6))))
+        .toList();
+  }
+
+  static CertificateFacts certificate(String name, Duration age, Duration left) {
+    return new CertificateFacts(
+        name, "CN=ca", List.of("n2"), NOW.minus(age), NOW.plus(left), name.equals("ca"));
+  }
+
+  Coordinator.Builder coordinator(int number) {
+    return status.getCoordinatorsBuilder(number - 1);
+  }
+
+  ExamineResponse.Builder told(String id) {
+    return Objects.requireNonNull(told.get(id));
+  }
+
+  /** Changes every way that leads to it. */
+  void waysTo(String id, Consumer<WayExamination.Builder> change) {
+    told.values().stream()
+        .flatMap(each -> each.getWaysBuilderList().stream())
+        .filter(way -> way.getCoordinatorId().equals(id))
+        .forEach(change);
+  }
+
+  /** This command gets no further there. */
+  void meets(String address, Obstacle.Kind kind, Optional<Contact.Shown> shown) {
+    Obstacle obstacle = new Obstacle(kind, "as it said");
+    contacts.put(
+        address,
+        new Contact(address, Optional.empty(), Optional.empty(), Optional.of(obstacle), shown));
+  }
+
+  void meets(String address, Obstacle.Kind kind) {
+    meets(address, kind, Optional.empty());
+  }
+
+  void kill(int number) {
+    String id = "n" + number;
+    meets(id + ":7000", Obstacle.Kind.CLOSED);
+    waysTo(id, way -> way.setApiFailure("refused").setRaftFailure("refused"));
+    coordinator(number).setRaftRole("UNREACHABLE").setLastContactMillis(12_000);
+  }
+
+  static Contact answer(String address, String id, GetStatusResponse status) {
+    HelloResponse hello =
+        HelloResponse.newBuilder().setCoordinatorId(id).setClusterId(status.getClusterId()).build();
+    return new Contact(
+        address, Optional.of(hello), Optional.of(status), Optional.empty(), Optional.empty());
+  }
+
+  Assessment assessment() {
+    Map<String, Contact> all = new LinkedHashMap<>();
+    told.keySet().forEach(id -> all.put(id + ":7000", answer(id + ":7000", id, status.build())));
+    all.putAll(contacts);
+    Roster roster = Roster.of(List.copyOf(all.values()));
+    return Assessment.of(
+        new Facts(
+            NOW,
+            new Asker("0.2.0", endpoints, standing, certificates.getOrDefault("", List.of())),
+            roster,
+            roster.answering().stream().map(contact -> examination(contact.id())).toList(),
+            roundMicros));
+  }
+
+  private Examination examination(String id) {
+    return new Examination(
+        id,
+        versions.getOrDefault(id, "0.2.0"),
+        unexamined.containsKey(id) ? Optional.empty() : Optional.of(told(id).build()),
+        Optional.ofNullable(unexamined.get(id)),
+        certificates.getOrDefault(id, List.of()),
+        clocks.getOrDefault(id, List.of()),
+        httpFailures.getOrDefault(id, ""));
+  }
+
+  List<Finding> findings() {
+    return assessment().subjects().stream().flatMap(each -> each.findings().stream()).toList();
+  }
+
+  /** Each as its id, and whom it is about. */
+  List<String> found() {
+    return findings().stream().map(each -> (each.id() + " " + each.about()).strip()).toList();
+  }
+
+  /** The only finding's text and advice. */
+  String said() {
+    assertThat(findings()).hasSize(1);
+    return findings().get(0).text() + ". Try: " + findings().get(0).advice();
+  }
+}
