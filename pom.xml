@@ -65,6 +65,9 @@
     <surefire.version>3.6.1</surefire.version>
     <zookeeper.version>3.9.6</zookeeper.version>
 
+    <!-- A library that others build against says false. -->
+    <maven.deploy.skip>true</maven.deploy.skip>
+
     <!-- Filled by jacoco under -Pcoverage; must exist for the @{argLine} below. -->
     <argLine />
   </properties>
@@ -350,6 +353,36 @@
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-javadoc-plugin</artifactId>
           <version>3.12.0</version>
+          <configuration>
+            <doclint>all,-missing</doclint>
+            <quiet>true</quiet>
+          </configuration>
+          <executions>
+            <execution>
+              <id>javadoc</id>
+              <goals>
+                <goal>jar</goal>
+              </goals>
+            </execution>
+          </executions>
+        </plugin>
+        <plugin>
+          <groupId>org.apache.maven.plugins</groupId>
+          <artifactId>maven-source-plugin</artifactId>
+          <version>3.4.0</version>
+          <executions>
+            <execution>
+              <id>sources</id>
+              <goals>
+                <goal>jar-no-fork</goal>
+              </goals>
+            </execution>
+          </executions>
+        </plugin>
+        <plugin>
+          <groupId>org.cyclonedx</groupId>
+          <artifactId>cyclonedx-maven-plugin</artifactId>
+          <version>2.9.3</version>
         </plugin>
         <plugin>
           <groupId>org.moditect</groupId>
@@ -602,7 +635,7 @@
         </plugins>
       </build>
     </profile>
-    <!-- POMs that stand without their parent. -->
+    <!-- For scripts/release: POMs that stand without their parent. Modules add sources, Javadoc and the SBOM. -->
     <profile>
       <id>release</id>
       <build>

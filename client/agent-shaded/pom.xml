@@ -12,6 +12,10 @@
   <name>Baton: agent, as services use it</name>
   <description>The library a service embeds; it brings what it needs under names of its own.</description>
 
+  <properties>
+    <maven.deploy.skip>false</maven.deploy.skip>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.baton</groupId>
@@ -229,14 +233,9 @@
         <executions>
           <execution>
             <id>javadoc</id>
-            <goals>
-              <goal>jar</goal>
-            </goals>
             <configuration>
               <sourcepath>${project.basedir}/../agent/src/main/java</sourcepath>
               <excludePackageNames>io.baton.agent.internal.*</excludePackageNames>
-              <doclint>all,-missing</doclint>
-              <quiet>true</quiet>
             </configuration>
           </execution>
         </executions>
