@@ -30,7 +30,7 @@ final class FirstByte extends ChannelInboundHandlerAdapter {
         && bytes.getByte(bytes.readerIndex()) == TlsOrPlain.HANDSHAKE) {
       if (!credentials.canServe()) {
         ReferenceCountUtil.release(message);
-        OneRequest.send(context, HttpPort.Answer.NO_TLS);
+        OneRequest.send(context, HttpPort.Answer.NO_TLS.reply());
         return;
       }
       context.pipeline().addAfter(context.name(), null, tls.get().newHandler(context.alloc()));

@@ -48,6 +48,10 @@ public final class HttpPort implements AutoCloseable {
     static final Answer NO_TLS =
         new Answer(
             400, "{\"status\":\"bad request\",\"reason\":\"this port speaks plain HTTP\"}\n");
+
+    Reply reply() {
+      return Reply.json(status, body);
+    }
   }
 
   private final MultiThreadIoEventLoopGroup thread =
@@ -59,6 +63,7 @@ public final class HttpPort implements AutoCloseable {
 
   private final Duration limit;
   private final Pages pages;
+  private final Routes routes = new Routes();
   private final PageGuard guard;
   private final Supplier<SslContext> tls;
   private final Channel port;
@@ -99,7 +104,7 @@ public final class HttpPort implements AutoCloseable {
             .pipeline()
             .addLast(new FirstByte(guard.credentials(), tls))
             .addLast(new HttpServerCodec(LONGEST_LINE, LARGEST_HEADERS, LARGEST_HEADERS))
-            .addLast(new OneRequest(pages, guard));
+            .addLast(new OneRequest(pages, routes, guard));
       }
     };
   }
@@ -128,6 +133,15 @@ public final class HttpPort implements AutoCloseable {
 
   private static void end(Channel connection) {
     var unused = connection.close();
+  }
+
+  /**
+   * Has a route answer from now on, in place of the pages, for a path and all below it.
+   *
+   * @param path one segment, as {@code /metrics}
+   */
+  public void route(String path, Route route) {
+    routes.add(path, route);
   }
 
   /** The port it listens on. */

@@ -1,12 +1,16 @@
 package io.baton.http;
 
-import io.grpc.netty.shaded.io.netty.buffer.ByteBuf;
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
+import io.baton.tls.Audit;
+import io.grpc.netty.shaded.io.netty.buffer.ByteBufUtil;
 import io.grpc.netty.shaded.io.netty.buffer.Unpooled;
 import io.grpc.netty.shaded.io.netty.channel.Channel;
 import io.grpc.netty.shaded.io.netty.channel.ChannelFutureListener;
 import io.grpc.netty.shaded.io.netty.channel.ChannelHandlerContext;
 import io.grpc.netty.shaded.io.netty.channel.SimpleChannelInboundHandler;
 import io.grpc.netty.shaded.io.netty.handler.codec.http.DefaultFullHttpResponse;
+import io.grpc.netty.shaded.io.netty.handler.codec.http.HttpContent;
 import io.grpc.netty.shaded.io.netty.handler.codec.http.HttpHeaderNames;
 import io.grpc.netty.shaded.io.netty.handler.codec.http.HttpHeaderValues;
 import io.grpc.netty.shaded.io.netty.handler.codec.http.HttpObject;
@@ -14,19 +18,36 @@ import io.grpc.netty.shaded.io.netty.handler.codec.http.HttpRequest;
 import io.grpc.netty.shaded.io.netty.handler.codec.http.HttpResponseStatus;
 import io.grpc.netty.shaded.io.netty.handler.codec.http.HttpVersion;
 import io.grpc.netty.shaded.io.netty.handler.codec.http.LastHttpContent;
+import io.grpc.netty.shaded.io.netty.handler.ssl.SslHandler;
+import java.io.ByteArrayOutputStream;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
+import java.security.cert.CertificateException;
+import java.util.HashMap;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
 /** A connection's one request, which is answered once it is there as a whole. */
 final class OneRequest extends SimpleChannelInboundHandler<HttpObject> {
+  /** Of a request to a route, in bytes. Pages ignore bodies. */
+  static final int LARGEST_BODY = 16 << 10;
+
+  private static final Reply TOO_LARGE = Reply.json(413, "{\"status\":\"too large\"}\n");
+  private static final Reply FAILED = Reply.json(500, "{\"status\":\"failed\"}\n");
+
   private final HttpPort.Pages pages;
+  private final Routes routes;
   private final PageGuard guard;
+  private final ByteArrayOutputStream body = new ByteArrayOutputStream(0);
   private @Nullable HttpRequest request;
   private boolean answered;
 
-  OneRequest(HttpPort.Pages pages, PageGuard guard) {
+  OneRequest(HttpPort.Pages pages, Routes routes, PageGuard guard) {
     this.guard = guard;
+    this.routes = routes;
     this.pages = pages;
   }
 
@@ -35,38 +56,80 @@ final class OneRequest extends SimpleChannelInboundHandler<HttpObject> {
     if (part instanceof HttpRequest head) {
       request = head;
     }
+    if (part instanceof HttpContent more && body.size() <= LARGEST_BODY) {
+      body.writeBytes(ByteBufUtil.getBytes(more.content()));
+    }
     if (part instanceof LastHttpContent && request != null && !answered) {
       answered = true;
-      send(context, answer(context.channel(), request));
+      var unused =
+          answer(context.channel(), request)
+              .whenComplete((reply, failure) -> send(context, failure == null ? reply : FAILED));
     }
   }
 
-  private HttpPort.Answer answer(Channel connection, HttpRequest asked) {
+  private CompletionStage<Reply> answer(Channel connection, HttpRequest asked) {
     if (asked.decoderResult().isFailure()) {
-      return HttpPort.Answer.BAD_REQUEST;
+      return completedFuture(HttpPort.Answer.BAD_REQUEST.reply());
     }
     try {
-      URI page = URI.create(asked.uri());
-      return guard.shown(connection, page, pages.answer(asked.method().name(), page));
+      return answer(connection, asked, URI.create(asked.uri()));
     } catch (IllegalArgumentException noUri) {
-      return HttpPort.Answer.BAD_REQUEST;
+      return completedFuture(HttpPort.Answer.BAD_REQUEST.reply());
     }
   }
 
-  static void send(ChannelHandlerContext context, HttpPort.Answer answer) {
-    ByteBuf body = Unpooled.copiedBuffer(answer.body(), StandardCharsets.UTF_8);
+  private CompletionStage<Reply> answer(Channel connection, HttpRequest asked, URI page) {
+    String from = Audit.host(connection.remoteAddress());
+    try {
+      return answer(
+          new Request(
+              asked.method().name(),
+              page,
+              headers(asked),
+              body.toString(StandardCharsets.UTF_8),
+              from,
+              connection.pipeline().get(SslHandler.class) != null,
+              guard.proven(connection)));
+    } catch (CertificateException e) {
+      return completedFuture(guard.distrusted(from, page, e).reply());
+    }
+  }
+
+  private CompletionStage<Reply> answer(Request asked) {
+    Optional<Route> route = routes.of(asked.uri());
+    if (route.isEmpty()) {
+      return completedFuture(guard.shown(asked, pages.answer(asked.method(), asked.uri())).reply());
+    }
+    return body.size() > LARGEST_BODY
+        ? completedFuture(TOO_LARGE)
+        : completedFuture(asked).thenCompose(route.get()::answer);
+  }
+
+  private static Map<String, String> headers(HttpRequest asked) {
+    Map<String, String> headers = new HashMap<>();
+    for (Map.Entry<String, String> header : asked.headers()) {
+      headers.merge(
+          header.getKey().toLowerCase(Locale.ROOT), header.getValue(), (a, b) -> a + "," + b);
+    }
+    return Map.copyOf(headers);
+  }
+
+  /** From any thread. */
+  static void send(ChannelHandlerContext context, Reply reply) {
     DefaultFullHttpResponse response =
         new DefaultFullHttpResponse(
-            HttpVersion.HTTP_1_1, HttpResponseStatus.valueOf(answer.status()), body);
+            HttpVersion.HTTP_1_1,
+            HttpResponseStatus.valueOf(reply.status()),
+            Unpooled.wrappedBuffer(reply.body()));
     response
         .headers()
-        .set(HttpHeaderNames.CONTENT_TYPE, HttpHeaderValues.APPLICATION_JSON)
-        .set(HttpHeaderNames.CONTENT_LENGTH, body.readableBytes())
+        .set(HttpHeaderNames.CONTENT_LENGTH, reply.body().length)
         .set(HttpHeaderNames.CACHE_CONTROL, HttpHeaderValues.NO_STORE)
         .set(HttpHeaderNames.CONNECTION, HttpHeaderValues.CLOSE);
-    if (answer.status() == HttpResponseStatus.METHOD_NOT_ALLOWED.code()) {
+    if (reply.status() == HttpResponseStatus.METHOD_NOT_ALLOWED.code()) {
       response.headers().set(HttpHeaderNames.ALLOW, "GET, HEAD, OPTIONS");
     }
+    reply.headers().forEach(response.headers()::set);
     var unused = context.channel().writeAndFlush(response).addListener(ChannelFutureListener.CLOSE);
   }
 

@@ -7,6 +7,8 @@ import io.grpc.netty.shaded.io.netty.handler.ssl.SslHandler;
 import java.net.URI;
 import java.security.cert.CertificateException;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 
 /**
  * Who is shown what. Where its process speaks TLS, an answer's status is for anybody, since probes
@@ -25,30 +27,49 @@ public record PageGuard(Credentials credentials, Readers readers, Audit audit) {
     boolean mayRead(String name, URI page);
   }
 
-  /** What is left of an answer for who is at the other end of that connection. */
-  HttpPort.Answer shown(Channel connection, URI page, HttpPort.Answer whole) {
-    if (!credentials.isSecure()) {
-      return whole;
-    }
+  /**
+   * The route for readers only. Where this process speaks TLS, others are answered with 403, and
+   * the route is not asked.
+   */
+  public Route restrict(Route route) {
+    return request ->
+        refusal(request)
+            .<CompletionStage<Reply>>map(
+                why -> CompletableFuture.completedFuture(withheld(FORBIDDEN, why).reply()))
+            .orElseGet(() -> route.answer(request));
+  }
+
+  /** What is left of an answer for who has asked. */
+  HttpPort.Answer shown(Request request, HttpPort.Answer whole) {
+    return refusal(request).map(why -> withheld(whole.status(), why)).orElse(whole);
+  }
+
+  /** The name that the other end of that connection has proven, if any. */
+  Optional<String> proven(Channel connection) throws CertificateException {
     SslHandler tls = connection.pipeline().get(SslHandler.class);
-    String from = Audit.host(connection.remoteAddress());
-    String what = "read " + page.getRawPath();
-    try {
-      Optional<String> name =
-          credentials.keys().proven(tls == null ? null : tls.engine().getSession());
-      if (name.isEmpty()) {
-        return withheld(whole.status(), "more is told to who shows a certificate");
-      }
-      if (readers.mayRead(name.get(), page)) {
-        return whole;
-      }
-      String why = "no role is known here that lets this name read more";
-      audit.refused(name.get(), from, what, why);
-      return withheld(whole.status(), why);
-    } catch (CertificateException e) {
-      audit.refused("", from, what, String.valueOf(e.getMessage()));
-      return withheld(FORBIDDEN, "the certificate has expired, or is not trusted");
+    return tls == null ? Optional.empty() : credentials.keys().proven(tls.engine().getSession());
+  }
+
+  /** The answer to a certificate that proves nothing. */
+  HttpPort.Answer distrusted(String from, URI page, CertificateException why) {
+    audit.refused("", from, "read " + page.getRawPath(), String.valueOf(why.getMessage()));
+    return withheld(FORBIDDEN, "the certificate has expired, or is not trusted");
+  }
+
+  private Optional<String> refusal(Request request) {
+    Optional<String> name = request.provenName();
+    if (!credentials.isSecure()) {
+      return Optional.empty();
     }
+    if (name.isEmpty()) {
+      return Optional.of("more is told to who shows a certificate");
+    }
+    if (readers.mayRead(name.get(), request.uri())) {
+      return Optional.empty();
+    }
+    String why = "no role is known here that lets this name read more";
+    audit.refused(name.get(), request.address(), "read " + request.uri().getRawPath(), why);
+    return Optional.of(why);
   }
 
   private static HttpPort.Answer withheld(int status, String why) {

@@ -10,6 +10,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -82,6 +83,43 @@ class HttpPortTest {
       assertThat(answer(send(port, TLS_HELLO)))
           .startsWith("HTTP/1.1 400 Bad Request\r\n")
           .contains("this port speaks plain HTTP");
+    }
+  }
+
+  @Test
+  void aRouteAnswersLaterAndKeepsNobodyWaiting() throws Exception {
+    CompletableFuture<Request> asked = new CompletableFuture<>();
+    CompletableFuture<Reply> later = new CompletableFuture<>();
+    try (HttpPort port = open(Duration.ofHours(1))) {
+      port.route(
+          "/slow",
+          request -> {
+            asked.complete(request);
+            return later;
+          });
+      Socket waiting =
+          send(port, "POST /slow/one HTTP/1.1\r\nAccept: a\r\nContent-Length: 2\r\n\r\nhi");
+      assertThat(asked.get().header("ACCEPT")).isEqualTo("a");
+      assertThat(asked.get().body()).isEqualTo("hi");
+      assertThat(answer(send(port, "GET /slower HTTP/1.1\r\n\r\n"))).endsWith("GET /slower");
+
+      later.complete(Reply.of(201, "text/plain", new byte[] {'o', 'k'}).with("X-More", "1"));
+      assertThat(answer(waiting))
+          .startsWith("HTTP/1.1 201 ")
+          .contains("content-type: text/plain\r\n", "x-more: 1\r\n")
+          .endsWith("\r\n\r\nok");
+    }
+  }
+
+  @Test
+  void aRouteThatFailsIsA500AndIsNotAskedWithALargeBody() throws IOException {
+    try (HttpPort port = open(Duration.ofHours(1))) {
+      port.route("/broken", request -> CompletableFuture.failedFuture(new IOException()));
+      int size = OneRequest.LARGEST_BODY + 1;
+      String large = "POST /broken HTTP/1.1\r\nContent-Length: " + size + "\r\n\r\n";
+
+      assertThat(answer(send(port, "GET /broken HTTP/1.1\r\n\r\n"))).startsWith("HTTP/1.1 500 ");
+      assertThat(answer(send(port, large + "x".repeat(size)))).startsWith("HTTP/1.1 413 ");
     }
   }
 

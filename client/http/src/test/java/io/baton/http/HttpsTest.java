@@ -18,6 +18,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import javax.net.SocketFactory;
 import org.junit.jupiter.api.Test;
@@ -61,6 +62,19 @@ final class HttpsTest {
           .contains(" 503 ", "no role")
           .doesNotContain("members");
       assertThat(audit.get(1)).startsWith("refused who=\"own\" from=127.0.0.1");
+
+      PageGuard guard =
+          new PageGuard(own, (name, page) -> readers.contains(name), new Audit(audit::add));
+      port.route(
+          "/role",
+          guard.restrict(
+              request ->
+                  CompletableFuture.completedFuture(
+                      Reply.json(200, "for " + request.provenName().orElseThrow()))));
+      assertThat(ask(port, SocketFactory.getDefault())).contains(" 403 ");
+      assertThat(ask(port, tls(own.keys(), List.of(own.keys())))).contains(" 403 ", "no role");
+      readers.add("own");
+      assertThat(ask(port, tls(own.keys(), List.of(own.keys())))).contains(" 200 ", "for own");
     }
   }
 

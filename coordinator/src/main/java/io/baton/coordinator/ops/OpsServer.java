@@ -2,6 +2,7 @@ package io.baton.coordinator.ops;
 
 import io.baton.http.HttpPort;
 import io.baton.http.PageGuard;
+import io.baton.http.Route;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.URI;
@@ -12,7 +13,7 @@ import java.util.function.Supplier;
 
 /**
  * The HTTP port: {@code /health} (the process lives; alias {@code /livez}) and {@code /ready} (send
- * it work; alias {@code /readyz}). Thread-safe.
+ * it work; alias {@code /readyz}), and the routes that it is handed. Thread-safe.
  */
 public final class OpsServer implements AutoCloseable {
   private static final Duration LIMIT = Duration.ofSeconds(10);
@@ -41,6 +42,11 @@ public final class OpsServer implements AutoCloseable {
         "\"cluster\":\"" + cluster + "\",\"id\":\"" + id + "\",\"version\":\"" + version + "\"";
     this.obstacle = obstacle;
     this.port = new HttpPort(bind, LIMIT, guard, this::answer);
+  }
+
+  /** Has a route answer from now on for a path of one segment, and for all below it. */
+  public void route(String path, Route route) {
+    port.route(path, route);
   }
 
   /** The port it listens on. */

@@ -1,0 +1,23 @@
+package io.baton.http;
+
+import java.net.URI;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+
+/** The routes of a port, by the first segment of their paths. Thread-safe. */
+final class Routes {
+  private final Map<String, Route> byPath = new ConcurrentHashMap<>();
+
+  void add(String path, Route route) {
+    if (!path.matches("/[^/]+") || byPath.putIfAbsent(path, route) != null) {
+      throw new IllegalArgumentException(path + " is not one segment, or has a route already");
+    }
+  }
+
+  Optional<Route> of(URI page) {
+    String path = String.valueOf(page.getPath());
+    int end = path.indexOf('/', 1);
+    return Optional.ofNullable(byPath.get(end < 0 ? path : path.substring(0, end)));
+  }
+}
