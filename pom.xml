@@ -52,6 +52,7 @@
     <junit.version>5.14.4</junit.version>
     <logback.version>1.6.6</logback.version>
     <mariadb.version>3.5.11</mariadb.version>
+    <micrometer.version>1.17.2</micrometer.version>
     <nullaway.version>0.14.3</nullaway.version>
     <picocli.version>4.7.7</picocli.version>
     <postgresql.version>42.7.15</postgresql.version>
@@ -87,6 +88,11 @@
       <dependency>
         <groupId>io.baton</groupId>
         <artifactId>baton-http</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.baton</groupId>
+        <artifactId>baton-metrics</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
@@ -186,9 +192,9 @@
         <version>${ratis.version}</version>
       </dependency>
       <dependency>
-        <groupId>org.apache.ratis</groupId>
-        <artifactId>ratis-metrics-default</artifactId>
-        <version>${ratis.version}</version>
+        <groupId>io.micrometer</groupId>
+        <artifactId>micrometer-registry-prometheus</artifactId>
+        <version>${micrometer.version}</version>
       </dependency>
       <dependency>
         <groupId>org.rocksdb</groupId>

@@ -16,6 +16,7 @@
   <modules>
     <module>tls</module>
     <module>http</module>
+    <module>metrics</module>
     <module>files</module>
     <module>agent</module>
     <module>agent-shaded</module>

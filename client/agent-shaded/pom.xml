@@ -30,6 +30,12 @@
       <groupId>org.jspecify</groupId>
       <artifactId>jspecify</artifactId>
     </dependency>
+    <!-- For Javadoc and tests. It is not in the jar, and no service gets it from here. -->
+    <dependency>
+      <groupId>io.micrometer</groupId>
+      <artifactId>micrometer-registry-prometheus</artifactId>
+      <scope>provided</scope>
+    </dependency>
     <dependency>
       <groupId>org.junit.jupiter</groupId>
       <artifactId>junit-jupiter</artifactId>
@@ -129,6 +135,12 @@
                   </includes>
                 </filter>
                 <filter>
+                  <artifact>io.baton:baton-metrics</artifact>
+                  <includes>
+                    <include>io/**</include>
+                  </includes>
+                </filter>
+                <filter>
                   <artifact>io.baton:baton-agent-unshaded</artifact>
                   <includes>
                     <include>io/**</include>
@@ -150,6 +162,10 @@
                 <relocation>
                   <pattern>io.baton.http</pattern>
                   <shadedPattern>io.baton.agent.shaded.http</shadedPattern>
+                </relocation>
+                <relocation>
+                  <pattern>io.baton.metrics</pattern>
+                  <shadedPattern>io.baton.agent.shaded.metrics</shadedPattern>
                 </relocation>
                 <relocation>
                   <pattern>io.baton.proto</pattern>

@@ -31,6 +31,10 @@
       <artifactId>baton-http</artifactId>
     </dependency>
     <dependency>
+      <groupId>io.baton</groupId>
+      <artifactId>baton-metrics</artifactId>
+    </dependency>
+    <dependency>
       <groupId>io.grpc</groupId>
       <artifactId>grpc-netty-shaded</artifactId>
     </dependency>
@@ -46,6 +50,12 @@
     <dependency>
       <groupId>org.slf4j</groupId>
       <artifactId>slf4j-api</artifactId>
+    </dependency>
+    <!-- For AgentMetrics and /metrics: the service's own version, or none. -->
+    <dependency>
+      <groupId>io.micrometer</groupId>
+      <artifactId>micrometer-registry-prometheus</artifactId>
+      <optional>true</optional>
     </dependency>
     <dependency>
       <groupId>org.jspecify</groupId>
@@ -135,6 +145,7 @@
                 <includes>
                   <include>io.baton.agent</include>
                   <include>io.baton.agent.health</include>
+                  <include>io.baton.agent.metrics</include>
                   <include>io.baton.agent.watch</include>
                   <include>io.baton.agent.runtime.AgentRuntime</include>
                 </includes>

@@ -78,6 +78,16 @@
       </dependencies>
     </profile>
     <profile>
+      <id>micrometer</id>
+      <dependencies>
+        <dependency>
+          <groupId>io.micrometer</groupId>
+          <artifactId>micrometer-registry-prometheus</artifactId>
+          <version>${beside.version}</version>
+        </dependency>
+      </dependencies>
+    </profile>
+    <profile>
       <id>grpc</id>
       <dependencies>
         <dependency>

@@ -1,7 +1,8 @@
 /**
  * The agent: the library a service embeds.
  *
- * <p>Not compiled with the classes, since it names relocated ones; the build adds it to the finished jar.
+ * <p>Not compiled with the classes, since it names relocated ones; the build adds it to the
+ * finished jar.
  */
 module io.baton.agent {
   requires static transitive org.jspecify;
@@ -12,9 +13,12 @@ module io.baton.agent {
   requires static java.naming;
   requires static java.sql;
   requires static jdk.jfr;
+  requires static micrometer.core;
+  requires static micrometer.registry.prometheus;
 
   exports io.baton.agent;
   exports io.baton.agent.health;
+  exports io.baton.agent.metrics;
   exports io.baton.agent.runtime;
   exports io.baton.agent.watch;
 

@@ -42,6 +42,7 @@ import io.baton.coordinator.state.Command;
 import io.baton.coordinator.state.FeatureLevel;
 import io.baton.coordinator.storage.RocksStore;
 import io.baton.http.PageGuard;
+import io.baton.metrics.MetricsPage;
 import java.io.IOException;
 import java.net.BindException;
 import java.net.InetSocketAddress;
@@ -124,16 +125,17 @@ final class Server {
         resources.add(
             new FailoverHooks(
                 config.cluster(), config.hooks(), () -> isLeader(log), EventText::of));
+    MetricsWiring metrics = new MetricsWiring(config, log, ticker);
     Node.Ports ports =
         new Node.Ports(
             UUID.randomUUID(),
             ticker,
             System::currentTimeMillis,
-            log,
+            metrics.log(),
             store,
             () -> founding(directory),
             () -> disk.level() != DiskSpace.Level.OK,
-            new LoggedJournal(ticker).and(hooks::changed));
+            new LoggedJournal(ticker).and(hooks::changed).and(metrics::changed));
     Node node = on(core, () -> new Node(settings, ports, store.reload()));
     CoreReads reads = new CoreReads(node, core);
     RatisMembership membership =
@@ -145,7 +147,12 @@ final class Server {
     AccessGate gate = new AccessGate(trust, config.limits(), node::access, AuditLog.open());
     PageGuard pages =
         new PageGuard(trust.credentials(), (name, page) -> gate.greets(name), AuditLog.open());
-    OpsServer unused = resources.add(openOps(own.http().bind(), pages, readiness));
+    OpsServer ops = resources.add(openOps(own.http().bind(), pages, readiness));
+    PageGuard viewers =
+        new PageGuard(trust.credentials(), (name, page) -> gate.mayView(name), AuditLog.open());
+    ops.route(
+        MetricsPage.PATH,
+        viewers.restrict(resources.add(metrics.page(node, core, store, trust.credentials()))));
     Identity identity =
         new Identity(config.cluster(), config.node().id(), version, settings.safeTtlMillis());
 
@@ -173,7 +180,7 @@ final class Server {
 
     disk.watch(faults);
     foundersLevel = new Bootstrap(raft, directory, peerService, peers).await();
-    in(data, () -> log.start(node, reads::entities, core::served));
+    in(data, () -> log.start(metrics.listener(node), reads::entities, core::served));
     core.drive(node::tick, node::nextTickNanos);
     peerService.serve(reads::registryEntry);
     peerService.testifyBy(log::testify);
@@ -193,7 +200,7 @@ final class Server {
                     .add(
                         new BackupSchedule(
                             backup, config.cluster() + "-" + own.id() + "-", backups))
-                    .start());
+                    .start(metrics::backedUp));
     resources.add(HeapCare.start(() -> isLeader(log)));
   }
 

@@ -51,6 +51,7 @@ class LayeringTest {
 
   @ArchTest static final ArchRule opsKnowsNoOtherAdapter = adapter("ops");
 
+  @ArchTest static final ArchRule metricsKnowsNoOtherAdapter = adapter("metrics");
   @ArchTest static final ArchRule raftKnowsNoOtherAdapter = adapter("raft", "codec", "disk");
 
   @ArchTest static final ArchRule storageKnowsNoOtherAdapter = adapter("storage", "codec", "disk");
@@ -66,7 +67,7 @@ class LayeringTest {
   /** An adapter may know the service, the state and the named helpers; nothing else of ours. */
   private static ArchRule adapter(String name, String... helpers) {
     String[] forbidden =
-        Stream.of("rpc", "ops", "raft", "storage", "config", "codec", "disk", "backup")
+        Stream.of("rpc", "ops", "metrics", "raft", "storage", "config", "codec", "disk", "backup")
             .filter(other -> !other.equals(name))
             .filter(other -> !List.of(helpers).contains(other))
             .map(other -> ROOT + "." + other + "..")
@@ -84,6 +85,9 @@ class LayeringTest {
   }
 
   @ArchTest static final ArchRule ratisStaysInRaft = only("org.apache.ratis..", "raft");
+
+  /** Or it would be loaded at the start. */
+  @ArchTest static final ArchRule micrometerStaysBehindMeters = only("io.micrometer..");
 
   @ArchTest static final ArchRule rocksStaysInStorage = only("org.rocksdb..", "storage");
 

@@ -2,22 +2,31 @@ package io.baton.agent;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
 import java.lang.module.Configuration;
 import java.lang.module.ModuleFinder;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.URI;
 import java.net.URISyntaxException;
 import java.net.URL;
 import java.net.URLClassLoader;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.jar.JarEntry;
 import java.util.jar.JarFile;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Test;
 import org.slf4j.Logger;
@@ -27,7 +36,8 @@ class PublishedJarIT {
   private static final Path JAR = Path.of(System.getProperty("baton.agent.jar"));
   private static final Path POM = Path.of(System.getProperty("baton.agent.pom"));
   private static final Pattern UNRELOCATED =
-      Pattern.compile("(?<![/.])(?:com/google|io/grpc|io/netty|io/perfmark|io/baton/proto)/\\w+");
+      Pattern.compile(
+          "(?<![/.])(?:com/google|io/grpc|io/netty|io/perfmark|io/baton/proto|io/baton/metrics)/\\w+");
 
   @Test
   void classesOfOtherLibrariesHaveNamesOfOurs() throws IOException {
@@ -63,10 +73,10 @@ class PublishedJarIT {
 
   @Test
   void onlySlf4jAndJspecifyStayOutside() throws IOException {
-    assertThat(
-            Pattern.compile("<artifactId>(.*?)</artifactId>")
-                .matcher(Files.readString(POM))
-                .results())
+    String inherited =
+        Files.readString(POM)
+            .replaceAll("(?s)<dependency>((?!</dependency>).)*<scope>provided</scope>", "");
+    assertThat(Pattern.compile("<artifactId>(.*?)</artifactId>").matcher(inherited).results())
         .extracting(artifact -> artifact.group(1))
         .containsExactly("baton-agent", "slf4j-api", "jspecify");
   }
@@ -96,6 +106,65 @@ class PublishedJarIT {
         ModuleLayer.boot()
             .defineModulesWithOneLoader(modules, ClassLoader.getPlatformClassLoader())
             .findLoader("io.baton.agent"));
+  }
+
+  @Test
+  void withoutMicrometerItsPortSaysWhatMetricsNeed() throws Exception {
+    assertThat(metricsOfAnAgentBeside(List.of()))
+        .startsWith("501 ")
+        .contains("micrometer-registry-prometheus");
+  }
+
+  @Test
+  void withTheMicrometerOfItsServiceItShowsMetrics() throws Exception {
+    List<Path> micrometer =
+        Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
+            .map(Path::of)
+            .filter(
+                jar -> String.valueOf(jar.getFileName()).matches("(micrometer|prometheus|Hdr).*"))
+            .toList();
+    assertThat(metricsOfAnAgentBeside(micrometer))
+        .startsWith("200 ")
+        .contains("baton_agent_active{group=\"g\",member=\"m\"} 0.0")
+        .containsPattern("baton_build_info.*version=\"\\d");
+  }
+
+  /** Status and body. The agent's only coordinator is a socket that never answers. */
+  private static String metricsOfAnAgentBeside(List<Path> libraries) throws Exception {
+    List<URL> urls =
+        new ArrayList<>(List.of(JAR.toUri().toURL(), jarOf(Logger.class).toUri().toURL()));
+    for (Path library : libraries) {
+      urls.add(library.toUri().toURL());
+    }
+    try (URLClassLoader loader =
+            new URLClassLoader(urls.toArray(URL[]::new), ClassLoader.getPlatformClassLoader());
+        ServerSocket silent = listen()) {
+      String http;
+      try (ServerSocket free = listen()) {
+        http = "127.0.0.1:" + free.getLocalPort();
+      }
+      Object builder = loader.loadClass("io.baton.agent.Agent").getMethod("builder").invoke(null);
+      Class<?> type = builder.getClass();
+      Object endpoints = new String[] {"127.0.0.1:" + silent.getLocalPort()};
+      type.getMethod("endpoints", String[].class).invoke(builder, endpoints);
+      type.getMethod("group", String.class).invoke(builder, "g");
+      type.getMethod("member", String.class).invoke(builder, "m");
+      type.getMethod("http", String.class).invoke(builder, http);
+      type.getMethod("closeTimeout", Duration.class).invoke(builder, Duration.ofMillis(100));
+      AutoCloseable agent = (AutoCloseable) type.getMethod("start").invoke(builder);
+      try (agent) {
+        HttpResponse<String> page =
+            HttpClient.newHttpClient()
+                .send(
+                    HttpRequest.newBuilder(URI.create("http://" + http + "/metrics")).build(),
+                    HttpResponse.BodyHandlers.ofString());
+        return page.statusCode() + " " + page.body();
+      }
+    }
+  }
+
+  private static ServerSocket listen() throws IOException {
+    return new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
   }
 
   /** Which tries gRPC and protobuf out. */

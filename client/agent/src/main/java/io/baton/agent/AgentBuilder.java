@@ -220,7 +220,8 @@ public final class AgentBuilder {
    * no. {@code /active}: send it what only the active does. {@code /passive}: it stands by. {@code
    * /ready}: it is one or the other, for rollouts. {@code /live}: no new process is needed. {@code
    * /role}: all of that as JSON, always with 200. An agent of several groups is asked for {@code
-   * /groups/NAME/active}. The answers hold no secret, and are for whoever can connect. By default
+   * /groups/NAME/active}. {@code /metrics} is for Prometheus, where the service has Micrometer's
+   * registry for that. The answers hold no secret, and are for whoever can connect. By default
    * nowhere.
    *
    * @param bind host:port to listen on

@@ -44,6 +44,15 @@ class LayersTest {
           .haveFullyQualifiedName("java.lang.Thread");
 
   @ArchTest
+  static final ArchRule aServiceMayLackMicrometer =
+      noClasses()
+          .that()
+          .resideOutsideOfPackage("io.baton.agent.metrics")
+          .should()
+          .dependOnClassesThat()
+          .resideInAnyPackage("io.micrometer..", "io.baton.agent.metrics");
+
+  @ArchTest
   static final ArchRule gRpcStopsAtTheRuntime =
       noClasses()
           .that()

@@ -36,6 +36,7 @@ final class ActiveCommand implements RoleListener {
   private final Member member;
   private final ScheduledExecutorService threads;
   private final Restarts restarts;
+  final CommandTally tally = new CommandTally();
   private final @Nullable RoleSwitch toActive;
   private final @Nullable RoleSwitch toPassive;
 
@@ -264,6 +265,10 @@ final class ActiveCommand implements RoleListener {
     }
   }
 
+  synchronized boolean runs() {
+    return present != null;
+  }
+
   /** Never under a lease that has run out: what is started then nobody would stop in time. */
   private synchronized boolean isWanted() {
     return !closing && !away && present == null && (toActive != null || isCovered());
@@ -273,6 +278,7 @@ final class ActiveCommand implements RoleListener {
     if (isWanted()) {
       Child next = Child.start(settings.command(), told, name, ++runs);
       present = next;
+      tally.starts.incrementAndGet();
       next.id().ifPresent(guard::guard);
       var unused = next.ended().thenRunAsync(() -> ended(next), threads);
       member.runs(true);
@@ -295,6 +301,7 @@ final class ActiveCommand implements RoleListener {
         member.done();
         return;
       }
+      tally.failures.incrementAndGet();
       pause = restarts.next(System.nanoTime());
     }
     if (pause.isPresent()) {
@@ -312,6 +319,7 @@ final class ActiveCommand implements RoleListener {
       away = true;
       absence = restarts.absence(System.nanoTime());
     }
+    tally.handovers.incrementAndGet();
     member.handOver(why, Duration.ofNanos(absence));
   }
 

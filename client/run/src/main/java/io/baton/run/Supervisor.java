@@ -1,6 +1,8 @@
 package io.baton.run;
 
 import io.baton.agent.Agent;
+import io.baton.agent.internal.runtime.AgentMeters;
+import io.baton.metrics.Meters;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
@@ -57,6 +59,12 @@ public final class Supervisor implements AutoCloseable {
             .allowSpecCommands(settings.specCommands())
             .closeTimeout(CLOSING.plus(settings.stopGrace()))
             .start();
+    AgentMeters.of(agent).orElseThrow().addToPage(meters -> describe(meters, settings));
+  }
+
+  private void describe(Meters meters, RunSettings settings) {
+    command.tally.describe(
+        meters.part("group", settings.group(), "member", settings.member()), command::runs);
   }
 
   /**

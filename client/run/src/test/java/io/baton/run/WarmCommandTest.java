@@ -110,6 +110,8 @@ final class WarmCommandTest {
     assertThat(lives(pid)).isFalse();
     assertThat(lives(pid(2))).isTrue();
     assertThat(said).anyMatch(line -> line.contains("did not become passive"));
+    assertThat(command.tally.starts).hasValue(2);
+    assertThat(command.tally.failures).as("it was stopped").hasValue(0);
   }
 
   @Test

@@ -11,9 +11,11 @@ import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -44,33 +46,39 @@ public final class BackupSchedule implements AutoCloseable {
     this.backups = backups;
   }
 
-  /** Begins to look at the clock. */
-  public void start() {
+  /** Begins to look at the clock; tells the last moment whose state is in a backup. */
+  public void start(Consumer<Instant> backedUp) {
     long millis = Math.min(LONGEST_LOOK_MILLIS, config.interval().toMillis());
-    var unused = thread.scheduleWithFixedDelay(this::look, millis, millis, TimeUnit.MILLISECONDS);
+    var unused =
+        thread.scheduleWithFixedDelay(() -> look(backedUp), millis, millis, TimeUnit.MILLISECONDS);
   }
 
-  private void look() {
+  private void look(Consumer<Instant> backedUp) {
     try {
-      saveIfDue(Instant.now());
+      saveIfDue(Instant.now()).ifPresent(backedUp);
     } catch (IOException | RuntimeException e) {
       LOG.warn("no backup was written to {}: {}", config.directory(), e.toString());
     }
   }
 
-  void saveIfDue(Instant now) throws IOException {
+  /** The last moment whose state is in a backup now; empty: there is no cluster yet. */
+  Optional<Instant> saveIfDue(Instant now) throws IOException {
     String cluster = backups.clusterId();
     // A cluster that is founded in the place of a lost one must not delete that one's backups.
     String stem = prefix + cluster.replaceFirst("-.*", "") + "-";
     List<Path> older = own(stem);
     Path file = file(stem, now);
     Path due = file(stem, now.minus(config.interval()));
-    if (older.stream().anyMatch(other -> other.compareTo(due) > 0 && other.compareTo(file) <= 0)) {
-      return;
+    Optional<Path> recent =
+        older.stream()
+            .filter(other -> other.compareTo(due) > 0 && other.compareTo(file) <= 0)
+            .findFirst();
+    if (recent.isPresent()) {
+      return Optional.of(Files.getLastModifiedTime(recent.get()).toInstant());
     }
     Backups.Frozen frozen = backups.freezeNow();
     if (cluster.isEmpty() || (frozen.revision() == savedRevision && !older.isEmpty())) {
-      return;
+      return cluster.isEmpty() ? Optional.empty() : Optional.of(now);
     }
     PrivateFile.write(file, frozen::writeTo);
     savedRevision = frozen.revision();
@@ -78,6 +86,7 @@ public final class BackupSchedule implements AutoCloseable {
     for (Path old : older.stream().skip(config.keep() - 1L).toList()) {
       Files.deleteIfExists(old);
     }
+    return Optional.of(now);
   }
 
   private Path file(String stem, Instant at) {

@@ -23,6 +23,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -76,6 +77,7 @@ public final class RatisLog implements Log, AutoCloseable {
           new ThreadPoolExecutor.DiscardPolicy());
 
   private volatile @Nullable Running running;
+  private volatile LongConsumer syncs = nanos -> {};
 
   /** What exists between start and close. */
   private record Running(
@@ -113,6 +115,11 @@ public final class RatisLog implements Log, AutoCloseable {
     this.connections = connections;
   }
 
+  /** Has somebody told how long each sync of the log takes, in nanoseconds. Before the start. */
+  public void onSync(LongConsumer listener) {
+    syncs = listener;
+  }
+
   /**
    * Checks the directory and starts. The store must have been opened, at the newest snapshot;
    * blocks for some seconds.
@@ -128,6 +135,7 @@ public final class RatisLog implements Log, AutoCloseable {
     RaftDirectory.prepare(config, directory, properties, snapshots.newest());
     String groupName = directory.marker().group();
     RaftGroupId group = RaftGroupId.valueOf(UUID.fromString(groupName));
+    RatisTimers.onSync(self, group, syncs);
     SnapshotFetcher fetcher = new SnapshotFetcher(groupName, snapshots, peers);
     RoundMachine machine = new RoundMachine(listener, snapshots, fetcher, core, faults);
     RaftServer server =

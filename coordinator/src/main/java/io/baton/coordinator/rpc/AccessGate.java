@@ -227,6 +227,11 @@ public final class AccessGate extends ServerTransportFilter implements ServerInt
     return Permissions.mayGreet(access(), new Caller(name, "", trust.isCoordinator(name), ""));
   }
 
+  /** Whether who shows a certificate of that name may read all groups. */
+  public boolean mayView(String name) {
+    return Permissions.mayView(access(), new Caller(name, "", trust.isCoordinator(name), ""));
+  }
+
   /** This coordinator has been in step with a leader, so its accounts are not those of long ago. */
   void caughtUp() {
     if (!caughtUp && access().enforced() && !trust.requiresProof()) {

@@ -112,6 +112,11 @@ final class Permissions {
         .isEmpty();
   }
 
+  /** Whether it may read all groups. */
+  static boolean mayView(Access access, Caller caller) {
+    return refusal(access, true, caller, ADMIN + "ListGroups", "").isEmpty();
+  }
+
   private static Optional<ErrorDetail> byRole(
       Caller caller, Account account, String method, Object request) {
     if (account.role() == Account.Role.AGENT && request instanceof WatchGroupRequest watch) {

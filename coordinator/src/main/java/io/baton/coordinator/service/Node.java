@@ -390,7 +390,15 @@ public final class Node implements Api, LogListener {
   }
 
   private View view() {
-    return new NodeView(state, ports, notes, clock, leadership.hint(), roundAtMillis);
+    return new NodeView(
+        state,
+        ports,
+        notes,
+        clock,
+        leadership.hint(),
+        roundAtMillis,
+        streams.size(),
+        watches.size());
   }
 
   /** A coordinator that goes down sends nobody back to itself. */

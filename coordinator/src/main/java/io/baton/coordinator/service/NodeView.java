@@ -12,7 +12,9 @@ record NodeView(
     Notes notes,
     LeaseClock clock,
     LeaderHint leader,
-    long roundAtMillis)
+    long roundAtMillis,
+    int streams,
+    int watches)
     implements View {
   @Override
   public Store store() {

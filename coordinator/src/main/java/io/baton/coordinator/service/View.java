@@ -31,6 +31,16 @@ public interface View {
     return 0;
   }
 
+  /** How many sessions have a stream to this coordinator. */
+  default int streams() {
+    return 0;
+  }
+
+  /** How many watches it serves. */
+  default int watches() {
+    return 0;
+  }
+
   /** Whether disk space is below the watermark. */
   boolean readOnly();
 }

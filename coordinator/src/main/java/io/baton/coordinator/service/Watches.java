@@ -94,6 +94,10 @@ final class Watches {
     }
   }
 
+  int size() {
+    return watches.size();
+  }
+
   /** The state was replaced: the newest events are no longer without a gap. */
   void forgetRecent() {
     recent.clear();

@@ -350,7 +350,7 @@ public final class RocksStore implements Store, Snapshots, AutoCloseable {
     return entities;
   }
 
-  private History history() {
+  History history() {
     History open = history;
     if (open == null) {
       throw new IllegalStateException("the store is closed");
@@ -358,7 +358,7 @@ public final class RocksStore implements Store, Snapshots, AutoCloseable {
     return open;
   }
 
-  private IllegalStateException failed(String what, Exception e) {
+  IllegalStateException failed(String what, Exception e) {
     return faults.fatal("storage: " + what, e);
   }
 }

@@ -76,7 +76,9 @@ final class BackupsTest {
         create("g" + half);
         schedule.saveIfDue(Instant.ofEpochSecond(half * 1_800L));
       }
-      schedule.saveIfDue(Instant.ofEpochSecond(86_400));
+      // Nothing has changed, so the last file holds the state of that moment, too.
+      assertThat(schedule.saveIfDue(Instant.ofEpochSecond(86_400)))
+          .contains(Instant.ofEpochSecond(86_400));
     }
 
     assertThat(directory.toFile().list())

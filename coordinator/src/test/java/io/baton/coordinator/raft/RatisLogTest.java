@@ -44,6 +44,7 @@ class RatisLogTest {
     assertThat(status.role()).isEqualTo(LogStatus.RaftRole.LEADER);
     assertThat(status.leaderId()).isEqualTo("n1");
     assertThat(status.flushedIndex()).isGreaterThanOrEqualTo(status.appliedIndex());
+    assertThat(cluster.leader().syncedNanos).as("what Ratis told of its syncs").hasPositiveValue();
   }
 
   @Test

@@ -43,6 +43,7 @@ final class TestNode {
   final DataDirectory directory;
   final RocksStore store;
   final RatisLog log;
+  final AtomicLong syncedNanos = new AtomicLong();
   final Replica replica;
   final RatisMembership membership;
   private final UUID proposer = UUID.randomUUID();
@@ -80,6 +81,7 @@ final class TestNode {
     log =
         new RatisLog(
             config, directory, store, peers, ClientLimits.DEFAULT.connections(), core, handler);
+    log.onSync(syncedNanos::addAndGet);
     service.testifyBy(log::testify);
     membership = new RatisMembership(config, directory, log, peers, this::propose);
     server =

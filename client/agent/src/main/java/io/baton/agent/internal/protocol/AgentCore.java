@@ -441,6 +441,7 @@ public final class AgentCore {
           seat.covered(coverage, sentAt);
         }
       }
+      core.effects().renewed(now.nanos() - sentAt);
     }
 
     @Override

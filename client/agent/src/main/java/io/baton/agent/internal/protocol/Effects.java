@@ -65,6 +65,9 @@ public interface Effects {
     return "";
   }
 
+  /** A keepalive was acknowledged, that long after it was sent. */
+  default void renewed(long tookNanos) {}
+
   /** A tenure moved to its present phase. */
   void moved(Tenure tenure);
 

@@ -61,6 +61,7 @@ final class AgentEngine {
   private final Queue<BiConsumer<AgentCore, Reading>> returns = new ConcurrentLinkedQueue<>();
   private final Queue<Runnable> afterwards = new ConcurrentLinkedQueue<>();
   private final AudienceWatch audience;
+  private final AgentMeters meters;
   private final MemberPorts ports;
   private final Consumer<LeaderHint> hints = this::hint;
   private Set<String> coordinators = Set.of();
@@ -104,9 +105,15 @@ final class AgentEngine {
             outputs);
     this.alarm = runtime.watchdog().alarm(this::wake);
     this.audience = new AudienceWatch(runtime, this::leader);
+    this.meters = new AgentMeters(this, outputs.tally(), runtime.channels().credentials());
     this.ports =
         new MemberPorts(
-            settings, runtime, audience, new RolePages(seats.names(), this::look), this::asked);
+            settings,
+            runtime,
+            audience,
+            new RolePages(seats.names(), this::look),
+            meters,
+            this::asked);
   }
 
   private synchronized Optional<String> leader() {
@@ -277,6 +284,10 @@ final class AgentEngine {
     return runtime.log();
   }
 
+  AgentMeters meters() {
+    return meters;
+  }
+
   Outputs outputs() {
     return outputs;
   }
@@ -320,6 +331,7 @@ final class AgentEngine {
     }
     housekeeping.execute(() -> runtime.leaderWatches().forget(hints));
     ports.close();
+    meters.close();
   }
 
   // ------------------------------------------------------------------ what other threads bring
@@ -360,6 +372,12 @@ final class AgentEngine {
     @Override
     public void answered(String group, long number, long promisedMillis) {
       drive((c, now) -> c.answered(now, group, number, promisedMillis));
+    }
+
+    /** Under the lock; a histogram may be the service's. */
+    @Override
+    public void renewed(long tookNanos) {
+      afterwards.add(() -> outputs.tally().renewals.record(tookNanos));
     }
 
     /** Under the lock, and the core knows already. */

@@ -4,6 +4,7 @@ import io.baton.agent.internal.protocol.Ask;
 import io.baton.agent.internal.protocol.Promise;
 import io.baton.http.HttpPort;
 import io.baton.http.PageGuard;
+import io.baton.metrics.MetricsPage;
 import io.baton.tls.Audit;
 import io.baton.tls.Credentials;
 import java.io.IOException;
@@ -15,7 +16,8 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The ports on which an agent listens, if any: for other members, and for who asks for its role.
+ * The ports on which an agent listens, if any: for other members, and for who asks for its role or
+ * its metrics.
  */
 final class MemberPorts implements AutoCloseable {
   private static final Duration HTTP_LIMIT = Duration.ofSeconds(10);
@@ -23,6 +25,7 @@ final class MemberPorts implements AutoCloseable {
   private final AudienceWatch watch;
   private final @Nullable PeerServer peers;
   private final @Nullable HttpPort http;
+  private final @Nullable MetricsPage metrics;
 
   /**
    * Opens all of them, or none.
@@ -34,6 +37,7 @@ final class MemberPorts implements AutoCloseable {
       SharedRuntime runtime,
       AudienceWatch watch,
       RolePages pages,
+      MetricsPage.Source meters,
       Function<Ask, Promise> core) {
     Credentials credentials = runtime.channels().credentials();
     Audit audit = new Audit(line -> runtime.log().info("audit: " + line));
@@ -55,8 +59,9 @@ final class MemberPorts implements AutoCloseable {
                     audit),
                 runtime.io(),
                 core);
-    this.http =
-        bind == null ? null : openHttp(bind, new PageGuard(credentials, readers, audit), pages);
+    PageGuard guard = new PageGuard(credentials, readers, audit);
+    this.http = bind == null ? null : openHttp(bind, guard, pages);
+    this.metrics = http == null ? null : serveMetrics(http, guard, meters, runtime.log());
     if (peers != null || http != null) {
       watch.start(audience -> warnIfRefusedItself(settings, runtime, audience));
     }
@@ -88,6 +93,15 @@ final class MemberPorts implements AutoCloseable {
     }
   }
 
+  /** To who may read the roles of all of the agent's groups. */
+  private static MetricsPage serveMetrics(
+      HttpPort port, PageGuard guard, MetricsPage.Source meters, LogLane log) {
+    MetricsPage page =
+        new MetricsPage(meters, failure -> log.warn("the metrics can't be read", failure));
+    port.route(MetricsPage.PATH, guard.restrict(page));
+    return page;
+  }
+
   private HttpPort openHttp(Endpoint bind, PageGuard guard, RolePages pages) {
     try {
       return new HttpPort(
@@ -106,6 +120,9 @@ final class MemberPorts implements AutoCloseable {
     }
     if (http != null) {
       http.close();
+    }
+    if (metrics != null) {
+      metrics.close();
     }
   }
 }

@@ -11,10 +11,12 @@ import io.baton.agent.internal.protocol.GroupCheck;
 import io.baton.agent.internal.protocol.Outbound;
 import io.baton.agent.internal.protocol.Peer;
 import io.baton.agent.internal.protocol.Tenure;
+import io.baton.metrics.Durations;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executor;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,6 +32,8 @@ final class Outputs implements Effects {
   interface Inputs extends SessionStream.Receiver {
     void returned(Tenure tenure, Callback which, @Nullable String error);
 
+    void renewed(long tookNanos);
+
     void joined(String group);
 
     void left(String group);
@@ -41,6 +45,8 @@ final class Outputs implements Effects {
 
   private final Inputs inputs;
   private final GroupSeats seats;
+  private final AgentTally tally;
+  private final AgentClock clock;
   private final Channels channels;
   private final SerialLane outbox;
   private final PeerAsks peers;
@@ -57,6 +63,8 @@ final class Outputs implements Effects {
   Outputs(Inputs inputs, GroupSeats seats, SharedRuntime runtime, EmergencyHook emergencyHook) {
     this.inputs = inputs;
     this.seats = seats;
+    this.tally = new AgentTally(seats.names());
+    this.clock = runtime.clock();
     this.channels = runtime.channels();
     this.outbox = new SerialLane(runtime.io(), runtime.log());
     this.peers = new PeerAsks(channels, runtime.log());
@@ -139,14 +147,24 @@ final class Outputs implements Effects {
   @Override
   public void runOnActive(List<Tenure> tenures) {
     Tenure first = tenures.get(0);
-    seat(first).runOnActive(tenures, error -> inputs.returned(first, Callback.ON_ACTIVE, error));
+    seat(first).runOnActive(tenures, timed(first, Callback.ON_ACTIVE));
   }
 
   @Override
   public void runOnPassive(List<Tenure> tenures, Cause cause) {
     Tenure first = tenures.get(0);
-    seat(first)
-        .runOnPassive(tenures, cause, error -> inputs.returned(first, Callback.ON_PASSIVE, error));
+    seat(first).runOnPassive(tenures, cause, timed(first, Callback.ON_PASSIVE));
+  }
+
+  /** Where the return of a call goes that is due now: to the core first. */
+  private Consumer<@Nullable String> timed(Tenure first, Callback which) {
+    Durations calls = tally.of(first.group()).calls(which);
+    long due = clock.nanos();
+    return error -> {
+      long took = clock.nanos() - due;
+      inputs.returned(first, which, error);
+      calls.record(took);
+    };
   }
 
   @Override
@@ -180,6 +198,7 @@ final class Outputs implements Effects {
   @Override
   public void moved(Tenure tenure) {
     seat(tenure).moved(tenure);
+    tally.of(tenure.group()).moved(tenure);
     log.info(tenure.toString());
   }
 
@@ -188,6 +207,15 @@ final class Outputs implements Effects {
   }
 
   // ------------------------------------------------------------------ news
+
+  @Override
+  public void renewed(long tookNanos) {
+    inputs.renewed(tookNanos);
+  }
+
+  AgentTally tally() {
+    return tally;
+  }
 
   @Override
   public void joined(String group) {

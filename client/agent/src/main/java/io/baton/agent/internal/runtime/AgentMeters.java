@@ -1,0 +1,146 @@
+package io.baton.agent.internal.runtime;
+
+import io.baton.agent.Agent;
+import io.baton.agent.Readiness;
+import io.baton.agent.internal.protocol.Callback;
+import io.baton.metrics.Buckets;
+import io.baton.metrics.CertificateEnd;
+import io.baton.metrics.Meters;
+import io.baton.metrics.MetricsPage;
+import io.baton.tls.Credentials;
+import java.util.ArrayList;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+
+/**
+ * What an agent shows: on its own page, and in the service's registries. No class of Micrometer is
+ * named here, so it is loaded where there is none. Guarded by itself, which no thread of the
+ * agent's waits for before the end.
+ */
+public final class AgentMeters implements MetricsPage.Source {
+  private final AgentEngine engine;
+  private final AgentTally tally;
+  private final Credentials credentials;
+  private final IdentityHashMap<Object, Meters> byRegistry = new IdentityHashMap<>();
+  private final List<Consumer<Meters>> additions = new ArrayList<>();
+  private Optional<Meters> page = Optional.empty();
+  private boolean closed;
+
+  AgentMeters(AgentEngine engine, AgentTally tally, Credentials credentials) {
+    this.engine = engine;
+    this.tally = tally;
+    this.credentials = credentials;
+  }
+
+  /** Empty where it is somebody else's implementation. */
+  public static Optional<AgentMeters> of(Agent agent) {
+    return agent instanceof RunningAgent running
+        ? Optional.of(running.engine().meters())
+        : Optional.empty();
+  }
+
+  /** Registers the meters in a registry of the service's, unless they are there. */
+  public synchronized void showIn(Object registry, Meters meters) {
+    if (!closed && byRegistry.putIfAbsent(registry, meters) == null) {
+      describeAgent(meters);
+    }
+  }
+
+  /** Has the agent's own page show these too: those of a supervisor. */
+  public synchronized void addToPage(Consumer<Meters> more) {
+    additions.add(more);
+    page.ifPresent(more);
+  }
+
+  @Override
+  public synchronized void describe(Meters meters) {
+    describeAgent(meters);
+    additions.forEach(more -> more.accept(meters));
+    page = Optional.of(meters);
+  }
+
+  /** Leaves the service's registries. */
+  synchronized void close() {
+    closed = true;
+    for (Meters meters : byRegistry.values()) { // a method reference would link Meters
+      meters.remove();
+    }
+    byRegistry.clear();
+  }
+
+  private void describeAgent(Meters meters) {
+    meters.histogram(
+        "baton_agent_renewal_seconds",
+        "From sending a renewal until it is confirmed.",
+        Buckets.QUICK,
+        tally.renewals);
+    for (GroupSeat seat : engine.seats().all()) {
+      String group = seat.settings().group();
+      Meters member = meters.part("group", group, "member", seat.settings().member());
+      describeRole(member, seat, () -> engine.look(group));
+      describeChanges(member, tally.of(group));
+      CertificateEnd.describe(credentials, member);
+      describeCalls(meters.part("group", group), tally.of(group));
+    }
+  }
+
+  private static void describeRole(Meters meters, GroupSeat seat, Supplier<RoleLook> look) {
+    meters.flag("baton_agent_active", "Whether the member is active.", () -> look.get().isActive());
+    meters.gauge(
+        "baton_agent_leases", "Leases that it holds, and are valid.", () -> seat.holding().size());
+    meters.gauge(
+        "baton_agent_epoch",
+        "The epoch under which it is active; 0: it is not.",
+        () -> look.get().epoch());
+    meters.gauge(
+        "baton_agent_lease_remaining_seconds",
+        "For how long its lease is sure to last; 0: it has none.",
+        () -> look.get().remainingMillis() / 1000.0);
+    meters.flag(
+        "baton_agent_connected",
+        "Whether its session is in touch with the coordinators.",
+        () -> look.get().connected());
+    meters.flag(
+        "baton_agent_stuck",
+        "Whether a callback has outlived its interrupt, and still runs.",
+        () -> look.get().stuck());
+    for (Readiness readiness : Readiness.values()) {
+      meters.flag(
+          "baton_agent_readiness",
+          "Whether that is what the member says of itself.",
+          () -> look.get().readiness() == readiness,
+          "readiness",
+          Meters.word(readiness));
+    }
+  }
+
+  private static void describeChanges(Meters meters, AgentTally.OfGroup group) {
+    meters.counter(
+        "baton_agent_promotions_total",
+        "Leases under which it has become active.",
+        group.promotions::get);
+    group.demotions.forEach(
+        (cause, count) ->
+            meters.counter(
+                "baton_agent_demotions_total",
+                "Leases that have ended after it began to start under them.",
+                count::get,
+                "cause",
+                Meters.word(cause)));
+  }
+
+  private static void describeCalls(Meters meters, AgentTally.OfGroup group) {
+    for (Callback callback : Callback.values()) {
+      meters.histogram(
+          "baton_agent_callback_seconds",
+          "From when a callback was due until it has returned.",
+          Buckets.SLOW,
+          group.calls(callback),
+          "callback",
+          Meters.word(callback));
+    }
+  }
+}

@@ -1,0 +1,112 @@
+package io.baton.metrics;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.baton.http.Reply;
+import io.baton.http.Request;
+import java.net.URI;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+@Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+class MetricsPageTest {
+  private final AtomicInteger descriptions = new AtomicInteger();
+  private final AtomicInteger readings = new AtomicInteger();
+  private final List<Throwable> failures = new CopyOnWriteArrayList<>();
+  private volatile Runnable onRefresh = () -> {};
+  private final MetricsPage page =
+      new MetricsPage(
+          new MetricsPage.Source() {
+            @Override
+            public void describe(Meters meters) {
+              descriptions.incrementAndGet();
+              meters.counter("baton_readings_total", "Readings.", readings::get);
+            }
+
+            @Override
+            public void refresh() {
+              readings.incrementAndGet();
+              onRefresh.run();
+            }
+          },
+          failures::add);
+
+  @AfterEach
+  void close() {
+    page.close();
+  }
+
+  private CompletableFuture<Reply> ask(String method, String path, String accept) {
+    Request request =
+        new Request(
+            method, URI.create(path), Map.of("accept", accept), "", "", false, Optional.empty());
+    return page.answer(request).toCompletableFuture();
+  }
+
+  private CompletableFuture<Reply> get() {
+    return ask("GET", "/metrics", "*/*");
+  }
+
+  @Test
+  void itIsOpenMetricsUnlessOnlyPlainTextIsAccepted() {
+    Reply open = ask("GET", "/metrics", "application/openmetrics-text,text/plain;q=0.5").join();
+    Reply plain = ask("GET", "/metrics", "text/plain").join();
+
+    assertThat(open.headers().get("content-type")).startsWith("application/openmetrics-text");
+    assertThat(open.text())
+        .contains("# TYPE baton_build info\n", "baton_readings_total 1.0\n", "jvm_memory_used")
+        .endsWith("# EOF\n");
+    assertThat(plain.headers().get("content-type")).startsWith("text/plain; version=0.0.4");
+    assertThat(plain.text()).contains("baton_readings_total 2.0\n").doesNotContain("# EOF");
+    assertThat(descriptions).hasValue(1);
+  }
+
+  @Test
+  void whatIsRefusedLoadsNothing() {
+    assertThat(ask("POST", "/metrics", "").join().status()).isEqualTo(405);
+    assertThat(ask("GET", "/metrics/more", "").join().status()).isEqualTo(404);
+    page.close();
+    assertThat(get().join().status()).isEqualTo(503);
+    assertThat(descriptions).hasValue(0);
+  }
+
+  @Test
+  void requestsThatComeDuringAReadingShareTheNext() {
+    CompletableFuture<String> begun = new CompletableFuture<>();
+    CompletableFuture<String> goOn = new CompletableFuture<>();
+    onRefresh =
+        () -> {
+          begun.complete("");
+          goOn.join();
+        };
+    CompletableFuture<Reply> first = get();
+    begun.join();
+
+    List<CompletableFuture<Reply>> flood = Stream.generate(this::get).limit(100).toList();
+    goOn.complete("");
+
+    assertThat(first.join().text()).contains("baton_readings_total 1.0\n");
+    assertThat(flood).allMatch(reply -> reply.join().text().contains("baton_readings_total 2.0\n"));
+  }
+
+  @Test
+  void aFailureIsToldAndTheNextRequestIsServed() {
+    onRefresh =
+        () -> {
+          throw new IllegalStateException("made up");
+        };
+    assertThat(get().join().status()).isEqualTo(500);
+    assertThat(failures).extracting(Throwable::getMessage).containsExactly("made up");
+
+    onRefresh = () -> {};
+    assertThat(get().join().status()).isEqualTo(200);
+  }
+}

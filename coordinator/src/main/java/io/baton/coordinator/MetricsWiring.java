@@ -1,0 +1,103 @@
+package io.baton.coordinator;
+
+import io.baton.coordinator.config.BackupConfig;
+import io.baton.coordinator.config.ServerConfig;
+import io.baton.coordinator.metrics.CoordinatorMeters;
+import io.baton.coordinator.metrics.CoreLooks;
+import io.baton.coordinator.metrics.HandoverTally;
+import io.baton.coordinator.metrics.LogTally;
+import io.baton.coordinator.raft.RatisLog;
+import io.baton.coordinator.rpc.CoreQueue;
+import io.baton.coordinator.service.Api;
+import io.baton.coordinator.service.Log;
+import io.baton.coordinator.service.LogListener;
+import io.baton.coordinator.service.Ticker;
+import io.baton.coordinator.state.HistoryEvent;
+import io.baton.coordinator.storage.RocksFigures;
+import io.baton.coordinator.storage.RocksStore;
+import io.baton.metrics.CertificateEnd;
+import io.baton.metrics.Meters;
+import io.baton.metrics.MetricsPage;
+import io.baton.tls.Credentials;
+import java.io.File;
+import java.time.Duration;
+import java.time.Instant;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Puts tallies between the parts of a coordinator, and makes the page that shows them. */
+final class MetricsWiring {
+  private static final Logger LOG = LoggerFactory.getLogger(MetricsWiring.class);
+
+  /** Well within the ten seconds for which Prometheus waits. */
+  private static final Duration PATIENCE = Duration.ofSeconds(3);
+
+  private final ServerConfig config;
+  private final RatisLog log;
+  private final LogTally tally;
+  private final HandoverTally handovers;
+  private volatile Instant backedUp = Instant.EPOCH;
+
+  /** Before the log is started. */
+  MetricsWiring(ServerConfig config, RatisLog log, Ticker ticker) {
+    this.config = config;
+    this.log = log;
+    this.tally = new LogTally(ticker);
+    this.handovers = new HandoverTally(tally);
+    log.onSync(tally::synced);
+  }
+
+  Log log() {
+    return tally.counting(log);
+  }
+
+  LogListener listener(LogListener node) {
+    return tally.counting(node);
+  }
+
+  /** Takes the journal's news. */
+  void changed(HistoryEvent event) {
+    handovers.count(event);
+  }
+
+  /** The state of that moment is in a backup. Any thread. */
+  void backedUp(Instant at) {
+    backedUp = at;
+  }
+
+  MetricsPage page(Api node, CoreQueue core, RocksStore store, Credentials credentials) {
+    return new MetricsPage(
+        new CoordinatorMeters(
+            new CoordinatorMeters.Sources(
+                tally,
+                handovers,
+                new CoreLooks(node, core::offer, PATIENCE),
+                log::status,
+                () -> RocksFigures.of(store),
+                System::currentTimeMillis,
+                meters -> describe(meters, credentials))),
+        failure -> LOG.warn("the metrics can't be read", failure));
+  }
+
+  private void describe(Meters meters, Credentials credentials) {
+    meters
+        .part("name", config.cluster(), "id", config.node().id())
+        .gauge("baton_coordinator_info", "The cluster's name, and this coordinator's id.", () -> 1);
+    File data = RaftWiring.of(config).directory().toFile();
+    meters.gauge(
+        "baton_disk_free_bytes", "Free space where the data directory is.", data::getUsableSpace);
+    CertificateEnd.describe(credentials, meters);
+    config.backup().ifPresent(backup -> describe(meters, backup));
+  }
+
+  private void describe(Meters meters, BackupConfig backup) {
+    meters.gauge(
+        "baton_backup_timestamp_seconds",
+        "The last moment whose state is known to be in a backup; 0: none.",
+        () -> backedUp.getEpochSecond());
+    meters.gauge(
+        "baton_backup_interval_seconds",
+        "How often a backup is due.",
+        () -> backup.interval().toMillis() / 1000.0);
+  }
+}

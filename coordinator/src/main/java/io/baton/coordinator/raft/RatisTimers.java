@@ -1,0 +1,138 @@
+package io.baton.coordinator.raft;
+
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.LongAdder;
+import java.util.function.Consumer;
+import java.util.function.LongConsumer;
+import java.util.function.Supplier;
+import org.apache.ratis.metrics.LongCounter;
+import org.apache.ratis.metrics.MetricRegistries;
+import org.apache.ratis.metrics.MetricRegistryInfo;
+import org.apache.ratis.metrics.RatisMetricRegistry;
+import org.apache.ratis.metrics.Timekeeper;
+import org.apache.ratis.protocol.RaftGroupId;
+import org.apache.ratis.protocol.RaftGroupMemberId;
+import org.apache.ratis.protocol.RaftPeerId;
+import org.apache.ratis.server.metrics.SegmentedRaftLogMetrics;
+import org.apache.ratis.util.TimeDuration;
+
+/**
+ * Takes what Ratis measures, in place of its own library. Only Ratis knows how long the log waits
+ * for its disk: that is handed on. Its other timers, dozens for each entry, read no clock.
+ *
+ * <p>Ratis finds it in {@code META-INF/services} and makes one for the process, so who listens is
+ * known to the class. Thread-safe.
+ */
+public final class RatisTimers extends MetricRegistries {
+  private static final Map<String, LongConsumer> SYNCS = new ConcurrentHashMap<>();
+  private static final Timekeeper.Context UNTIMED = () -> 0;
+
+  /** For Ratis. */
+  public RatisTimers() {}
+
+  /** Has the next log of that server tell each of its syncs, in nanoseconds. */
+  static void onSync(RaftPeerId server, RaftGroupId group, LongConsumer listener) {
+    SYNCS.put(RaftGroupMemberId.valueOf(server, group).toString(), listener);
+  }
+
+  @Override
+  public RatisMetricRegistry create(MetricRegistryInfo info) {
+    return new OfOnePart(info);
+  }
+
+  /** The timers of one part of a server. */
+  private record OfOnePart(MetricRegistryInfo info) implements RatisMetricRegistry {
+    @Override
+    public Timekeeper timer(String name) {
+      LongConsumer listener =
+          name.equals(SegmentedRaftLogMetrics.RAFT_LOG_SYNC_TIME)
+              ? SYNCS.remove(info.getPrefix())
+              : null;
+      return listener == null ? () -> UNTIMED : () -> begin(listener);
+    }
+
+    private static Timekeeper.Context begin(LongConsumer listener) {
+      long begun = System.nanoTime();
+      return () -> {
+        long took = System.nanoTime() - begun;
+        listener.accept(took);
+        return took;
+      };
+    }
+
+    @Override
+    public LongCounter counter(String name) {
+      return new Count(new LongAdder());
+    }
+
+    @Override
+    public boolean remove(String name) {
+      return false;
+    }
+
+    @Override
+    public <T> void gauge(String name, Supplier<Supplier<T>> value) {}
+
+    @Override
+    public MetricRegistryInfo getMetricRegistryInfo() {
+      return info;
+    }
+  }
+
+  private record Count(LongAdder sum) implements LongCounter {
+    @Override
+    public void inc(long by) {
+      sum.add(by);
+    }
+
+    @Override
+    public void dec(long by) {
+      sum.add(-by);
+    }
+
+    @Override
+    public long getCount() {
+      return sum.sum();
+    }
+  }
+
+  // ------------------------------------------------------------------ nothing is kept, or reported
+
+  @Override
+  public void clear() {}
+
+  @Override
+  public boolean remove(MetricRegistryInfo info) {
+    return false;
+  }
+
+  @Override
+  public Optional<RatisMetricRegistry> get(MetricRegistryInfo info) {
+    return Optional.empty();
+  }
+
+  @Override
+  public Set<MetricRegistryInfo> getMetricRegistryInfos() {
+    return Set.of();
+  }
+
+  @Override
+  public Collection<RatisMetricRegistry> getMetricRegistries() {
+    return List.of();
+  }
+
+  @Override
+  public void addReporterRegistration(
+      Consumer<RatisMetricRegistry> start, Consumer<RatisMetricRegistry> stop) {}
+
+  @Override
+  public void enableJmxReporter() {}
+
+  @Override
+  public void enableConsoleReporter(TimeDuration every) {}
+}

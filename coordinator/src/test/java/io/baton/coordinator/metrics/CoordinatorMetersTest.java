@@ -1,0 +1,255 @@
+package io.baton.coordinator.metrics;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.baton.coordinator.disk.Disks;
+import io.baton.coordinator.state.AgentCommand;
+import io.baton.coordinator.state.Cause;
+import io.baton.coordinator.state.DutyCommand;
+import io.baton.coordinator.state.GroupCommand;
+import io.baton.coordinator.state.GroupSpec;
+import io.baton.coordinator.state.HandoverRecord;
+import io.baton.coordinator.state.Lease;
+import io.baton.coordinator.state.Mode;
+import io.baton.coordinator.state.OperatorCommand;
+import io.baton.coordinator.state.Readiness;
+import io.baton.coordinator.storage.RocksStore;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class CoordinatorMetersTest {
+  @TempDir Path directory;
+  private final List<RocksStore> stores = new ArrayList<>();
+  private MeasuredNode node;
+
+  @BeforeEach
+  void lead() throws IOException {
+    node = another();
+    node.lead(1);
+    node.accept(new GroupCommand.CreateGroup("g", GroupSpec.DEFAULT));
+  }
+
+  @AfterEach
+  void close() {
+    stores.forEach(RocksStore::close);
+  }
+
+  private MeasuredNode another() throws IOException {
+    Path own = Files.createTempDirectory(directory, "store");
+    stores.add(0, new RocksStore(own, Disks.ROOMY, IllegalStateException::new));
+    return new MeasuredNode(stores.get(0));
+  }
+
+  /** The holder falls silent for 5.1 s, and the next takes 0.3 s to start. */
+  private void failOver(String group) {
+    long session = node.join(group, "first", Readiness.READY);
+    node.start(group, 0);
+    node.join(group, "second", Readiness.READY);
+    long renewal = Objects.requireNonNull(node.state().session(session)).renewalNumber();
+    long spec = Objects.requireNonNull(node.state().group(group)).info().specRevision();
+    node.accept(new DutyCommand.Expire(session, group, renewal, spec, 5_100));
+    node.millis += 300;
+    node.start(group, 0);
+  }
+
+  @Test
+  void aGroupHasAnActiveOnceItsHolderHasStarted() {
+    node.join("g", "a", Readiness.READY);
+    node.join("g", "b", Readiness.SYNCING);
+    assertThat(node.page())
+        .containsEntry("baton_groups_without_active", 1.0)
+        .containsEntry("baton_group_active_slots{group=g}", 0.0);
+
+    Lease lease = node.start("g", 0);
+    assertThat(node.page())
+        .containsEntry("baton_groups_without_active", 0.0)
+        .containsEntry("baton_groups_without_standby", 1.0)
+        .containsEntry("baton_group_active_slots{group=g}", 1.0)
+        .containsEntry("baton_group_epoch{group=g}", (double) lease.epoch())
+        .containsEntry("baton_group_members{group=g,readiness=syncing}", 1.0)
+        .containsEntry("baton_sessions", 2.0);
+
+    node.join("g", "c", Readiness.READY);
+    node.accept(new OperatorCommand.Pause("", 0));
+    assertThat(node.page())
+        .containsEntry("baton_group_standbys{group=g}", 1.0)
+        .containsEntry("baton_group_paused{group=g}", 1.0);
+  }
+
+  @Test
+  void whereAllWorkTheOthersStandByForOne() {
+    node.accept(new GroupCommand.CreateGroup("all", GroupSpec.of(Mode.ALL_ACTIVE, 0)));
+    node.accept(new GroupCommand.CreateGroup("shards", GroupSpec.of(Mode.SHARDED, 8)));
+    for (String member : List.of("a", "b", "c")) {
+      node.join("all", member, Readiness.READY);
+      node.join("shards", member, Readiness.READY);
+    }
+    assertThat(node.page())
+        .containsEntry("baton_group_slots{group=all}", 3.0)
+        .containsEntry("baton_group_standbys{group=all}", 2.0)
+        .containsEntry("baton_group_slots{group=shards}", 8.0)
+        .containsEntry("baton_group_standbys{group=shards}", 2.0);
+  }
+
+  @Test
+  void aFailoverIsCountedWithItsPhases() {
+    failOver("g");
+    assertThat(node.page())
+        .containsEntry("baton_failovers_total{cause=session_expired}", 1.0)
+        .containsEntry("baton_failovers_total{cause=lapsed}", 0.0)
+        .containsEntry("baton_group_failovers_total{group=g}", 1.0)
+        .containsEntry("baton_failover_seconds_sum{phase=silent}", 5.1)
+        .containsEntry("baton_failover_seconds_sum{phase=granted}", 0.0)
+        .containsEntry("baton_failover_seconds_sum{phase=active}", 0.3)
+        .containsEntry("baton_failover_seconds_sum{phase=total}", 5.4)
+        .containsEntry("baton_failover_seconds_bucket{phase=total,le=5.0}", 0.0)
+        .containsEntry("baton_failover_seconds_bucket{phase=total,le=6.0}", 1.0);
+  }
+
+  @Test
+  void aSwitchoverIsNoFailover() {
+    node.join("g", "a", Readiness.READY);
+    Lease lease = node.start("g", 0);
+    node.join("g", "b", Readiness.READY);
+    node.accept(new OperatorCommand.Switchover("g", 0, "", "b", 0));
+    node.millis += 40;
+    node.accept(new AgentCommand.Stopped(lease.session(), "g", 0, lease.epoch()));
+    node.start("g", 0);
+
+    assertThat(node.page())
+        .containsEntry("baton_planned_handovers_total{cause=switchover}", 1.0)
+        .containsEntry("baton_planned_handover_seconds_sum{phase=freed}", 0.04)
+        .containsEntry("baton_planned_handover_seconds_count{phase=silent}", 0.0)
+        .containsEntry("baton_failover_seconds_count{phase=total}", 0.0)
+        .containsEntry("baton_group_last_failover_timestamp_seconds{group=g}", 0.0);
+  }
+
+  @Test
+  void silenceAfterTheDetectionIsNotCountedTwice() {
+    HandoverRecord revokedAndSilent =
+        new HandoverRecord(
+            "a",
+            1,
+            1,
+            Cause.UNHEALTHY,
+            "",
+            null,
+            0,
+            5_000,
+            1_000,
+            1_000,
+            Cause.SESSION_EXPIRED,
+            4_000,
+            0,
+            4_000,
+            4_200);
+    assertThat(HandoverPhase.TOTAL.millisOf(revokedAndSilent)).isEqualTo(5_200);
+  }
+
+  @Test
+  void aFollowerCountsNoFailoverButKnowsOfItWhenItLeads() throws IOException {
+    failOver("g");
+    MeasuredNode follower = another();
+    follower.entries.addAll(node.entries);
+    follower.commit();
+    assertThat(follower.page().keySet()).noneMatch(series -> series.startsWith("baton_group"));
+
+    follower.lead(2);
+    assertThat(follower.page())
+        .containsEntry("baton_failovers_total{cause=session_expired}", 0.0)
+        .containsEntry("baton_group_failovers_total{group=g}", 0.0)
+        .containsEntry("baton_group_last_failover_timestamp_seconds{group=g}", 1_000.3);
+  }
+
+  @Test
+  void whatAStartReplaysIsNoNews() throws IOException {
+    failOver("g");
+    MeasuredNode restarted = another();
+    restarted.entries.addAll(node.entries);
+    restarted.pastIndex = node.entries.size();
+    restarted.commit();
+    restarted.lead(2);
+    assertThat(restarted.page())
+        .containsEntry("baton_rounds_total{result=applied}", 0.0)
+        .containsEntry("baton_failovers_total{cause=session_expired}", 0.0)
+        .containsEntry("baton_group_last_failover_timestamp_seconds{group=g}", 0.0);
+  }
+
+  @Test
+  void seriesOfGroupsEndWithTheGroupAndWithLeadership() {
+    node.accept(new GroupCommand.CreateGroup("short", GroupSpec.DEFAULT));
+    assertThat(node.page()).containsKey("baton_group_slots{group=short}");
+    node.accept(new GroupCommand.DeleteGroup("short", 0));
+    assertThat(node.page().keySet()).noneMatch(series -> series.contains("short"));
+
+    node.listener.notLeader();
+    assertThat(node.page().keySet()).noneMatch(series -> series.startsWith("baton_group"));
+  }
+
+  @Test
+  void roundsAndElectionsAreCounted() {
+    double before = Objects.requireNonNull(node.page().get("baton_rounds_total{result=applied}"));
+    var unused = node.submit(new OperatorCommand.Pause("g", 0));
+    node.millis += 7;
+    node.commit();
+    unused = node.submit(new OperatorCommand.Resume("g"));
+    node.listener.notLeader();
+    node.listener.leaderChanged(2, "");
+    node.listener.leaderChanged(3, "b");
+    node.listener.leaderChanged(3, "b");
+
+    assertThat(node.page())
+        .containsEntry("baton_rounds_total{result=applied}", before + 1)
+        .containsEntry("baton_rounds_total{result=failed}", 1.0)
+        .containsEntry("baton_round_commit_seconds_sum", 0.007)
+        .containsEntry("baton_raft_elections_total", 1.0);
+  }
+
+  @Test
+  void ofManyGroupsAllAreCountedAndTheUrgentOnesAreNamed() {
+    int many = Census.PAGE + 1;
+    for (int i = 0; i < many; i++) {
+      var unused = node.submit(new GroupCommand.CreateGroup("idle-" + i, GroupSpec.DEFAULT));
+      unused = node.submit(new OperatorCommand.Pause("idle-" + i, 0));
+    }
+    node.accept(new GroupCommand.CreateGroup("y-empty", GroupSpec.DEFAULT));
+    node.accept(new GroupCommand.CreateGroup("z-failed", GroupSpec.DEFAULT));
+    failOver("z-failed");
+
+    Map<String, Double> page = node.page();
+    assertThat(page)
+        .containsEntry("baton_groups", many + 3.0)
+        .containsEntry("baton_groups_paused", (double) many)
+        .containsEntry("baton_groups_omitted", many + 3.0 - GroupMeters.MOST)
+        .containsKeys("baton_group_slots{group=y-empty}", "baton_group_slots{group=z-failed}");
+    assertThat(page.keySet())
+        .filteredOn(series -> series.startsWith("baton_group_slots{"))
+        .hasSize(GroupMeters.MOST);
+
+    // Its own figures and the first page come, and the second does not.
+    node.readsLeft = 2;
+    assertThat(node.page())
+        .containsEntry("baton_core_responsive", 0.0)
+        .doesNotContainKey("baton_groups");
+  }
+
+  @Test
+  void withoutTheCoreThreadNoOldFiguresAreShown() {
+    assertThat(node.page()).containsEntry("baton_core_responsive", 1.0);
+    assertThat(node.page().get("baton_rocksdb_memtables_bytes")).isPositive();
+    node.readsLeft = 0;
+    assertThat(node.page())
+        .containsEntry("baton_core_responsive", 0.0)
+        .containsEntry("baton_raft_is_leader", 1.0)
+        .doesNotContainKeys("baton_sessions", "baton_groups", "baton_rocksdb_memtables_bytes");
+  }
+}

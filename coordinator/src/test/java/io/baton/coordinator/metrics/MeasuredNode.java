@@ -1,0 +1,192 @@
+package io.baton.coordinator.metrics;
+
+import static java.util.concurrent.TimeUnit.MILLISECONDS;
+
+import io.baton.coordinator.service.Journal;
+import io.baton.coordinator.service.Log;
+import io.baton.coordinator.service.LogListener;
+import io.baton.coordinator.service.LogStatus;
+import io.baton.coordinator.service.Node;
+import io.baton.coordinator.service.NodeSettings;
+import io.baton.coordinator.service.ReplyTo;
+import io.baton.coordinator.service.View;
+import io.baton.coordinator.state.AgentCommand;
+import io.baton.coordinator.state.ClusterCommand;
+import io.baton.coordinator.state.ClusterState;
+import io.baton.coordinator.state.Command;
+import io.baton.coordinator.state.Coordinator;
+import io.baton.coordinator.state.Lease;
+import io.baton.coordinator.state.Outcome;
+import io.baton.coordinator.state.Readiness;
+import io.baton.coordinator.state.Request;
+import io.baton.coordinator.state.Round;
+import io.baton.coordinator.state.Site;
+import io.baton.coordinator.storage.RocksFigures;
+import io.baton.coordinator.storage.RocksStore;
+import io.baton.metrics.Meters;
+import io.micrometer.prometheusmetrics.PrometheusConfig;
+import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+
+/** A node with its tallies and meters, on a log in memory, in one thread. */
+final class MeasuredNode implements Log {
+  /** All that it has proposed. */
+  final List<Round> entries = new ArrayList<>();
+
+  final LogListener listener;
+
+  /** Both of its clocks. */
+  long millis = 1_000_000;
+
+  /** How far its leader had committed when it first heard one. */
+  long pastIndex;
+
+  /** How many more reads the core thread takes. */
+  int readsLeft = Integer.MAX_VALUE;
+
+  private final Node node;
+  private final CoordinatorMeters source;
+  private final PrometheusMeterRegistry registry =
+      new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
+  private final Meters meters = new Meters(registry);
+  private int applied;
+
+  MeasuredNode(RocksStore store) {
+    LogTally log = new LogTally(this::nanos);
+    HandoverTally handovers = new HandoverTally(log);
+    Coordinator self = new Coordinator("a", "dir", "a:7000", "a:7002", "a:7001", false);
+    node =
+        new Node(
+            new NodeSettings("test", "a", 600, 10),
+            new Node.Ports(
+                UUID.randomUUID(),
+                this::nanos,
+                () -> millis,
+                log.counting(this),
+                store,
+                () -> List.of(new ClusterCommand.Found("id", 60_000, 5_000, List.of(self))),
+                () -> false,
+                Journal.SILENT.and(handovers::count)),
+            store.reload());
+    listener = log.counting(node);
+    source =
+        new CoordinatorMeters(
+            new CoordinatorMeters.Sources(
+                log,
+                handovers,
+                new CoreLooks(node, this::offer, Duration.ZERO),
+                this::status,
+                () -> RocksFigures.of(store),
+                () -> millis,
+                unused -> {}));
+    source.describe(meters);
+  }
+
+  private long nanos() {
+    return MILLISECONDS.toNanos(millis);
+  }
+
+  private boolean offer(Runnable read) {
+    if (readsLeft-- <= 0) {
+      return false;
+    }
+    read.run();
+    return true;
+  }
+
+  /** The values of its page, by series. */
+  Map<String, Double> page() {
+    source.refresh();
+    Map<String, Double> values = new TreeMap<>();
+    for (String line : registry.scrape().lines().filter(l -> !l.startsWith("#")).toList()) {
+      int space = line.lastIndexOf(' ');
+      values.put(
+          line.substring(0, space).replace("\"", ""), Double.valueOf(line.substring(space + 1)));
+    }
+    return values;
+  }
+
+  void lead(long term) {
+    listener.ready(term);
+    commit();
+  }
+
+  void commit() {
+    while (applied < entries.size()) {
+      Round next = entries.get(applied++);
+      listener.applied(1, applied, next);
+    }
+  }
+
+  CompletableFuture<Outcome> submit(Command command) {
+    CompletableFuture<Outcome> outcome = new CompletableFuture<>();
+    node.submit(Request.of(command), ReplyTo.into(outcome));
+    return outcome;
+  }
+
+  Outcome.Result accept(Command command) {
+    CompletableFuture<Outcome> outcome = submit(command);
+    commit();
+    if (outcome.join() instanceof Outcome.Applied taken) {
+      return taken.result();
+    }
+    throw new AssertionError(command + ": " + outcome.join());
+  }
+
+  /** Returns the member's session. */
+  long join(String group, String member, Readiness readiness) {
+    long session = ((Outcome.Opened) accept(new AgentCommand.OpenSession(member))).session();
+    accept(
+        new AgentCommand.Join(
+            session,
+            group,
+            member,
+            member + "-1",
+            "",
+            List.of(),
+            "",
+            Map.of(),
+            Site.UNKNOWN,
+            true,
+            true,
+            readiness,
+            0));
+    return session;
+  }
+
+  /** The holder of that slot says that it is active. */
+  Lease start(String group, int slot) {
+    Lease lease = Objects.requireNonNull(Objects.requireNonNull(state().group(group)).lease(slot));
+    accept(new AgentCommand.Started(lease.session(), group, slot, lease.epoch()));
+    return lease;
+  }
+
+  ClusterState state() {
+    CompletableFuture<ClusterState> state = new CompletableFuture<>();
+    node.read(false, View::state, ReplyTo.into(state));
+    return state.join();
+  }
+
+  @Override
+  public void propose(Round round) {
+    entries.add(round);
+  }
+
+  @Override
+  public LogStatus status() {
+    return new LogStatus(LogStatus.RaftRole.LEADER, 1, "a", applied, pastIndex, applied, List.of());
+  }
+
+  @Override
+  public void stepDown(String why) {}
+
+  @Override
+  public void transferLeadership(String why) {}
+}

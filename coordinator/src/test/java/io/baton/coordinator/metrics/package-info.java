@@ -1,0 +1,4 @@
+@NullMarked
+package io.baton.coordinator.metrics;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,36 @@
+package service;
+
+import io.baton.agent.Agent;
+import io.baton.agent.metrics.AgentMetrics;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import java.io.InputStream;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+
+/** A service with a Micrometer of its own, which serves for its registry and for the agent's page. */
+public final class Service {
+  private Service() {}
+
+  public static void main(String[] args) throws Exception {
+    String http;
+    try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+      http = "127.0.0.1:" + free.getLocalPort();
+    }
+    // It never says that it is ready, so it takes no lease from the member.
+    try (Agent agent =
+            Agent.builder().endpoints(args[0]).group(args[1]).member("measured").http(http).start();
+        InputStream page = URI.create("http://" + http + "/metrics").toURL().openStream()) {
+      SimpleMeterRegistry registry = new SimpleMeterRegistry();
+      new AgentMetrics(agent).bindTo(registry);
+      String text = new String(page.readAllBytes(), StandardCharsets.UTF_8);
+      if (registry.get("baton.agent.active").gauge().value() != 0
+          || !text.contains("baton_agent_active{")
+          || !text.endsWith("# EOF\n")) {
+        throw new IllegalStateException("the metrics are wrong: " + text);
+      }
+    }
+    Member.run(args);
+  }
+}

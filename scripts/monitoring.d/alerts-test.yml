@@ -1,0 +1,244 @@
+# For "promtool test rules". Each test asks for all alerts that fire, so it also says which do not. A value a minute.
+rule_files:
+  - ../../client/cli/src/main/dist/monitoring/alerts.yml
+evaluation_interval: 30s
+
+tests:
+  - name: a lost coordinator is a warning, and a lost majority is critical for its own cluster alone
+    interval: 1m
+    input_series:
+      - {series: 'up{job="baton", cluster="a", instance="n1"}', values: 1x9}
+      - {series: 'up{job="baton", cluster="a", instance="n2"}', values: 1 0x8}
+      - {series: 'up{job="baton", cluster="a", instance="n3"}', values: 1x4 0x4}
+      - {series: 'baton_raft_has_leader{cluster="a", instance="n1"}', values: 1x4 0x4}
+      - {series: 'baton_raft_is_leader{cluster="a", instance="n1"}', values: 1x4 0x4}
+      - {series: 'baton_agent_connected{cluster="a", instance="m"}', values: 1x4 0x4}
+      - {series: 'up{job="baton", cluster="b", instance="m1"}', values: 1x9}
+      - {series: 'baton_raft_has_leader{cluster="b", instance="m1"}', values: 1x9}
+      - {series: 'baton_raft_is_leader{cluster="b", instance="m1"}', values: 1x9}
+    promql_expr_test:
+      - {expr: &firing 'max without (alertstate, severity, job) (ALERTS{alertstate="firing"})', eval_time: 1m}
+      - expr: *firing
+        eval_time: 4m
+        exp_samples:
+          - {labels: '{alertname="BatonCoordinatorDown", cluster="a", instance="n2"}', value: 1}
+      - expr: *firing
+        eval_time: 7m
+        exp_samples:
+          - {labels: '{alertname="BatonNoLeader", cluster="a"}', value: 1}
+          - {labels: '{alertname="BatonCoordinatorDown", cluster="a", instance="n2"}', value: 1}
+          - {labels: '{alertname="BatonCoordinatorDown", cluster="a", instance="n3"}', value: 1}
+
+  - name: where no coordinator answers there is no leader
+    interval: 1m
+    input_series:
+      - {series: 'up{job="baton", cluster="a", instance="n1"}', values: 0x3}
+    promql_expr_test:
+      - expr: *firing
+        eval_time: 2m
+        exp_samples:
+          - {labels: '{alertname="BatonNoLeader", cluster="a"}', value: 1}
+          - {labels: '{alertname="BatonCoordinatorDown", cluster="a", instance="n1"}', value: 1}
+
+  - name: who does not reach a leader that is there
+    interval: 1m
+    input_series:
+      - {series: 'baton_raft_is_leader{cluster="a", instance="n1"}', values: 1x3}
+      - {series: 'baton_raft_has_leader{cluster="a", instance="n1"}', values: 1x3}
+      - {series: 'baton_raft_has_leader{cluster="a", instance="n2"}', values: 0x3}
+      - {series: 'baton_agent_connected{cluster="a", instance="m"}', values: 0x3}
+      - {series: 'baton_agent_connected{cluster="a", instance="well"}', values: 1x3}
+    promql_expr_test:
+      - {expr: *firing, eval_time: 30s}
+      - expr: *firing
+        eval_time: 2m
+        exp_samples:
+          - {labels: '{alertname="BatonCoordinatorCutOff", cluster="a", instance="n2"}', value: 1}
+          - {labels: '{alertname="BatonMemberDisconnected", cluster="a", instance="m"}', value: 1}
+
+  - name: a follower is behind only if it answers
+    interval: 1m
+    input_series:
+      - {series: 'baton_raft_peer_lag_entries{cluster="a", instance="n1", peer="n2"}', values: 5000x9}
+      - {series: 'baton_raft_peer_silent_seconds{cluster="a", instance="n1", peer="n2"}', values: 0x9}
+      - {series: 'baton_raft_peer_lag_entries{cluster="a", instance="n1", peer="dead"}', values: 5000x9}
+      - {series: 'baton_raft_peer_silent_seconds{cluster="a", instance="n1", peer="dead"}', values: 60+60x9}
+    promql_expr_test:
+      - {expr: *firing, eval_time: 4m}
+      - expr: *firing
+        eval_time: 6m
+        exp_samples:
+          - {labels: '{alertname="BatonFollowerBehind", cluster="a", peer="n2"}', value: 1}
+
+  - name: a rolling restart is not many elections
+    interval: 1m
+    input_series:
+      - {series: 'baton_raft_elections_total{cluster="a", instance="n1"}', values: 0 1 2 3x17}
+      - {series: 'baton_raft_elections_total{cluster="b", instance="m1"}', values: 0+1x20}
+    promql_expr_test:
+      - expr: *firing
+        eval_time: 15m
+        exp_samples:
+          - {labels: '{alertname="BatonFrequentElections", cluster="b"}', value: 1}
+
+  - name: what a process says of itself
+    interval: 1m
+    input_series:
+      - {series: 'baton_core_responsive{instance="n1"}', values: 0x3}
+      - {series: 'baton_core_responsive{instance="n2"}', values: 1x3}
+      - {series: 'baton_read_only{instance="n1"}', values: 0x3}
+      - {series: 'baton_read_only{instance="n2"}', values: 1x3}
+      - {series: 'baton_agent_stuck{instance="m1"}', values: 1x3}
+      - {series: 'baton_agent_stuck{instance="m2"}', values: 0x3}
+    promql_expr_test:
+      - expr: *firing
+        eval_time: 2m
+        exp_samples:
+          - {labels: '{alertname="BatonCoordinatorStuck", instance="n1"}', value: 1}
+          - {labels: '{alertname="BatonDiskFull", instance="n2"}', value: 1}
+          - {labels: '{alertname="BatonMemberStuck", instance="m1"}', value: 1}
+
+  - name: five slow ones in a hundred are too many, and one in a thousand is not
+    interval: 1m
+    input_series:
+      - {series: 'baton_raft_fsync_seconds_bucket{instance="slow", le="0.25"}', values: 0+950x20}
+      - {series: 'baton_raft_fsync_seconds_bucket{instance="slow", le="0.5"}', values: 0+1000x20}
+      - {series: 'baton_raft_fsync_seconds_bucket{instance="slow", le="+Inf"}', values: 0+1000x20}
+      - {series: 'baton_raft_fsync_seconds_bucket{instance="quick", le="0.25"}', values: 0+999x20}
+      - {series: 'baton_raft_fsync_seconds_bucket{instance="quick", le="0.5"}', values: 0+1000x20}
+      - {series: 'baton_raft_fsync_seconds_bucket{instance="quick", le="+Inf"}', values: 0+1000x20}
+      - {series: 'baton_agent_renewal_seconds_bucket{instance="slow", le="1.0"}', values: 0+950x20}
+      - {series: 'baton_agent_renewal_seconds_bucket{instance="slow", le="2.5"}', values: 0+1000x20}
+      - {series: 'baton_agent_renewal_seconds_bucket{instance="slow", le="+Inf"}', values: 0+1000x20}
+      - {series: 'baton_agent_renewal_seconds_bucket{instance="quick", le="1.0"}', values: 0+999x20}
+      - {series: 'baton_agent_renewal_seconds_bucket{instance="quick", le="2.5"}', values: 0+1000x20}
+      - {series: 'baton_agent_renewal_seconds_bucket{instance="quick", le="+Inf"}', values: 0+1000x20}
+    promql_expr_test:
+      - {expr: *firing, eval_time: 9m}
+      - expr: *firing
+        eval_time: 15m
+        exp_samples:
+          - {labels: '{alertname="BatonSlowDisk", instance="slow"}', value: 1}
+          - {labels: '{alertname="BatonSlowRenewals", instance="slow"}', value: 1}
+
+  - name: backups and certificates
+    interval: 1m
+    input_series:
+      - {series: 'baton_backup_interval_seconds{instance="n1"}', values: 300x30}
+      - {series: 'baton_backup_timestamp_seconds{instance="n1"}', values: 60x30}
+      - {series: 'baton_backup_interval_seconds{instance="n2"}', values: 300x30}
+      - {series: 'baton_backup_timestamp_seconds{instance="n2"}', values: 0+60x30}
+      - {series: 'baton_certificate_end_timestamp_seconds{instance="n1"}', values: 1300000x30}
+      - {series: 'baton_certificate_end_timestamp_seconds{instance="n2"}', values: 1200000x30}
+    promql_expr_test:
+      - expr: *firing
+        eval_time: 20m
+        exp_samples:
+          - {labels: '{alertname="BatonCertificateEnds", instance="n2"}', value: 1}
+      - expr: *firing
+        eval_time: 25m
+        exp_samples:
+          - {labels: '{alertname="BatonCertificateEnds", instance="n2"}', value: 1}
+          - {labels: '{alertname="BatonBackupOverdue", instance="n1"}', value: 1}
+
+  - name: a group has one alert, that of the worst it lacks, and none for actives while it is paused
+    interval: 1m
+    input_series:
+      - {series: 'baton_group_slots{instance="n1", group="well"}', values: 1x5}
+      - {series: 'baton_group_active_slots{instance="n1", group="well"}', values: 1x5}
+      - {series: 'baton_group_standbys{instance="n1", group="well"}', values: 1x5}
+      - {series: 'baton_group_paused{instance="n1", group="well"}', values: 0x5}
+      - {series: 'baton_group_slots{instance="n1", group="none"}', values: 1x5}
+      - {series: 'baton_group_active_slots{instance="n1", group="none"}', values: 0x5}
+      - {series: 'baton_group_standbys{instance="n1", group="none"}', values: 0x5}
+      - {series: 'baton_group_paused{instance="n1", group="none"}', values: 0x5}
+      - {series: 'baton_group_slots{instance="n1", group="some"}', values: 3x5}
+      - {series: 'baton_group_active_slots{instance="n1", group="some"}', values: 2x5}
+      - {series: 'baton_group_standbys{instance="n1", group="some"}', values: 0x5}
+      - {series: 'baton_group_paused{instance="n1", group="some"}', values: 0x5}
+      - {series: 'baton_group_slots{instance="n1", group="alone"}', values: 1x5}
+      - {series: 'baton_group_active_slots{instance="n1", group="alone"}', values: 1x5}
+      - {series: 'baton_group_standbys{instance="n1", group="alone"}', values: 0x5}
+      - {series: 'baton_group_paused{instance="n1", group="alone"}', values: 0x5}
+      - {series: 'baton_group_slots{instance="n1", group="paused"}', values: 1x5}
+      - {series: 'baton_group_active_slots{instance="n1", group="paused"}', values: 0x5}
+      - {series: 'baton_group_standbys{instance="n1", group="paused"}', values: 0x5}
+      - {series: 'baton_group_paused{instance="n1", group="paused"}', values: 1x5}
+      - {series: 'baton_group_slots{instance="n1", group="paused-some"}', values: 3x5}
+      - {series: 'baton_group_active_slots{instance="n1", group="paused-some"}', values: 2x5}
+      - {series: 'baton_group_standbys{instance="n1", group="paused-some"}', values: 0x5}
+      - {series: 'baton_group_paused{instance="n1", group="paused-some"}', values: 1x5}
+    promql_expr_test:
+      - {expr: *firing, eval_time: 0m}
+      - expr: *firing
+        eval_time: 3m
+        exp_samples:
+          - {labels: '{alertname="BatonGroupWithoutActive", group="none"}', value: 1}
+          - {labels: '{alertname="BatonSlotsWithoutActive", group="some"}', value: 1}
+          - {labels: '{alertname="BatonNoStandby", group="alone"}', value: 1}
+
+  - name: a change of leader does not begin an alert anew
+    interval: 1m
+    input_series:
+      - {series: 'baton_group_active_slots{instance="n1", group="g"}', values: 0x2 stale}
+      - {series: 'baton_group_active_slots{instance="n2", group="g"}', values: _x3 0x2}
+    promql_expr_test:
+      - expr: *firing
+        eval_time: 3m
+        exp_samples:
+          - {labels: '{alertname="BatonGroupWithoutActive", group="g"}', value: 1}
+
+  - name: a failover is told for five minutes, also by a leader that has not counted it
+    interval: 1m
+    input_series:
+      - {series: 'baton_group_last_failover_timestamp_seconds{instance="n1", group="g"}', values: 0 0 stale}
+      - {series: 'baton_group_last_failover_timestamp_seconds{instance="n2", group="g"}', values: _x2 100x8}
+      - {series: 'baton_group_flapping{instance="n1", group="f"}', values: 0x7 1x2}
+    promql_expr_test:
+      - {expr: *firing, eval_time: 1m}
+      - expr: *firing
+        eval_time: 2m
+        exp_samples:
+          - {labels: '{alertname="BatonFailover", group="g"}', value: 1}
+      - {expr: *firing, eval_time: 7m}
+      - expr: *firing
+        eval_time: 8m
+        exp_samples:
+          - {labels: '{alertname="BatonGroupFlapping", group="f"}', value: 1}
+
+  - name: a pause is too long after four hours, whoever leads
+    interval: 1m
+    input_series:
+      - {series: 'baton_group_paused{instance="n1", group="g"}', values: 1x99 stale}
+      - {series: 'baton_group_paused{instance="n2", group="g"}', values: _x101 1x150}
+    promql_expr_test:
+      - {expr: *firing, eval_time: 3h59m}
+      - expr: *firing
+        eval_time: 4h1m
+        exp_samples:
+          - {labels: '{alertname="BatonPausedTooLong", group="g"}', value: 1}
+
+  - name: two that are active count only if both stay so
+    interval: 1m
+    input_series:
+      - {series: 'baton_group_slots{instance="n1", group="g"}', values: 1x9}
+      - {series: 'baton_agent_leases{instance="m1", group="g"}', values: 1 1 0 0 1x5}
+      - {series: 'baton_agent_leases{instance="m2", group="g"}', values: 0 1x8}
+    promql_expr_test:
+      - {expr: *firing, eval_time: 1m30s}
+      - {expr: *firing, eval_time: 2m}
+      - expr: *firing
+        eval_time: 5m
+        exp_samples:
+          - {labels: '{alertname="BatonTooManyActives", group="g"}', value: 1}
+
+  - name: a command may fail now and then
+    interval: 1m
+    input_series:
+      - {series: 'baton_run_failures_total{instance="often"}', values: 0+1x15}
+      - {series: 'baton_run_failures_total{instance="once"}', values: 0x5 1x9}
+    promql_expr_test:
+      - expr: *firing
+        eval_time: 15m
+        exp_samples:
+          - {labels: '{alertname="BatonCommandFailing", instance="often"}', value: 1}
