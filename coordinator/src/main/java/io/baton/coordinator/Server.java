@@ -41,6 +41,7 @@ import io.baton.coordinator.state.ClusterState;
 import io.baton.coordinator.state.Command;
 import io.baton.coordinator.state.FeatureLevel;
 import io.baton.coordinator.storage.RocksStore;
+import io.baton.coordinator.ui.StatusPage;
 import io.baton.http.PageGuard;
 import io.baton.metrics.MetricsPage;
 import java.io.IOException;
@@ -177,6 +178,15 @@ final class Server {
                         System::currentTimeMillis,
                         Server::hash,
                         List.of(peerService, doctor, new LoggingEndpoint(own.id(), gate, levels)))));
+
+    ops.route(
+        "/ui",
+        resources.add(
+            new StatusPage(
+                api.inProcess(),
+                peers::channel,
+                trust,
+                List.of(own.http().advertise().host(), own.http().bind().host()))));
 
     disk.watch(faults);
     foundersLevel = new Bootstrap(raft, directory, peerService, peers).await();

@@ -52,6 +52,9 @@ class LayeringTest {
   @ArchTest static final ArchRule opsKnowsNoOtherAdapter = adapter("ops");
 
   @ArchTest static final ArchRule metricsKnowsNoOtherAdapter = adapter("metrics");
+
+  @ArchTest static final ArchRule uiIsAClientOfTheApi = adapter("ui", "rpc");
+
   @ArchTest static final ArchRule raftKnowsNoOtherAdapter = adapter("raft", "codec", "disk");
 
   @ArchTest static final ArchRule storageKnowsNoOtherAdapter = adapter("storage", "codec", "disk");
@@ -67,7 +70,7 @@ class LayeringTest {
   /** An adapter may know the service, the state and the named helpers; nothing else of ours. */
   private static ArchRule adapter(String name, String... helpers) {
     String[] forbidden =
-        Stream.of("rpc", "ops", "metrics", "raft", "storage", "config", "codec", "disk", "backup")
+        Stream.of("rpc", "ops", "ui", "metrics", "raft", "storage", "config", "codec", "disk", "backup")
             .filter(other -> !other.equals(name))
             .filter(other -> !List.of(helpers).contains(other))
             .map(other -> ROOT + "." + other + "..")
@@ -95,9 +98,9 @@ class LayeringTest {
 
   @ArchTest
   static final ArchRule protobufStaysAtTheEdges =
-      only("com.google.protobuf..", "rpc", "raft", "storage", "codec");
+      only("com.google.protobuf..", "rpc", "ui", "raft", "storage", "codec");
 
-  @ArchTest static final ArchRule wireTypesStayInRpc = only("io.baton.proto..", "rpc");
+  @ArchTest static final ArchRule wireTypesStayInRpc = only("io.baton.proto..", "rpc", "ui");
 
   private static ArchRule only(String library, String... packages) {
     String[] allowed =

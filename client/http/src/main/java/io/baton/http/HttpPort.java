@@ -16,9 +16,6 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.time.Duration;
-import java.util.Iterator;
-import java.util.LinkedHashSet;
-import java.util.Set;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
@@ -26,11 +23,15 @@ import java.util.function.Supplier;
 /**
  * A port for short questions, one a connection. One thread serves all, and none can keep it: a
  * connection ends with its answer, after a time, or as the oldest when there are too many, so that
- * whoever comes next is heard, however many are slow.
+ * whoever comes next is heard, however many are slow. {@linkplain Reply#stream Streams} stay, and
+ * are counted apart.
  */
 public final class HttpPort implements AutoCloseable {
   /** Connections at a time. */
   static final int CONNECTIONS = 256;
+
+  /** Answers that go on, beside these. */
+  static final int STREAMS = 64;
 
   private static final int BACKLOG = 128;
   private static final int LONGEST_LINE = 4 << 10;
@@ -58,10 +59,7 @@ public final class HttpPort implements AutoCloseable {
       new MultiThreadIoEventLoopGroup(
           1, new DefaultThreadFactory("baton-http", true), NioIoHandler.newFactory());
 
-  /** The oldest first; the port's thread owns it. */
-  private final Set<Channel> open = new LinkedHashSet<>();
-
-  private final Duration limit;
+  private final Connections open;
   private final Pages pages;
   private final Routes routes = new Routes();
   private final PageGuard guard;
@@ -78,7 +76,7 @@ public final class HttpPort implements AutoCloseable {
       throws IOException {
     this.guard = guard;
     this.tls = guard.credentials().following(keys -> TlsOrPlain.server(keys).build());
-    this.limit = limit;
+    this.open = new Connections(limit);
     this.pages = pages;
     ChannelFuture bound =
         new ServerBootstrap()
@@ -99,40 +97,14 @@ public final class HttpPort implements AutoCloseable {
     return new ChannelInitializer<>() {
       @Override
       protected void initChannel(Channel connection) {
-        admit(connection);
+        open.admit(connection);
         connection
             .pipeline()
             .addLast(new FirstByte(guard.credentials(), tls))
             .addLast(new HttpServerCodec(LONGEST_LINE, LARGEST_HEADERS, LARGEST_HEADERS))
-            .addLast(new OneRequest(pages, routes, guard));
+            .addLast(new OneRequest(pages, routes, guard, open));
       }
     };
-  }
-
-  private void admit(Channel connection) {
-    open.add(connection);
-    Future<?> end =
-        connection
-            .eventLoop()
-            .schedule(() -> end(connection), limit.toMillis(), TimeUnit.MILLISECONDS);
-    var unused =
-        connection
-            .closeFuture()
-            .addListener(
-                closed -> {
-                  end.cancel(false);
-                  open.remove(connection);
-                });
-    if (open.size() > CONNECTIONS) {
-      Iterator<Channel> oldest = open.iterator();
-      Channel longest = oldest.next();
-      oldest.remove();
-      end(longest);
-    }
-  }
-
-  private static void end(Channel connection) {
-    var unused = connection.close();
   }
 
   /**

@@ -10,11 +10,13 @@ import io.grpc.netty.shaded.io.netty.channel.ChannelFutureListener;
 import io.grpc.netty.shaded.io.netty.channel.ChannelHandlerContext;
 import io.grpc.netty.shaded.io.netty.channel.SimpleChannelInboundHandler;
 import io.grpc.netty.shaded.io.netty.handler.codec.http.DefaultFullHttpResponse;
+import io.grpc.netty.shaded.io.netty.handler.codec.http.DefaultHttpResponse;
 import io.grpc.netty.shaded.io.netty.handler.codec.http.HttpContent;
 import io.grpc.netty.shaded.io.netty.handler.codec.http.HttpHeaderNames;
 import io.grpc.netty.shaded.io.netty.handler.codec.http.HttpHeaderValues;
 import io.grpc.netty.shaded.io.netty.handler.codec.http.HttpObject;
 import io.grpc.netty.shaded.io.netty.handler.codec.http.HttpRequest;
+import io.grpc.netty.shaded.io.netty.handler.codec.http.HttpResponse;
 import io.grpc.netty.shaded.io.netty.handler.codec.http.HttpResponseStatus;
 import io.grpc.netty.shaded.io.netty.handler.codec.http.HttpVersion;
 import io.grpc.netty.shaded.io.netty.handler.codec.http.LastHttpContent;
@@ -28,6 +30,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** A connection's one request, which is answered once it is there as a whole. */
@@ -36,16 +39,20 @@ final class OneRequest extends SimpleChannelInboundHandler<HttpObject> {
   static final int LARGEST_BODY = 16 << 10;
 
   private static final Reply TOO_LARGE = Reply.json(413, "{\"status\":\"too large\"}\n");
+  private static final Reply CROWDED =
+      Reply.json(503, "{\"reason\":\"too many streams are open here\"}\n");
   private static final Reply FAILED = Reply.json(500, "{\"status\":\"failed\"}\n");
 
   private final HttpPort.Pages pages;
   private final Routes routes;
   private final PageGuard guard;
+  private final Connections connections;
   private final ByteArrayOutputStream body = new ByteArrayOutputStream(0);
   private @Nullable HttpRequest request;
   private boolean answered;
 
-  OneRequest(HttpPort.Pages pages, Routes routes, PageGuard guard) {
+  OneRequest(HttpPort.Pages pages, Routes routes, PageGuard guard, Connections connections) {
+    this.connections = connections;
     this.guard = guard;
     this.routes = routes;
     this.pages = pages;
@@ -63,7 +70,9 @@ final class OneRequest extends SimpleChannelInboundHandler<HttpObject> {
       answered = true;
       var unused =
           answer(context.channel(), request)
-              .whenComplete((reply, failure) -> send(context, failure == null ? reply : FAILED));
+              .whenCompleteAsync(
+                  (reply, failure) -> reply(context, failure == null ? reply : FAILED),
+                  context.executor());
     }
   }
 
@@ -80,6 +89,7 @@ final class OneRequest extends SimpleChannelInboundHandler<HttpObject> {
 
   private CompletionStage<Reply> answer(Channel connection, HttpRequest asked, URI page) {
     String from = Audit.host(connection.remoteAddress());
+    Optional<SslHandler> tls = Optional.ofNullable(connection.pipeline().get(SslHandler.class));
     try {
       return answer(
           new Request(
@@ -88,8 +98,9 @@ final class OneRequest extends SimpleChannelInboundHandler<HttpObject> {
               headers(asked),
               body.toString(StandardCharsets.UTF_8),
               from,
-              connection.pipeline().get(SslHandler.class) != null,
-              guard.proven(connection)));
+              tls.isPresent(),
+              guard.proven(connection),
+              tls.map(handler -> handler.engine().getSession())));
     } catch (CertificateException e) {
       return completedFuture(guard.distrusted(from, page, e).reply());
     }
@@ -114,23 +125,47 @@ final class OneRequest extends SimpleChannelInboundHandler<HttpObject> {
     return Map.copyOf(headers);
   }
 
-  /** From any thread. */
+  private void reply(ChannelHandlerContext context, Reply reply) {
+    reply
+        .opened()
+        .ifPresentOrElse(opened -> stream(context, reply, opened), () -> send(context, reply));
+  }
+
+  private void stream(ChannelHandlerContext context, Reply reply, Consumer<Outlet> opened) {
+    boolean kept = connections.keep(context.channel());
+    if (kept) {
+      HttpResponse head = new DefaultHttpResponse(HttpVersion.HTTP_1_1, HttpResponseStatus.OK);
+      var unused = context.channel().writeAndFlush(headed(head, reply));
+    } else {
+      send(context, CROWDED);
+    }
+    opened.accept(new ChannelOutlet(context.channel(), connections, kept));
+  }
+
   static void send(ChannelHandlerContext context, Reply reply) {
-    DefaultFullHttpResponse response =
+    HttpResponse response =
         new DefaultFullHttpResponse(
             HttpVersion.HTTP_1_1,
             HttpResponseStatus.valueOf(reply.status()),
             Unpooled.wrappedBuffer(reply.body()));
+    response.headers().set(HttpHeaderNames.CONTENT_LENGTH, reply.body().length);
+    var unused =
+        context
+            .channel()
+            .writeAndFlush(headed(response, reply))
+            .addListener(ChannelFutureListener.CLOSE);
+  }
+
+  private static HttpResponse headed(HttpResponse response, Reply reply) {
     response
         .headers()
-        .set(HttpHeaderNames.CONTENT_LENGTH, reply.body().length)
         .set(HttpHeaderNames.CACHE_CONTROL, HttpHeaderValues.NO_STORE)
         .set(HttpHeaderNames.CONNECTION, HttpHeaderValues.CLOSE);
     if (reply.status() == HttpResponseStatus.METHOD_NOT_ALLOWED.code()) {
       response.headers().set(HttpHeaderNames.ALLOW, "GET, HEAD, OPTIONS");
     }
     reply.headers().forEach(response.headers()::set);
-    var unused = context.channel().writeAndFlush(response).addListener(ChannelFutureListener.CLOSE);
+    return response;
   }
 
   /** The other side has broken off, or sent what is no HTTP. */

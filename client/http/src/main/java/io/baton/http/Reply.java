@@ -5,22 +5,27 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
 
 /** What a {@link Route} answers: a status, headers and bytes. Immutable. */
 public final class Reply {
   private final int status;
   private final Map<String, String> headers;
   private final byte[] body;
+  private final Optional<Consumer<Outlet>> stream;
 
-  private Reply(int status, Map<String, String> headers, byte[] body) {
+  private Reply(
+      int status, Map<String, String> headers, byte[] body, Optional<Consumer<Outlet>> stream) {
     this.status = status;
     this.headers = headers;
     this.body = body;
+    this.stream = stream;
   }
 
   /** Of these bytes, which nobody may change afterwards. */
   public static Reply of(int status, String contentType, byte[] body) {
-    return new Reply(status, Map.of("content-type", contentType), body);
+    return new Reply(status, Map.of("content-type", contentType), body, Optional.empty());
   }
 
   /** Of a text that is JSON. */
@@ -28,11 +33,20 @@ public final class Reply {
     return of(status, "application/json", json.getBytes(UTF_8));
   }
 
+  /**
+   * A 200 whose body goes on until either side ends it; a 503 where the port has too many.
+   *
+   * @param opened called once, on the port's thread; after a 503 with an outlet that takes nothing
+   */
+  public static Reply stream(String contentType, Consumer<Outlet> opened) {
+    return new Reply(200, Map.of("content-type", contentType), new byte[0], Optional.of(opened));
+  }
+
   /** The same with that header, which replaces one of its name. */
   public Reply with(String name, String value) {
     Map<String, String> more = new HashMap<>(headers);
     more.put(name.toLowerCase(Locale.ROOT), value);
-    return new Reply(status, Map.copyOf(more), body);
+    return new Reply(status, Map.copyOf(more), body, stream);
   }
 
   /** Its HTTP status. */
@@ -48,6 +62,10 @@ public final class Reply {
   /** The body, read as UTF-8. */
   public String text() {
     return new String(body, UTF_8);
+  }
+
+  Optional<Consumer<Outlet>> opened() {
+    return stream;
   }
 
   byte[] body() {

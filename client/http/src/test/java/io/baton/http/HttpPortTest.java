@@ -10,7 +10,11 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -120,6 +124,63 @@ class HttpPortTest {
 
       assertThat(answer(send(port, "GET /broken HTTP/1.1\r\n\r\n"))).startsWith("HTTP/1.1 500 ");
       assertThat(answer(send(port, large + "x".repeat(size)))).startsWith("HTTP/1.1 413 ");
+    }
+  }
+
+  private static BlockingQueue<Outlet> streaming(HttpPort port) {
+    BlockingQueue<Outlet> opened = new LinkedBlockingQueue<>();
+    port.route(
+        "/stream",
+        request -> CompletableFuture.completedFuture(Reply.stream("text/plain", opened::add)));
+    return opened;
+  }
+
+  private static boolean write(Outlet outlet, String text) {
+    return outlet.write(text).toCompletableFuture().join();
+  }
+
+  @Test
+  void streamsAreFewAndNeitherCrowdOutProbesNorAreCrowdedOut() throws Exception {
+    try (HttpPort port = open(Duration.ofHours(1))) {
+      BlockingQueue<Outlet> opened = streaming(port);
+      List<Outlet> outlets = new ArrayList<>();
+      for (int i = 0; i < HttpPort.STREAMS; i++) {
+        send(port, "GET /stream HTTP/1.1\r\n\r\n");
+        outlets.add(opened.take());
+      }
+      assertThat(answer(send(port, "GET /stream HTTP/1.1\r\n\r\n"))).startsWith("HTTP/1.1 503 ");
+      assertThat(write(opened.take(), "no place")).isFalse();
+      for (int i = 0; i <= HttpPort.CONNECTIONS; i++) {
+        send(port, "");
+      }
+      assertThat(answer(send(port, "GET /health HTTP/1.1\r\n\r\n"))).startsWith("HTTP/1.1 200 ");
+
+      assertThat(write(outlets.get(0), "still there")).isTrue();
+      outlets.get(0).end();
+      assertThat(answer(sockets.get(0))).startsWith("HTTP/1.1 200 ").endsWith("still there");
+      send(port, "GET /stream HTTP/1.1\r\n\r\n");
+      assertThat(write(opened.take(), "in its place")).isTrue();
+    }
+  }
+
+  @Test
+  void aStreamThatIsNotReadEnds() throws Exception {
+    try (HttpPort port = open(Duration.ofSeconds(1))) {
+      BlockingQueue<Outlet> opened = streaming(port);
+      Outlet outlet = null;
+      while (outlet == null) { // a slow machine may let the limit pass before it has answered
+        send(port, "GET /stream HTTP/1.1\r\n\r\n");
+        outlet = opened.poll(1, TimeUnit.SECONDS);
+      }
+      CountDownLatch ended = new CountDownLatch(1);
+      outlet.whenEnded(ended::countDown);
+      int megabytes = 0;
+      while (write(outlet, "x".repeat(1 << 20))) {
+        megabytes++;
+      }
+
+      ended.await();
+      assertThat(megabytes).as("what the system's buffers hold").isLessThan(100);
     }
   }
 

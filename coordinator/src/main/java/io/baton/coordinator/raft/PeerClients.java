@@ -84,6 +84,11 @@ public final class PeerClients implements AutoCloseable {
   }
 
   PeerClient at(String id, String advertised) {
+    return new PeerClient(config.clusterName(), PeerGrpc.newBlockingStub(channel(id, advertised)));
+  }
+
+  /** To the API port of another coordinator, as this coordinator. */
+  public ManagedChannel channel(String id, String advertised) {
     String address = config.dialApi().getOrDefault(id, advertised);
     ManagedChannel channel = channels.computeIfAbsent(address, this::open);
     // After a failure gRPC fails every call until it has connected, which it tries ever more
@@ -91,7 +96,7 @@ public final class PeerClients implements AutoCloseable {
     if (channel.getState(false) == ConnectivityState.TRANSIENT_FAILURE) {
       channel.enterIdle();
     }
-    return new PeerClient(config.clusterName(), PeerGrpc.newBlockingStub(channel));
+    return channel;
   }
 
   /** A proxy that the machine has for the web knows no way to coordinators. */

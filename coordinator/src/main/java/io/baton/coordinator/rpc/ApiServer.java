@@ -149,6 +149,11 @@ public final class ApiServer implements AutoCloseable {
     return server.getPort();
   }
 
+  /** The same services for callers in this process. */
+  public InProcessApi inProcess() {
+    return new InProcessApi(access, server.getServices());
+  }
+
   /** Requests are taken from now on. */
   public void serving() {
     gate.open();

@@ -77,6 +77,11 @@ public enum Cause {
     };
   }
 
+  /** Whether its holder failed, or an operator said so. */
+  public boolean isFailover() {
+    return failure || this == FAILOVER;
+  }
+
   /** Whether an operator took it. */
   public boolean isOrder() {
     return this == SWITCHOVER || this == REVOKED || this == FAILOVER;

@@ -69,7 +69,7 @@ public record HandoverRecord(
 
   /** Whether the former holder failed, or an operator said so; any other handover is planned. */
   public boolean isFailover() {
-    return cause.isFailure() || cause == Cause.FAILOVER;
+    return cause.isFailover();
   }
 
   /** Who was to be next did not become active. */

@@ -50,6 +50,9 @@ final class ProveTest {
             "demo",
             "demo-real",
             "doctor-faults",
+            "monitoring",
+            "browser-test",
+            "installation",
             "fuzz",
             "transcript")) {
       write("scripts/" + check, CHECK);
@@ -58,7 +61,7 @@ final class ProveTest {
     write("tests-jepsen-style/mutants/real.mutant", "# Bug.\n# rule: 1\n# catcher: torture\n");
     write(".gitignore", "/.prove/\n");
     // As if they were installed.
-    for (String tool : List.of("ip", "iptables", "gcc", "haproxy", "pg_ctlcluster", "mariadbd")) {
+    for (String tool : List.of("ip", "iptables", "gcc", "haproxy", "pg_ctlcluster", "mariadbd", "apt-get")) {
       executable(beside.resolve("tools").resolve(tool), "#!/bin/sh\n");
     }
     run("git", "init", "-q");

@@ -1,0 +1,93 @@
+package io.baton.cli.text;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.baton.coordinator.ui.Concern;
+import io.baton.coordinator.ui.GroupConcerns;
+import io.baton.proto.v1.Agreement;
+import io.baton.proto.v1.GetStatusResponse;
+import io.baton.proto.v1.Group;
+import io.baton.proto.v1.GroupSpec;
+import io.baton.proto.v1.HeldBack;
+import io.baton.proto.v1.Lease;
+import io.baton.proto.v1.Member;
+import io.baton.proto.v1.Mode;
+import io.baton.proto.v1.Noted;
+import io.baton.proto.v1.Presence;
+import io.baton.proto.v1.Readiness;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Consumer;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** The status page and the command have their own words, and come to the same health. */
+final class StatusPageAgreesTest {
+  private static final long NOW_MILLIS = 100_000;
+  private static final List<Consumer<Group.Builder>> STATES =
+      List.of(
+          group -> {},
+          group -> group.setDeleting(true),
+          group -> group.setPaused(Noted.getDefaultInstance()),
+          group -> group.setFlappingSinceRevision(3),
+          group -> group.addDrained("m9"),
+          group -> group.addWarnings("its TTL is short"),
+          group -> group.setAgreement(Agreement.newBuilder().setOpen(true)),
+          group -> group.addHeldBack(HeldBack.newBuilder().setRule("MANUAL")),
+          group -> group.addHeldBack(HeldBack.newBuilder().setRule("LOCK_DELAY")),
+          group -> group.getLeasesBuilderList().forEach(lease -> lease.setStarted(false)),
+          group ->
+              group
+                  .getLeasesBuilderList()
+                  .forEach(lease -> lease.setStarted(false).setGrantedAtMillis(NOW_MILLIS)));
+
+  @ParameterizedTest
+  @EnumSource(names = "MODE_(?!UNSPECIFIED).*", mode = EnumSource.Mode.MATCH_ALL)
+  void inEveryStateOfAGroup(Mode mode) {
+    Set<Health> seen = EnumSet.noneOf(Health.class);
+    for (Consumer<Group.Builder> state : STATES) {
+      for (int held = 0; held <= 2; held++) {
+        for (int standBys = 0; standBys <= 2; standBys++) {
+          seen.add(compare(mode, state, held, standBys, false));
+          seen.add(compare(mode, state, held, standBys, true));
+        }
+      }
+    }
+    assertThat(seen).containsExactly(Health.OK, Health.WARNING, Health.DOWN, Health.DELETING);
+  }
+
+  private static Health compare(
+      Mode mode, Consumer<Group.Builder> state, int held, int standBys, boolean oneUnhealthy) {
+    List<Member> members = new ArrayList<>();
+    for (int i = 0; i < held + standBys; i++) {
+      members.add(member("m" + i).setReadiness(Readiness.READINESS_READY).build());
+    }
+    if (oneUnhealthy) {
+      members.add(member("ill").setReadiness(Readiness.READINESS_UNHEALTHY).build());
+    }
+    Group.Builder group =
+        Group.newBuilder()
+            .setName("g")
+            .setSpec(GroupSpec.newBuilder().setMode(mode).setSlots(2).setPromoteMillis(30_000))
+            .setMembersPresent(members.size())
+            .setCandidates(standBys + (mode == Mode.MODE_SHARDED ? held : 0));
+    for (int slot = 0; slot < held; slot++) {
+      group.addLeases(Lease.newBuilder().setSlot(slot).setMember("m" + slot).setStarted(true));
+    }
+    state.accept(group);
+    GetStatusResponse status =
+        GetStatusResponse.newBuilder().setAtMillis(NOW_MILLIS).addAllMembers(members).build();
+
+    Health health = Health.of(status, group.build());
+    List<Concern> concerns = GroupConcerns.of(group.build(), members, NOW_MILLIS);
+    assertThat(concerns.stream().anyMatch(Concern::down)).as("%s", group).isEqualTo(health == Health.DOWN);
+    assertThat(concerns.isEmpty()).as("%s", group).isEqualTo(health == Health.OK || health == Health.DELETING);
+    return health;
+  }
+
+  private static Member.Builder member(String id) {
+    return Member.newBuilder().setGroup("g").setId(id).setPresence(Presence.PRESENCE_PRESENT);
+  }
+}

@@ -1,0 +1,72 @@
+package io.baton.coordinator.rpc;
+
+import io.grpc.Attributes;
+import io.grpc.Metadata;
+import io.grpc.MethodDescriptor;
+import io.grpc.ServerCall;
+import io.grpc.ServerCallHandler;
+import io.grpc.Status;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A call that no connection carries: one request, and the last message as its answer. Any thread
+ * may answer it.
+ */
+final class InProcessCall<Q, A> extends ServerCall<Q, A> {
+  private final MethodDescriptor<Q, A> method;
+  private final Attributes connection;
+  private final CompletableFuture<A> answer = new CompletableFuture<>();
+  private volatile @Nullable A last;
+
+  InProcessCall(MethodDescriptor<Q, A> method, Attributes connection) {
+    this.method = method;
+    this.connection = connection;
+  }
+
+  /** Does what gRPC would: hands the request on, and tells the handler when the call is over. */
+  CompletableFuture<A> start(ServerCallHandler<Q, A> handler, Metadata headers, Q request) {
+    Listener<Q> listener = handler.startCall(this, headers);
+    if (!answer.isDone()) {
+      listener.onMessage(request);
+      listener.onHalfClose();
+    }
+    return answer.whenComplete((message, failure) -> listener.onComplete());
+  }
+
+  @Override
+  public void sendMessage(A message) {
+    last = message;
+  }
+
+  @Override
+  public void close(Status status, Metadata trailers) {
+    A message = last;
+    if (status.isOk() && message != null) {
+      answer.complete(message);
+    } else {
+      answer.completeExceptionally(status.asRuntimeException(trailers));
+    }
+  }
+
+  @Override
+  public void request(int messages) {}
+
+  @Override
+  public void sendHeaders(Metadata headers) {}
+
+  @Override
+  public boolean isCancelled() {
+    return false;
+  }
+
+  @Override
+  public Attributes getAttributes() {
+    return connection;
+  }
+
+  @Override
+  public MethodDescriptor<Q, A> getMethodDescriptor() {
+    return method;
+  }
+}

@@ -1,0 +1,104 @@
+package io.baton.coordinator.ui;
+
+import io.baton.coordinator.rpc.InProcessApi.Pass;
+import io.baton.coordinator.security.Trust;
+import io.baton.http.Outlet;
+import io.baton.http.Reply;
+import io.grpc.StatusRuntimeException;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Keeps all open pages up to date. It reads for them together, the more seldom the longer that
+ * takes, and not at all while nobody looks. Thread-safe.
+ */
+final class LiveFeed implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(LiveFeed.class);
+  private static final long SHORTEST_PAUSE_MILLIS = 400;
+  private static final long LONGEST_PAUSE_MILLIS = 3_000;
+
+  /** Between two frames, in durations of the last. */
+  private static final int REST = 10;
+
+  private final Supplier<ClusterReader> readers;
+  private final Trust trust;
+  private final Set<Onlooker> onlookers = ConcurrentHashMap.newKeySet();
+
+  /** One reads while the other writes. */
+  private final ScheduledThreadPoolExecutor threads =
+      new ScheduledThreadPoolExecutor(2, StatusPage.threads("baton-ui-feed"));
+
+  private boolean running;
+
+  LiveFeed(Supplier<ClusterReader> readers, Trust trust) {
+    this.readers = readers;
+    this.trust = trust;
+    threads.setKeepAliveTime(1, TimeUnit.MINUTES);
+    threads.allowCoreThreadTimeOut(true);
+    threads.setRejectedExecutionHandler(new ThreadPoolExecutor.DiscardPolicy());
+  }
+
+  /** The stream for the holder of that pass, which it closes at its end. */
+  Reply stream(Pass pass) {
+    return Reply.stream("text/event-stream", outlet -> join(pass, outlet))
+        .with("x-accel-buffering", "no");
+  }
+
+  private synchronized void join(Pass pass, Outlet outlet) {
+    Onlooker onlooker = new Onlooker(pass, outlet, threads);
+    onlookers.add(onlooker);
+    outlet.whenEnded(
+        () -> {
+          onlookers.remove(onlooker);
+          pass.close();
+        });
+    if (!running) {
+      running = true;
+      threads.execute(() -> tick(null));
+    }
+  }
+
+  private synchronized boolean goesOn() {
+    running = !onlookers.isEmpty();
+    return running;
+  }
+
+  private void tick(@Nullable ClusterReader earlier) {
+    if (!goesOn()) {
+      return;
+    }
+    long began = System.nanoTime();
+    ClusterReader reader = show(earlier);
+    long rest = REST * TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - began);
+    long pause = Math.max(SHORTEST_PAUSE_MILLIS, Math.min(LONGEST_PAUSE_MILLIS, rest));
+    var unused = threads.schedule(() -> tick(reader), pause, TimeUnit.MILLISECONDS);
+  }
+
+  /** Returns the reader of the next frame. Pages say by themselves that frames have stopped. */
+  private @Nullable ClusterReader show(@Nullable ClusterReader earlier) {
+    try {
+      ClusterReader reader = earlier == null ? readers.get() : earlier;
+      Frame frame = reader.next();
+      onlookers.forEach(onlooker -> onlooker.show(frame, trust.credentials().isSecure()));
+      return reader;
+    } catch (StatusRuntimeException startingOrBusy) {
+      return earlier;
+    } catch (RuntimeException e) {
+      // The schedule would end with it, and no page be served again.
+      LOG.warn("the status page can't be made", e);
+      return null;
+    }
+  }
+
+  @Override
+  public void close() {
+    threads.shutdownNow();
+  }
+}

@@ -1,0 +1,77 @@
+package io.baton.coordinator.ui;
+
+import com.google.protobuf.InvalidProtocolBufferException;
+import com.google.protobuf.Message;
+import com.google.protobuf.util.JsonFormat;
+import io.baton.coordinator.rpc.InProcessApi;
+import io.baton.coordinator.rpc.InProcessApi.Visitor;
+import io.baton.http.Reply;
+import io.baton.http.Request;
+import io.baton.proto.v1.AdminServiceGrpc;
+import io.grpc.MethodDescriptor;
+import java.util.Objects;
+import java.util.function.Function;
+
+/**
+ * The calls of the API that the page makes, each a POST of proto3's JSON. Thread-safe; blocks.
+ *
+ * <p>No form of another site can send that type, and no script without leave, which is never given.
+ */
+final class PageCalls {
+  private final InProcessApi api;
+  private final LeaderRelay leader;
+
+  PageCalls(InProcessApi api, LeaderRelay leader) {
+    this.api = api;
+    this.leader = leader;
+  }
+
+  Reply answer(String name, Request request, Visitor visitor) {
+    if (!request.method().equals("POST")) {
+      return Refusals.only("POST");
+    }
+    if (!request.header("content-type").matches("application/json *(;.*)?")) {
+      return Refusals.of(415, "this takes application/json");
+    }
+    return switch (name) {
+      case "ListMembers" -> read(AdminServiceGrpc.getListMembersMethod(), request, visitor);
+      case "ListLeases" -> read(AdminServiceGrpc.getListLeasesMethod(), request, visitor);
+      case "ListEvents" -> read(AdminServiceGrpc.getListEventsMethod(), request, visitor);
+      case "Explain" -> read(AdminServiceGrpc.getExplainMethod(), request, visitor);
+      case "Switchover" -> change(AdminServiceGrpc.getSwitchoverMethod(), request, visitor);
+      case "Drain" -> change(AdminServiceGrpc.getDrainMethod(), request, visitor);
+      default -> Refusals.of(404, "the page makes no such call");
+    };
+  }
+
+  private <Q extends Message, A extends Message> Reply read(
+      MethodDescriptor<Q, A> method, Request request, Visitor visitor) {
+    return inJson(method, request, asked -> Patience.await(api.call(visitor, method, asked)));
+  }
+
+  /** The API's port may serve who proves no name; the page changes nothing for these. */
+  private <Q extends Message, A extends Message> Reply change(
+      MethodDescriptor<Q, A> method, Request request, Visitor visitor) {
+    if (!request.tls() || (request.provenName().isEmpty() && visitor.authorization().isEmpty())) {
+      return Refusals.of(
+          403, "the page is read-only but for who signs in over TLS, by a token or a certificate");
+    }
+    return inJson(method, request, asked -> leader.change(visitor, method, asked));
+  }
+
+  @SuppressWarnings("unchecked") // a message's builder builds its own type
+  private static <Q extends Message, A extends Message> Reply inJson(
+      MethodDescriptor<Q, A> method, Request request, Function<Q, A> call) {
+    Q empty =
+        ((MethodDescriptor.PrototypeMarshaller<Q>) method.getRequestMarshaller())
+            .getMessagePrototype();
+    Message.Builder asked = Objects.requireNonNull(empty).newBuilderForType();
+    try {
+      JsonFormat.parser().merge(request.body(), asked);
+      A answer = call.apply((Q) asked.build());
+      return Reply.json(200, JsonFormat.printer().omittingInsignificantWhitespace().print(answer));
+    } catch (InvalidProtocolBufferException e) {
+      return Refusals.of(400, String.valueOf(e.getMessage()));
+    }
+  }
+}

@@ -1,0 +1,139 @@
+package io.baton.coordinator.ui;
+
+import com.google.gson.Gson;
+import io.baton.coordinator.state.Cause;
+import io.baton.proto.v1.Event;
+import io.baton.proto.v1.GetStatusResponse;
+import io.baton.proto.v1.Group;
+import io.baton.proto.v1.Handover;
+import io.baton.proto.v1.HelloResponse;
+import io.baton.proto.v1.Lease;
+import io.baton.proto.v1.ListCoordinatorsResponse;
+import io.baton.proto.v1.Member;
+import io.baton.proto.v1.Presence;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** What the stream says of the cluster, of a group and of a handover; each a line. Pure. */
+final class PageJson {
+  /** Members that a group's row names; the page asks for the others when it shows the group. */
+  private static final int NAMED = 8;
+
+  private static final Gson GSON = new Gson();
+  private static final Set<String> FAILOVERS =
+      Arrays.stream(Cause.values())
+          .filter(Cause::isFailover)
+          .map(cause -> "CAUSE_" + cause.name())
+          .collect(Collectors.toUnmodifiableSet());
+
+  private PageJson() {}
+
+  /** Without times that run, so that it stays the same while nothing happens. */
+  static String row(Group group, List<Member> members, long atMillis) {
+    Map<String, List<Lease>> leases =
+        group.getLeasesList().stream().collect(Collectors.groupingBy(Lease::getMember));
+    List<Map<String, Object>> named =
+        members.stream()
+            .sorted(
+                Comparator.comparing((Member one) -> !leases.containsKey(one.getId()))
+                    .thenComparing(Member::getPresence))
+            .limit(NAMED)
+            .map(one -> member(one, leases.getOrDefault(one.getId(), List.of())))
+            .toList();
+    return GSON.toJson(
+        Map.of(
+            "name", group.getName(),
+            "mode", word(group.getSpec().getMode()).replace(' ', '-'),
+            "ttlMillis", group.getSpec().getTtlMillis(),
+            "deleting", group.getDeleting(),
+            "held", group.getLeasesCount(),
+            "wanted", GroupConcerns.wanted(group),
+            "present", group.getMembersPresent(),
+            "members", named,
+            "more", members.size() - named.size(),
+            "concerns", GroupConcerns.of(group, members, atMillis)));
+  }
+
+  private static Map<String, Object> member(Member member, List<Lease> leases) {
+    return Map.of(
+        "id", member.getId(),
+        "host", member.getSite().getHost(),
+        "state", leases.isEmpty() ? standing(member) : holding(leases),
+        "slots", leases.size(),
+        "epoch", leases.stream().mapToLong(Lease::getEpoch).max().orElse(0));
+  }
+
+  private static String holding(List<Lease> leases) {
+    if (leases.stream().allMatch(lease -> lease.getRevokedAtRevision() != 0)) {
+      return "stopping";
+    }
+    return leases.stream().anyMatch(Lease::getStarted) ? "active" : "starting";
+  }
+
+  private static String standing(Member member) {
+    if (member.getPresence() == Presence.PRESENCE_GONE) {
+      return "gone";
+    }
+    return member.getDrained() ? "drained" : word(member.getReadiness());
+  }
+
+  /** Of an event that ends a handover. */
+  static String handover(Event event) {
+    Handover handover = event.getHandover();
+    long detected = handover.getDetectedAtMillis();
+    return GSON.toJson(
+        Map.of(
+            "revision", event.getRevision(),
+            "group", event.getGroup(),
+            "slot", event.getSlot(),
+            "from", handover.getFrom(),
+            "to", event.getMember(),
+            "cause", word(handover.getCause()),
+            "failover", FAILOVERS.contains(handover.getCause().name()),
+            "beganMillis",
+                detected == 0 ? event.getAtMillis() : detected - handover.getSilentMillis(),
+            "atMillis", event.getAtMillis()));
+  }
+
+  static String cluster(
+      HelloResponse own,
+      GetStatusResponse status,
+      ListCoordinatorsResponse coordinators,
+      long atMillis) {
+    return GSON.toJson(
+        Map.of(
+            "name", own.getClusterName(),
+            "self", own.getCoordinatorId(),
+            "version", own.getVersion(),
+            "revision", own.getRevision(),
+            "atMillis", atMillis,
+            "leader", coordinators.getLeaderId(),
+            "term", coordinators.getTerm(),
+            "drainedHosts", List.copyOf(status.getDrainedHostsList()),
+            "coordinators",
+                coordinators.getCoordinatorsList().stream()
+                    .map(
+                        one ->
+                            Map.of(
+                                "id", one.getId(),
+                                "role", one.getRaftRole().toLowerCase(Locale.ROOT),
+                                "http", one.getHttpAddress()))
+                    .toList(),
+            "concerns", ClusterConcerns.of(status, coordinators)));
+  }
+
+  static String of(Object plain) {
+    return GSON.toJson(plain);
+  }
+
+  /** {@code CAUSE_SESSION_EXPIRED} is "session expired". */
+  private static String word(Enum<?> value) {
+    String name = value.name();
+    return name.substring(name.indexOf('_') + 1).replace('_', ' ').toLowerCase(Locale.ROOT);
+  }
+}

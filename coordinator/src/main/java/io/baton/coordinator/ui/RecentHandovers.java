@@ -1,0 +1,49 @@
+package io.baton.coordinator.ui;
+
+import io.baton.proto.v1.Event;
+import io.baton.proto.v1.ListEventsResponse;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/** The newest handovers: those that happen, and older ones a page at a time. One thread. */
+final class RecentHandovers {
+  static final int KEPT = 2_000;
+
+  /** Of history, a thousand events each. */
+  private static final int MOST_PAGES = 100;
+
+  private final SortedMap<Long, String> byRevision = new TreeMap<>();
+  private long nextOlder;
+  private int pages;
+
+  /** Of which none is known yet, up to that revision. */
+  RecentHandovers(long revision) {
+    nextOlder = revision;
+  }
+
+  void add(Event event) {
+    if (event.hasHandover()) {
+      byRevision.put(event.getRevision(), PageJson.handover(event));
+      if (byRevision.size() > KEPT) {
+        byRevision.remove(byRevision.firstKey());
+      }
+    }
+  }
+
+  void readOlder(LocalLists lists) {
+    if (!isRead()) {
+      ListEventsResponse page = lists.events(nextOlder, true);
+      page.getEventsList().forEach(this::add);
+      nextOlder = page.getNextRevision();
+      pages++;
+    }
+  }
+
+  boolean isRead() {
+    return nextOlder == 0 || pages == MOST_PAGES || byRevision.size() == KEPT;
+  }
+
+  SortedMap<Long, String> copy() {
+    return new TreeMap<>(byRevision);
+  }
+}

@@ -1,0 +1,66 @@
+package io.baton.coordinator.rpc;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.baton.coordinator.backup.LiveBackups;
+import io.baton.coordinator.security.ClientLimits;
+import io.baton.coordinator.security.Trust;
+import io.baton.coordinator.state.Command;
+import io.baton.coordinator.state.Outcome;
+import io.baton.coordinator.state.Request;
+import io.baton.tls.Audit;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+
+/** The real API with its gate, before a {@link FakeApi}: for the tests of other packages. */
+public final class FakeCoordinator implements CoreQueue, AutoCloseable {
+  public final FakeApi api = new FakeApi().founded();
+  public final List<String> audit = new CopyOnWriteArrayList<>();
+  public final ApiServer server;
+  private final ExecutorService core = Executors.newSingleThreadExecutor();
+
+  public FakeCoordinator(String id, Trust trust, ClientLimits limits) throws IOException {
+    server =
+        ApiServer.start(
+            new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
+            new Identity("prod", id, "1", 3_500),
+            new AccessGate(trust, limits, api.state::access, new Audit(audit::add)),
+            api,
+            this,
+            new FakeMembership(),
+            new LiveBackups("prod", api, this),
+            () -> 1,
+            state -> "",
+            List.of());
+    server.serving();
+    server.ready(true);
+  }
+
+  public void apply(Command command) {
+    assertThat(CompletableFuture.supplyAsync(() -> api.apply(Request.of(command)), core).join())
+        .isInstanceOf(Outcome.Applied.class);
+  }
+
+  @Override
+  public boolean offer(Runnable work) {
+    core.execute(work);
+    return true;
+  }
+
+  @Override
+  public void execute(Runnable work) {
+    core.execute(work);
+  }
+
+  @Override
+  public void close() {
+    server.close();
+    core.shutdown();
+  }
+}

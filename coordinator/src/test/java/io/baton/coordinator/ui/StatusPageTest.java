@@ -1,0 +1,300 @@
+package io.baton.coordinator.ui;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.baton.coordinator.rpc.FakeCoordinator;
+import io.baton.coordinator.security.ClientLimits;
+import io.baton.coordinator.security.TlsMode;
+import io.baton.coordinator.security.Trust;
+import io.baton.coordinator.service.LeaderHint;
+import io.baton.coordinator.service.Refusal;
+import io.baton.coordinator.state.AccessCommand;
+import io.baton.coordinator.state.Account;
+import io.baton.coordinator.state.Command;
+import io.baton.coordinator.state.GroupCommand;
+import io.baton.coordinator.state.GroupSpec;
+import io.baton.http.HttpPort;
+import io.baton.http.PageGuard;
+import io.baton.tls.Audit;
+import io.baton.tls.Credentials;
+import io.baton.tls.Dialer;
+import io.baton.tls.Keys;
+import io.baton.tls.Tokens;
+import io.baton.tls.authority.Authority;
+import io.grpc.ManagedChannel;
+import io.grpc.netty.shaded.io.grpc.netty.NettyChannelBuilder;
+import io.grpc.netty.shaded.io.netty.handler.ssl.JdkSslContext;
+import io.grpc.netty.shaded.io.netty.handler.ssl.SslContextBuilder;
+import io.grpc.netty.shaded.io.netty.handler.ssl.SslProvider;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStreamReader;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import javax.net.SocketFactory;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The page's port before the real API and its gate, with real certificates and accounts. */
+@Timeout(120)
+final class StatusPageTest {
+  private static final SocketFactory PLAIN = SocketFactory.getDefault();
+  private static final String JSON = "Content-Type: application/json\r\n";
+  private static final int STREAMS = 2;
+
+  private final Instant tomorrow = Instant.now().plus(Duration.ofDays(1));
+  private final Deque<AutoCloseable> opened = new ArrayDeque<>();
+  private final Path directory;
+  private final Authority authority;
+  private final Trust trust;
+  private final FakeCoordinator leader;
+  private int port;
+
+  StatusPageTest(@TempDir Path directory) throws Exception {
+    this.directory = directory;
+    authority = Authority.create(directory.resolve("ca"), tomorrow);
+    trust = new Trust(issued("coordinator-n1"), TlsMode.REQUIRE, List.of("coordinator-*"));
+    leader = secured("n1");
+    serve(leader, trust);
+  }
+
+  @AfterEach
+  void stop() throws Exception {
+    for (AutoCloseable one : opened) {
+      one.close();
+    }
+  }
+
+  @Test
+  void filesAreForAnybodyAndNothingElseOfTheJarIs() throws IOException {
+    assertThat(get(PLAIN, "/ui")).contains(" 302 ", "location: ui/");
+    assertThat(get(PLAIN, "/ui/")).contains(" 200 ", "text/html", "default-src 'none'", "main.js");
+    assertThat(get(PLAIN, "/ui/main.js")).contains(" 200 ", "text/javascript");
+    for (String path : List.of("../version.properties", "Frame.class", "%2e%2e/ui/main.js", "no.js")) {
+      assertThat(get(PLAIN, "/ui/" + path)).as(path).contains(" 404 ");
+    }
+  }
+
+  @Test
+  void onlyViewersAndAboveSeeAnything() throws Exception {
+    SocketFactory agent = tls("web-1");
+    assertThat(get(PLAIN, "/ui/api/stream")).contains(" 401 ");
+    assertThat(get(agent, "/ui/api/stream")).contains(" 403 ", "this takes viewer");
+    assertThat(post(agent, "ListMembers", JSON, "{}")).contains(" 403 ");
+    assertThat(post(PLAIN, "ListEvents", JSON + token("viewer"), "{}")).contains(" 401 ");
+    assertThat(post(tls(), "ListEvents", JSON + token("nobody"), "{}")).contains(" 401 ");
+    assertThat(post(tls(), "ListEvents", JSON + token("viewer"), "{}"))
+        .contains(" 200 ", "GROUP_CREATED");
+    assertThat(leader.audit).anyMatch(line -> line.startsWith("refused who=\"web-1 (certificate)\" from=127.0.0.1"));
+  }
+
+  @Test
+  void theStreamFollowsGroupsAndEndsWithItsAccount() throws Exception {
+    BufferedReader stream = send(tls(), "GET /ui/api/stream", token("viewer"), "");
+    assertThat(next(stream, "groups")).contains("\"name\":\"web\"", "no member is present");
+    assertThat(next(stream, "tick")).contains("viewer (token)", "\"mayOperate\":false");
+
+    leader.apply(new GroupCommand.CreateGroup("db", GroupSpec.DEFAULT));
+    assertThat(next(stream, "groups")).contains("\"name\":\"db\"").doesNotContain("web");
+    leader.apply(new GroupCommand.DeleteGroup("db", 0));
+    assertThat(next(stream, "removed")).isEqualTo("data: [\"db\"]");
+
+    leader.apply(grant("viewer", Account.Role.NONE));
+    assertThat(next(stream, "refused")).contains("403", "has no role");
+    assertThat(all(stream)).isBlank();
+  }
+
+  @Test
+  void aStreamCountsAgainstTheLimitUntilItIsClosed() throws Exception {
+    for (int i = 0; i < STREAMS; i++) {
+      assertThat(next(send(tls(), "GET /ui/api/stream", token("operator"), ""), "tick"))
+          .contains("\"mayOperate\":true");
+    }
+    AutoCloseable last = opened.getFirst();
+    assertThat(drain(tls(), token("operator"))).contains(" 429 ", "limits.streams");
+
+    last.close();
+    await()
+        .atMost(Duration.ofMinutes(1))
+        .until(() -> drain(tls(), token("operator")).contains(" 200 "));
+  }
+
+  @Test
+  void aChangeTakesAnOperatorAndIsSigned() throws Exception {
+    SocketFactory operator = tls("operator");
+    assertThat(drain(tls(), "")).contains(" 403 ", "read-only");
+    assertThat(drain(PLAIN, token("operator"))).contains(" 403 ", "read-only");
+    assertThat(drain(tls(), token("viewer"))).contains(" 403 ", "this takes operator");
+    assertThat(drain(operator, "Origin: https://other.example\r\n")).contains(" 403 ", "other site");
+    assertThat(post(operator, "Drain", "Content-Type: text/plain\r\n", order())).contains(" 415 ");
+    assertThat(get(operator, "/ui/api/Drain")).contains(" 405 ");
+    assertThat(post(operator, "DeleteGroup", JSON, "{}")).contains(" 404 ");
+    assertThat(post(operator, "Drain", JSON, "[".repeat(10_000))).contains(" 400 ");
+    assertThat(post(operator, "Switchover", JSON, "{}")).contains(" 400 ", "group: ");
+    assertThat(leader.api.submitted).isEmpty();
+
+    assertThat(drain(operator, "")).contains(" 200 ", "revision");
+    assertThat(actors()).containsExactly("operator (certificate) as page");
+  }
+
+  @Test
+  void withoutTlsEverybodyLooksAndNobodyChanges() throws Exception {
+    FakeCoordinator open = closing(new FakeCoordinator("n1", Trust.NONE, ClientLimits.DEFAULT));
+    serve(open, Trust.NONE);
+
+    assertThat(next(send(PLAIN, "GET /ui/api/stream", "", ""), "tick"))
+        .contains("\"mayOperate\":false", "\"tls\":false");
+    assertThat(drain(PLAIN, "")).contains(" 403 ", "read-only");
+    assertThat(drain(PLAIN, token("operator"))).contains(" 403 ", "read-only");
+    assertThat(open.api.submitted).isEmpty();
+  }
+
+  @Test
+  void aFollowerTakesChangesToTheLeaderAndLendsItsNameToNobodyElse() throws Exception {
+    FakeCoordinator follower = secured("n2");
+    follower.api.hint = new LeaderHint(1, "n1", "127.0.0.1:" + leader.server.port());
+    follower.api.refusal = new Refusal.NotLeader(follower.api.hint);
+    serve(follower, trust);
+    SocketFactory operator = tls("operator");
+
+    assertThat(drain(tls("viewer"), "")).contains(" 403 ");
+    assertThat(drain(operator, "")).contains(" 200 ");
+    assertThat(drain(tls(), token("operator"))).contains(" 200 ");
+
+    leader.apply(grant("operator", Account.Role.VIEWER));
+    assertThat(drain(tls(), token("operator"))).as("the leader judges").contains(" 403 ");
+    assertThat(drain(operator, "")).contains(" 503 ", "is behind");
+    assertThat(actors())
+        .containsExactly(
+            "coordinator-n1 (certificate) as operator (certificate) as page",
+            "operator (token) as page");
+  }
+
+  // ------------------------------------------------------------------ the coordinators
+
+  private FakeCoordinator secured(String id) throws IOException {
+    FakeCoordinator coordinator =
+        closing(new FakeCoordinator(id, trust, new ClientLimits(100, STREAMS, 1_000, 9, 9, 9)));
+    List.of(
+            grant("operator", Account.Role.OPERATOR),
+            grant("viewer", Account.Role.VIEWER),
+            new AccessCommand.GrantAccess(
+                new Account("web-*", Account.Role.AGENT, List.of("web"), "", "")),
+            new AccessCommand.EnforceAccess(true),
+            new GroupCommand.CreateGroup("web", GroupSpec.DEFAULT))
+        .forEach(coordinator::apply);
+    return coordinator;
+  }
+
+  private static Command grant(String name, Account.Role role) {
+    return new AccessCommand.GrantAccess(new Account(name, role, List.of(), "", Tokens.hash(name)));
+  }
+
+  /** Requests go to its page from now on. */
+  private void serve(FakeCoordinator coordinator, Trust its) throws IOException {
+    ManagedChannel toLeader =
+        new Dialer(its.outward())
+            .open(NettyChannelBuilder.forAddress("127.0.0.1", leader.server.port()));
+    opened.push(toLeader::shutdownNow);
+    HttpPort http =
+        closing(
+            new HttpPort(
+                new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
+                Duration.ofMinutes(1),
+                new PageGuard(its.credentials(), (name, page) -> true, new Audit(line -> {})),
+                (method, uri) -> new HttpPort.Answer(404, "")));
+    http.route(
+        "/ui",
+        closing(new StatusPage(coordinator.server.inProcess(), (id, at) -> toLeader, its, List.of())));
+    port = http.number();
+  }
+
+  private List<String> actors() {
+    return leader.api.submitted.stream().map(request -> request.actor().name()).toList();
+  }
+
+  private Credentials issued(String name) throws Exception {
+    authority.issue(name, List.of("127.0.0.1"), tomorrow, directory.resolve(name));
+    return Credentials.in(directory.resolve(name));
+  }
+
+  private <T extends AutoCloseable> T closing(T one) {
+    opened.push(one);
+    return one;
+  }
+
+  // ------------------------------------------------------------------ the visitors
+
+  private SocketFactory tls(String... certified) throws Exception {
+    SslContextBuilder builder =
+        SslContextBuilder.forClient()
+            .sslProvider(SslProvider.JDK)
+            .trustManager(trust.credentials().keys().trust());
+    for (String name : certified) {
+      Keys keys = issued(name).keys();
+      builder.keyManager(keys.key().orElseThrow(), keys.chain());
+    }
+    return ((JdkSslContext) builder.build()).context().getSocketFactory();
+  }
+
+  private static String token(String secret) {
+    return "Authorization: Bearer " + secret + "\r\n";
+  }
+
+  private static String order() {
+    String id = UUID.randomUUID().toString();
+    return "{\"id\":{\"client\":\"%s\",\"sequence\":1},\"actor\":{\"name\":\"page\"},\"host\":\"%s\"}"
+        .formatted(id, id);
+  }
+
+  private String drain(SocketFactory visitor, String headers) throws IOException {
+    return post(visitor, "Drain", JSON + headers, order());
+  }
+
+  private String get(SocketFactory visitor, String path) throws IOException {
+    return all(send(visitor, "GET " + path, "", ""));
+  }
+
+  private String post(SocketFactory visitor, String call, String headers, String body)
+      throws IOException {
+    return all(send(visitor, "POST /ui/api/" + call, headers, body));
+  }
+
+  private BufferedReader send(SocketFactory visitor, String what, String headers, String body)
+      throws IOException {
+    Socket socket = closing(visitor.createSocket("127.0.0.1", port));
+    socket.setSoTimeout(60_000);
+    String request =
+        "%s HTTP/1.1\r\nHost: 127.0.0.1\r\n%sContent-Length: %d\r\n\r\n%s"
+            .formatted(what, headers, body.length(), body);
+    socket.getOutputStream().write(request.getBytes(StandardCharsets.UTF_8));
+    return new BufferedReader(
+        new InputStreamReader(socket.getInputStream(), StandardCharsets.UTF_8));
+  }
+
+  /** Of a stream no more than its beginning, so that one which should not be there fails a test. */
+  private static String all(BufferedReader answer) {
+    return answer.lines().takeWhile(line -> !line.startsWith("event: ")).collect(Collectors.joining("\n"));
+  }
+
+  /** The data of the next event of that name. */
+  private static String next(BufferedReader stream, String name) throws IOException {
+    for (int lines = 0; !("event: " + name).equals(stream.readLine()); lines++) {
+      assertThat(lines).as("lines without an event " + name).isLessThan(100);
+    }
+    return stream.readLine();
+  }
+}

@@ -1,0 +1,4 @@
+@NullMarked
+package io.baton.coordinator.ui;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,134 @@
+// Real coordinators and members on this machine's loopback interface, and the command to steer them.
+
+import { execFile, spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { mkdtempSync, openSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { createServer } from 'node:net';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { setTimeout as pause } from 'node:timers/promises';
+import { promisify } from 'node:util';
+
+export const PATIENCE_MILLIS = 90_000;
+
+const { BATON_COMMAND, BATON_JAVA, BATON_CLASSPATH } = process.env;
+
+/** The first truthy answer; what is thrown counts as not yet. */
+export async function until(what, look) {
+  const deadline = Date.now() + PATIENCE_MILLIS;
+  for (let cause; ; await pause(100)) {
+    try {
+      const found = await look();
+      if (found) return found;
+    } catch (failure) {
+      cause = failure;
+    }
+    if (Date.now() > deadline) throw new Error(`waited in vain until ${what}`, { cause });
+  }
+}
+
+/** Below those that the system hands out by itself. */
+async function freePorts(count) {
+  const ports = new Set();
+  while (ports.size < count) {
+    const port = 20_000 + Math.floor(Math.random() * 12_000);
+    const server = createServer().listen(port, '127.0.0.1');
+    if (await once(server, 'listening').then(() => true, () => false)) {
+      ports.add(port);
+      await once(server.close(), 'close');
+    }
+  }
+  return [...ports];
+}
+
+export class Cluster {
+  directory = mkdtempSync(join(tmpdir(), 'baton-browser-'));
+  #processes = new Map();
+  #ports = new Map();
+  #tls = false;
+
+  /** With TLS, whoever steers it is "admin", and members share the certificate "member". */
+  async start({ name, size, tls }) {
+    process.on('exit', () => this.stop());
+    ['SIGINT', 'SIGTERM'].forEach((signal) => process.on(signal, () => process.exit(1)));
+    this.#tls = tls;
+    const ports = await freePorts(3 * size);
+    for (let n = 1; n <= size; n++) this.#ports.set(`n${n}`, ports.splice(0, 3));
+    const lines = [...this.#ports].map(([id, [api, http, raft]]) =>
+      `  - {id: ${id}, api: "127.0.0.1:${api}", http: "127.0.0.1:${http}", raft: "127.0.0.1:${raft}"}`);
+    // Patient, so that a busy machine elects nobody anew.
+    lines.push('timing: {election-timeout: 1s..2s}');
+    if (tls) {
+      await this.baton('certs', 'init');
+      await this.baton('certs', 'issue', 'coordinator-all', '--host', '127.0.0.1');
+      for (const who of ['admin', 'member']) await this.baton('certs', 'issue', who);
+      const files = this.path('coordinator-all');
+      lines.push(`tls: {ca: ${files}/ca.crt, cert: ${files}/tls.crt, key: ${files}/tls.key}`);
+    }
+    writeFileSync(this.path('baton.yaml'), [`cluster: ${name}`, 'coordinators:', ...lines, ''].join('\n'));
+    this.ids.forEach((id) => this.startCoordinator(id));
+    await Promise.all([...this.#ports].map(([id, [, http]]) =>
+      until(`${id} is ready`, async () => (await fetch(`http://127.0.0.1:${http}/ready`)).ok)));
+  }
+
+  get ids() {
+    return [...this.#ports.keys()];
+  }
+
+  path = (name) => join(this.directory, name);
+
+  origin = (id) => `${this.#tls ? 'https' : 'http'}://127.0.0.1:${this.#ports.get(id)[1]}`;
+
+  #endpoints = () => [...this.#ports.values()].map(([api]) => `127.0.0.1:${api}`).join(',');
+
+  #as = (who) => ({ ...process.env, BATON_ENDPOINTS: this.#endpoints(), BATON_CREDENTIALS: this.#tls ? this.path(who) : '' });
+
+  #run(name, command, args, env) {
+    const log = openSync(this.path(`${name}.log`), 'a');
+    const child = spawn(command, args, { cwd: this.directory, env, stdio: ['pipe', log, log] });
+    this.#processes.set(name, child);
+    return child;
+  }
+
+  startCoordinator(id) {
+    const args = ['server', '--config', 'baton.yaml', `--node.data-dir=${this.path(id)}`];
+    this.#run(id, BATON_COMMAND, args, { ...process.env, BATON_NODE_ID: id });
+  }
+
+  /** Returns what takes the orders that HostMain describes. */
+  startHost(name, host, zone) {
+    const args = ['-XX:TieredStopAtLevel=1', '-XX:+UseSerialGC', '-cp', BATON_CLASSPATH, 'io.baton.jepsen.browser.HostMain'];
+    const { stdin } = this.#run(name, BATON_JAVA, [...args, this.#endpoints(), host, zone], this.#as('member'));
+    return (...words) => stdin.write(`${words.join('\t')}\n`);
+  }
+
+  kill(name) {
+    this.#processes.get(name).kill('SIGKILL');
+  }
+
+  async baton(...args) {
+    const [env, patience] = args[0] === 'certs' ? [process.env, []] : [this.#as('admin'), ['--timeout', `${PATIENCE_MILLIS}ms`]];
+    return (await promisify(execFile)(BATON_COMMAND, [...args, ...patience], { cwd: this.directory, env, maxBuffer: 1 << 28 })).stdout;
+  }
+
+  json = async (...args) => JSON.parse(await this.baton(...args, '-o', 'json=v2'));
+
+  leader = async () => JSON.parse(await this.baton('status', '-o', 'json')).leaderId;
+
+  /** Each as a document of a file for "baton apply". */
+  async apply(groups) {
+    writeFileSync(this.path('groups.yaml'), groups.map((group) => JSON.stringify(group)).join('\n---\n'));
+    await this.baton('apply', '-f', 'groups.yaml');
+  }
+
+  /** Makes an account, and returns its token. */
+  async token(name, role, ...more) {
+    await this.baton('access', 'grant', name, role, ...more, '--token', `${name}.token`);
+    return readFileSync(this.path(`${name}.token`), 'utf8').trim();
+  }
+
+  stop() {
+    this.#processes.forEach((child) => child.kill('SIGKILL'));
+    rmSync(this.directory, { recursive: true, force: true, maxRetries: 10 });
+  }
+}
