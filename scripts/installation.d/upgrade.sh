@@ -57,9 +57,11 @@ files_of() {
 
 # replace_all FILE: one at a time, the leader last.
 replace_all() {
-  local node before wanted
+  local node before wanted order
   wanted=$(dpkg-deb -f "$1" Version)
-  for node in $(ask 'sort_by(.raftRole == "LEADER")[].id' coordinator list); do
+  order=$(ask 'sort_by(.raftRole == "LEADER")[].id' coordinator list)
+  (($(wc -w <<<"$order") == 3)) || fail "the coordinators are not three: $order"
+  for node in $order; do
     copy_to "$node" "$1"
     before=$(files_of "$node" baton-server)
     type_in "$node" upgrading "Installing another version"
