@@ -9,7 +9,9 @@ import java.net.ServerSocket;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 
-/** A service with a Micrometer of its own, which serves for its registry and for the agent's page. */
+/**
+ * A service with a Micrometer of its own, which serves for its registry and for the agent's page.
+ */
 public final class Service {
   private Service() {}
 
@@ -20,7 +22,12 @@ public final class Service {
     }
     // It never says that it is ready, so it takes no lease from the member.
     try (Agent agent =
-            Agent.builder().endpoints(args[0]).group(args[1]).member("measured").http(http).start();
+            Agent.builder()
+                .endpoints(args[0])
+                .group(args[1])
+                .member("measured")
+                .http(http)
+                .start();
         InputStream page = URI.create("http://" + http + "/metrics").toURL().openStream()) {
       SimpleMeterRegistry registry = new SimpleMeterRegistry();
       new AgentMetrics(agent).bindTo(registry);

@@ -177,7 +177,8 @@ final class Server {
                         backups,
                         System::currentTimeMillis,
                         Server::hash,
-                        List.of(peerService, doctor, new LoggingEndpoint(own.id(), gate, levels)))));
+                        List.of(
+                            peerService, doctor, new LoggingEndpoint(own.id(), gate, levels)))));
 
     ops.route(
         "/ui",

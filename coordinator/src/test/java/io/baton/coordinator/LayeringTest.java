@@ -70,7 +70,9 @@ class LayeringTest {
   /** An adapter may know the service, the state and the named helpers; nothing else of ours. */
   private static ArchRule adapter(String name, String... helpers) {
     String[] forbidden =
-        Stream.of("rpc", "ops", "ui", "metrics", "raft", "storage", "config", "codec", "disk", "backup")
+        Stream.of(
+                "rpc", "ops", "ui", "metrics", "raft", "storage", "config", "codec", "disk",
+                "backup")
             .filter(other -> !other.equals(name))
             .filter(other -> !List.of(helpers).contains(other))
             .map(other -> ROOT + "." + other + "..")

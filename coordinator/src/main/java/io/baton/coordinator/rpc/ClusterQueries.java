@@ -103,7 +103,9 @@ final class ClusterQueries {
     if (request.getWithStateHash()) {
       status.setStateHash(stateHash.apply(state));
     }
-    addGroups(view, status);
+    if (!request.getWithoutGroups()) {
+      addGroups(view, status);
+    }
     return status.build();
   }
 

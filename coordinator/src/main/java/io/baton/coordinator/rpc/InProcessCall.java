@@ -27,9 +27,13 @@ final class InProcessCall<Q, A> extends ServerCall<Q, A> {
   /** Does what gRPC would: hands the request on, and tells the handler when the call is over. */
   CompletableFuture<A> start(ServerCallHandler<Q, A> handler, Metadata headers, Q request) {
     Listener<Q> listener = handler.startCall(this, headers);
-    if (!answer.isDone()) {
-      listener.onMessage(request);
-      listener.onHalfClose();
+    try {
+      if (!answer.isDone()) {
+        listener.onMessage(request);
+        listener.onHalfClose();
+      }
+    } catch (RuntimeException e) {
+      close(Status.fromThrowable(e), new Metadata());
     }
     return answer.whenComplete((message, failure) -> listener.onComplete());
   }

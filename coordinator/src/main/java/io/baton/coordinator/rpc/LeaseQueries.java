@@ -34,11 +34,8 @@ final class LeaseQueries {
     StateCodec codec = new StateCodec(view, safeTtlMillis);
     ListLeasesResponse.Builder page =
         ListLeasesResponse.newBuilder().setRevision(view.state().revision());
-    for (Group group : view.state().groups().tailMap(afterGroup).values()) {
+    for (Group group : GroupRange.of(view, only, afterGroup)) {
       String name = group.info().name();
-      if (!only.isEmpty() && !only.equals(name)) {
-        continue;
-      }
       int fromSlot = name.equals(afterGroup) ? afterSlot + 1 : 0;
       for (Slot slot : group.slots().tailMap(fromSlot).values()) {
         Lease lease = slot.lease();

@@ -34,11 +34,8 @@ final class MemberQueries {
     StateCodec codec = new StateCodec(view, safeTtlMillis);
     ListMembersResponse.Builder page =
         ListMembersResponse.newBuilder().setRevision(view.state().revision());
-    for (Group group : view.state().groups().tailMap(after.fromGroup()).values()) {
+    for (Group group : GroupRange.of(view, only, after.fromGroup())) {
       String name = group.info().name();
-      if (!only.isEmpty() && !only.equals(name)) {
-        continue;
-      }
       Function<Member, io.baton.proto.v1.Member> encoded = codec.members(group);
       String afterId = name.equals(after.group()) ? after.key() : "";
       for (Member member : membersAfter(group, afterId, limit + 1)) {

@@ -12,19 +12,28 @@ public final class RocksFigures {
   /** Of the live database. On the core thread, which may replace it. */
   public static StoreFigures of(RocksStore store) {
     RocksDB db = store.history().db.db;
+    return new StoreFigures(
+        store.newest().map(Snapshots.Position::index).orElse(-1L),
+        told(() -> db.getAggregatedLongProperty("rocksdb.live-sst-files-size")),
+        told(() -> db.getAggregatedLongProperty("rocksdb.cur-size-all-mem-tables")),
+        // The column families share one cache.
+        told(() -> db.getLongProperty("rocksdb.block-cache-usage")),
+        told(() -> db.getAggregatedLongProperty("rocksdb.estimate-pending-compaction-bytes")),
+        told(() -> db.getAggregatedLongProperty("rocksdb.estimate-num-keys")),
+        told(() -> db.getLongProperty("rocksdb.is-write-stopped")) > 0
+            || told(() -> db.getLongProperty("rocksdb.actual-delayed-write-rate")) > 0);
+  }
+
+  private interface Property {
+    long read() throws RocksDBException;
+  }
+
+  /** -1 where RocksDB does not tell it: a scrape must not end a coordinator. */
+  private static long told(Property property) {
     try {
-      return new StoreFigures(
-          store.newest().map(Snapshots.Position::index).orElse(-1L),
-          db.getAggregatedLongProperty("rocksdb.live-sst-files-size"),
-          db.getAggregatedLongProperty("rocksdb.cur-size-all-mem-tables"),
-          // The column families share one cache.
-          db.getLongProperty("rocksdb.block-cache-usage"),
-          db.getAggregatedLongProperty("rocksdb.estimate-pending-compaction-bytes"),
-          db.getAggregatedLongProperty("rocksdb.estimate-num-keys"),
-          db.getLongProperty("rocksdb.is-write-stopped") != 0
-              || db.getLongProperty("rocksdb.actual-delayed-write-rate") != 0);
-    } catch (RocksDBException e) {
-      throw store.failed("RocksDB can't tell its figures", e);
+      return property.read();
+    } catch (RocksDBException untold) {
+      return -1;
     }
   }
 }

@@ -358,7 +358,7 @@ public final class RocksStore implements Store, Snapshots, AutoCloseable {
     return open;
   }
 
-  IllegalStateException failed(String what, Exception e) {
+  private IllegalStateException failed(String what, Exception e) {
     return faults.fatal("storage: " + what, e);
   }
 }

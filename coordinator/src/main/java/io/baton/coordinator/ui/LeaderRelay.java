@@ -43,9 +43,10 @@ final class LeaderRelay {
    * A visitor's change. A token goes along, and the leader judges it. A certificate can't: then
    * this coordinator judges, by accounts as new as the leader's, and orders in its own name.
    */
-  <Q, A> A change(Visitor visitor, MethodDescriptor<Q, A> method, Q request) {
+  <Q, A> A change(Visitor visitor, MethodDescriptor<Q, A> method, Q request, long arrivedNanos) {
     Optional<Channel> other = otherLeader(hello());
     if (other.isEmpty()) {
+      Patience.requireFresh(arrivedNanos);
       return Patience.await(api.call(visitor, method, request));
     }
     Channel leader = other.get();
@@ -55,10 +56,12 @@ final class LeaderRelay {
       token.put(Dialer.AUTHORIZATION, visitor.authorization());
       Channel asVisitor =
           ClientInterceptors.intercept(leader, MetadataUtils.newAttachHeadersInterceptor(token));
+      Patience.requireFresh(arrivedNanos);
       return ask(asVisitor, method, request, Patience.MILLIS);
     }
     catchUpWith(leader);
     Q signed = Patience.await(api.admit(visitor, method, request));
+    Patience.requireFresh(arrivedNanos);
     return ask(leader, method, signed, Patience.MILLIS);
   }
 

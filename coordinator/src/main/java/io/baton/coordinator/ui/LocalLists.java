@@ -33,11 +33,9 @@ final class LocalLists {
 
   /** Of the cluster itself only. */
   GetStatusResponse status() {
-    GetStatusRequest request = GetStatusRequest.newBuilder().setLocal(true).build();
-    return ask(AdminServiceGrpc.getGetStatusMethod(), request).toBuilder()
-        .clearGroups()
-        .clearMembers()
-        .build();
+    GetStatusRequest request =
+        GetStatusRequest.newBuilder().setLocal(true).setWithoutGroups(true).build();
+    return ask(AdminServiceGrpc.getGetStatusMethod(), request);
   }
 
   Group group(String name) {

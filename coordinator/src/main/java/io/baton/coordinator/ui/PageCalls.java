@@ -26,7 +26,7 @@ final class PageCalls {
     this.leader = leader;
   }
 
-  Reply answer(String name, Request request, Visitor visitor) {
+  Reply answer(String name, Request request, Visitor visitor, long arrivedNanos) {
     if (!request.method().equals("POST")) {
       return Refusals.only("POST");
     }
@@ -38,8 +38,9 @@ final class PageCalls {
       case "ListLeases" -> read(AdminServiceGrpc.getListLeasesMethod(), request, visitor);
       case "ListEvents" -> read(AdminServiceGrpc.getListEventsMethod(), request, visitor);
       case "Explain" -> read(AdminServiceGrpc.getExplainMethod(), request, visitor);
-      case "Switchover" -> change(AdminServiceGrpc.getSwitchoverMethod(), request, visitor);
-      case "Drain" -> change(AdminServiceGrpc.getDrainMethod(), request, visitor);
+      case "Switchover" ->
+          change(AdminServiceGrpc.getSwitchoverMethod(), request, visitor, arrivedNanos);
+      case "Drain" -> change(AdminServiceGrpc.getDrainMethod(), request, visitor, arrivedNanos);
       default -> Refusals.of(404, "the page makes no such call");
     };
   }
@@ -51,12 +52,12 @@ final class PageCalls {
 
   /** The API's port may serve who proves no name; the page changes nothing for these. */
   private <Q extends Message, A extends Message> Reply change(
-      MethodDescriptor<Q, A> method, Request request, Visitor visitor) {
+      MethodDescriptor<Q, A> method, Request request, Visitor visitor, long arrivedNanos) {
     if (!request.tls() || (request.provenName().isEmpty() && visitor.authorization().isEmpty())) {
       return Refusals.of(
           403, "the page is read-only but for who signs in over TLS, by a token or a certificate");
     }
-    return inJson(method, request, asked -> leader.change(visitor, method, asked));
+    return inJson(method, request, asked -> leader.change(visitor, method, asked, arrivedNanos));
   }
 
   @SuppressWarnings("unchecked") // a message's builder builds its own type

@@ -30,6 +30,15 @@ final class Patience {
     }
   }
 
+  /** Throws for a request that arrived so long ago that its visitor may have given it up. */
+  static void requireFresh(long arrivedNanos) {
+    if (System.nanoTime() - arrivedNanos > TimeUnit.MILLISECONDS.toNanos(MILLIS)) {
+      throw Status.UNAVAILABLE
+          .withDescription("it had to wait too long; nothing was done: try again")
+          .asRuntimeException();
+    }
+  }
+
   /** Lets a moment pass. */
   static void pause(long millis) {
     try {

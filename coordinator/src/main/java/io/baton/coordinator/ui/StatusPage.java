@@ -71,15 +71,17 @@ public final class StatusPage implements Route, AutoCloseable {
 
   @Override
   public CompletionStage<Reply> answer(Request request) {
+    long arrivedNanos = System.nanoTime();
     try {
-      return CompletableFuture.supplyAsync(() -> BrowserRules.confine(serve(request)), workers);
+      return CompletableFuture.supplyAsync(
+          () -> BrowserRules.confine(serve(request, arrivedNanos)), workers);
     } catch (RejectedExecutionException full) {
       return CompletableFuture.completedFuture(
           Refusals.of(503, "too much is waiting; nothing was done: try again"));
     }
   }
 
-  private Reply serve(Request request) {
+  private Reply serve(Request request, long arrivedNanos) {
     String path = request.uri().getPath();
     Optional<Reply> refusal = rules.refusal(request, path.startsWith(API));
     if (refusal.isPresent()) {
@@ -94,7 +96,7 @@ public final class StatusPage implements Route, AutoCloseable {
     try {
       String name = path.substring(API.length());
       if (!name.equals("stream")) {
-        return calls.get().answer(name, request, visitor);
+        return calls.get().answer(name, request, visitor, arrivedNanos);
       }
       return request.method().equals("GET")
           ? feed.stream(Patience.await(api.enter(visitor)))

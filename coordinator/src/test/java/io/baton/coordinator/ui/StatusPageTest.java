@@ -83,7 +83,8 @@ final class StatusPageTest {
     assertThat(get(PLAIN, "/ui")).contains(" 302 ", "location: ui/");
     assertThat(get(PLAIN, "/ui/")).contains(" 200 ", "text/html", "default-src 'none'", "main.js");
     assertThat(get(PLAIN, "/ui/main.js")).contains(" 200 ", "text/javascript");
-    for (String path : List.of("../version.properties", "Frame.class", "%2e%2e/ui/main.js", "no.js")) {
+    for (String path :
+        List.of("../version.properties", "Frame.class", "%2e%2e/ui/main.js", "no.js")) {
       assertThat(get(PLAIN, "/ui/" + path)).as(path).contains(" 404 ");
     }
   }
@@ -98,7 +99,8 @@ final class StatusPageTest {
     assertThat(post(tls(), "ListEvents", JSON + token("nobody"), "{}")).contains(" 401 ");
     assertThat(post(tls(), "ListEvents", JSON + token("viewer"), "{}"))
         .contains(" 200 ", "GROUP_CREATED");
-    assertThat(leader.audit).anyMatch(line -> line.startsWith("refused who=\"web-1 (certificate)\" from=127.0.0.1"));
+    assertThat(leader.audit)
+        .anyMatch(line -> line.startsWith("refused who=\"web-1 (certificate)\" from=127.0.0.1"));
   }
 
   @Test
@@ -138,7 +140,8 @@ final class StatusPageTest {
     assertThat(drain(tls(), "")).contains(" 403 ", "read-only");
     assertThat(drain(PLAIN, token("operator"))).contains(" 403 ", "read-only");
     assertThat(drain(tls(), token("viewer"))).contains(" 403 ", "this takes operator");
-    assertThat(drain(operator, "Origin: https://other.example\r\n")).contains(" 403 ", "other site");
+    assertThat(drain(operator, "Origin: https://other.example\r\n"))
+        .contains(" 403 ", "other site");
     assertThat(post(operator, "Drain", "Content-Type: text/plain\r\n", order())).contains(" 415 ");
     assertThat(get(operator, "/ui/api/Drain")).contains(" 405 ");
     assertThat(post(operator, "DeleteGroup", JSON, "{}")).contains(" 404 ");
@@ -218,7 +221,8 @@ final class StatusPageTest {
                 (method, uri) -> new HttpPort.Answer(404, "")));
     http.route(
         "/ui",
-        closing(new StatusPage(coordinator.server.inProcess(), (id, at) -> toLeader, its, List.of())));
+        closing(
+            new StatusPage(coordinator.server.inProcess(), (id, at) -> toLeader, its, List.of())));
     port = http.number();
   }
 
@@ -287,7 +291,10 @@ final class StatusPageTest {
 
   /** Of a stream no more than its beginning, so that one which should not be there fails a test. */
   private static String all(BufferedReader answer) {
-    return answer.lines().takeWhile(line -> !line.startsWith("event: ")).collect(Collectors.joining("\n"));
+    return answer
+        .lines()
+        .takeWhile(line -> !line.startsWith("event: "))
+        .collect(Collectors.joining("\n"));
   }
 
   /** The data of the next event of that name. */

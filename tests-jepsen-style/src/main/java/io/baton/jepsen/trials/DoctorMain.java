@@ -18,7 +18,7 @@ public final class DoctorMain {
           cluster.cluster(),
           () -> new MachineFaults(cluster, doctor, transcript).run(Path.of(args[0])));
     } catch (ShimUnavailableException none) {
-      transcript.say("skipped: %s", none.getMessage());
+      transcript.say("skipped: %s", String.valueOf(none.getMessage()));
       System.exit(SKIPPED);
     }
     CertificateFaults.run(doctor);

@@ -89,11 +89,13 @@ final class FaultyCluster implements AutoCloseable {
     Objects.requireNonNull(links.remove(port)).close();
   }
 
+  private static InetSocketAddress address(String host, int port) {
+    return new InetSocketAddress(host, port);
+  }
+
   void open(int port) {
     try {
-      links.put(
-          port,
-          Link.open(new InetSocketAddress(ADVERTISED, port), new InetSocketAddress(BOUND, port)));
+      links.put(port, Link.open(address(ADVERTISED, port), address(BOUND, port)));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

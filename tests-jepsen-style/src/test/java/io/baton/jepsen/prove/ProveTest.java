@@ -61,7 +61,8 @@ final class ProveTest {
     write("tests-jepsen-style/mutants/real.mutant", "# Bug.\n# rule: 1\n# catcher: torture\n");
     write(".gitignore", "/.prove/\n");
     // As if they were installed.
-    for (String tool : List.of("ip", "iptables", "gcc", "haproxy", "pg_ctlcluster", "mariadbd", "apt-get")) {
+    for (String tool :
+        List.of("ip", "iptables", "gcc", "haproxy", "pg_ctlcluster", "mariadbd", "apt-get")) {
       executable(beside.resolve("tools").resolve(tool), "#!/bin/sh\n");
     }
     run("git", "init", "-q");

@@ -82,8 +82,12 @@ final class StatusPageAgreesTest {
 
     Health health = Health.of(status, group.build());
     List<Concern> concerns = GroupConcerns.of(group.build(), members, NOW_MILLIS);
-    assertThat(concerns.stream().anyMatch(Concern::down)).as("%s", group).isEqualTo(health == Health.DOWN);
-    assertThat(concerns.isEmpty()).as("%s", group).isEqualTo(health == Health.OK || health == Health.DELETING);
+    assertThat(concerns.stream().anyMatch(Concern::down))
+        .as("%s", group)
+        .isEqualTo(health == Health.DOWN);
+    assertThat(concerns.isEmpty())
+        .as("%s", group)
+        .isEqualTo(health == Health.OK || health == Health.DELETING);
     return health;
   }
 
