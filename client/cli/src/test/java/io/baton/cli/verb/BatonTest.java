@@ -18,8 +18,8 @@ class BatonTest {
 
   @Test
   void whoNamesNoVerbOrAsksForHelpIsOfferedAll() {
-    assertThat(verbs("stauts")).contains("status", "members", "group", "server").hasSize(30);
-    assertThat(verbs("--help", "status")).hasSize(30);
+    assertThat(verbs("stauts")).contains("status", "members", "group", "server").hasSize(32);
+    assertThat(verbs("--help", "status")).hasSize(32);
   }
 
   @Test
