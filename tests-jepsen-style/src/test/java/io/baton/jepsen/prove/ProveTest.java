@@ -96,6 +96,20 @@ final class ProveTest {
   }
 
   @Test
+  void whatOnlyOneCheckReadsCountsForThatOneAndReachesTheCopy() throws Exception {
+    assertThat(prove().status()).isZero();
+    ran();
+
+    write("docs/operations.md", "Other commands.");
+    write("tests-jepsen-style/browser/page.test.js", "// Another step.");
+    write("../verdict", "grep Other docs/operations.md && grep step tests-jepsen-style/browser/*");
+    commit();
+
+    assertThat(prove().status()).isZero();
+    assertThat(ran()).containsExactly("browser-test ", "installation ");
+  }
+
+  @Test
   void whatHasFailedStaysSoUntilItIsNamed() throws Exception {
     write("../verdict", "exit 1");
     assertThat(prove("trials-crash").status()).isEqualTo(1);
