@@ -35,7 +35,7 @@ final class Succession implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Succession.class);
 
   /** Connections may end some milliseconds before the ports are closed. */
-  private static final long LOOKING_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+  private static final long LOOKING_MILLIS = 100;
 
   private static final int LOOK_MILLIS = 10;
   private static final int CONNECT_MILLIS = 100;
@@ -92,7 +92,11 @@ final class Succession implements AutoCloseable {
     RaftPeerId leader = division.getInfo().getLeaderId();
     long term = division.getInfo().getCurrentTerm();
     boolean recently = System.nanoTime() - electedNanos < PAUSE_NANOS;
-    if (leader == null || leader.equals(division.getId()) || recently || !hasEnded(leader)) {
+    if (leader == null || leader.equals(division.getId()) || recently) {
+      return;
+    }
+    // Longer election timeouts are those of slower machines, and until then nobody else looks.
+    if (!hasEnded(leader, Math.max(LOOKING_MILLIS, config.elections().minMillis() / 3))) {
       return;
     }
     List<RaftPeer> voters = List.copyOf(division.getRaftConf().getCurrentPeers());
@@ -130,7 +134,7 @@ final class Succession implements AutoCloseable {
   Testimony testify(String about) {
     LogEnd own = logEnd();
     try {
-      return own == null || !hasEnded(RaftPeerId.valueOf(about))
+      return own == null || !hasEnded(RaftPeerId.valueOf(about), LOOKING_MILLIS)
           ? Testimony.getDefaultInstance()
           : Testimony.newBuilder()
               .setEnded(true)
@@ -151,7 +155,7 @@ final class Succession implements AutoCloseable {
   /**
    * Whatever stands between two coordinators may refuse for a living one: then there is no proof.
    */
-  private boolean hasEnded(RaftPeerId id) throws InterruptedException {
+  private boolean hasEnded(RaftPeerId id, long lookingMillis) throws InterruptedException {
     RaftPeer peer = division.getRaftConf().getPeer(id);
     String name = id.toString();
     if (peer == null || config.dialRaft().containsKey(name) || config.dialApi().containsKey(name)) {
@@ -163,7 +167,7 @@ final class Succession implements AutoCloseable {
         return true;
       }
       TimeUnit.MILLISECONDS.sleep(LOOK_MILLIS);
-    } while (System.nanoTime() - begun < LOOKING_NANOS);
+    } while (System.nanoTime() - begun < TimeUnit.MILLISECONDS.toNanos(lookingMillis));
     return false;
   }
 
@@ -203,8 +207,8 @@ final class Succession implements AutoCloseable {
   private @Nullable LogEnd ask(RaftPeer voter, RaftPeerId leader) {
     String id = voter.getId().toString();
     try {
-      Testimony said =
-          peers.at(id, voter.getClientAddress()).testify(leader.toString(), TESTIMONY_MILLIS);
+      long millis = Math.max(TESTIMONY_MILLIS, config.elections().minMillis());
+      Testimony said = peers.at(id, voter.getClientAddress()).testify(leader.toString(), millis);
       return said.getEnded() ? new LogEnd(id, said.getLastTerm(), said.getLastIndex()) : null;
     } catch (IOException silent) {
       LOG.debug("{} does not testify", id, silent);
