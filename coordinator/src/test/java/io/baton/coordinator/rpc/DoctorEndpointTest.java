@@ -47,22 +47,10 @@ final class DoctorEndpointTest {
     }
   }
 
-  private record Core(Executor thread) implements CoreQueue {
-    @Override
-    public boolean offer(Runnable work) {
-      execute(work);
-      return true;
-    }
-
-    @Override
-    public void execute(Runnable work) {
-      thread.execute(work);
-    }
-  }
-
   private ExamineResponse examine(Executor core) throws Exception {
     CompletableFuture<ExamineResponse> answer = new CompletableFuture<>();
-    new DoctorEndpoint(new Identity("prod", "n1", "1.2", 3_500), api, new Core(core), new Echo())
+    new DoctorEndpoint(
+            new Identity("prod", "n1", "1.2", 3_500), api, new UnboundedCore(core), new Echo())
         .examine(
             ExamineRequest.getDefaultInstance(),
             new StreamObserver<>() {

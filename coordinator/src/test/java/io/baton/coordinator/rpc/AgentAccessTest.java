@@ -1,0 +1,139 @@
+package io.baton.coordinator.rpc;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.baton.coordinator.security.ClientLimits;
+import io.baton.coordinator.service.FromAgent;
+import io.baton.coordinator.state.AccessCommand;
+import io.baton.coordinator.state.Account;
+import io.baton.coordinator.state.AgentCommand;
+import io.baton.coordinator.state.GroupCommand;
+import io.baton.coordinator.state.GroupSpec;
+import io.baton.coordinator.state.Wait;
+import io.baton.proto.v1.AccessServiceGrpc;
+import io.baton.proto.v1.AgentMessage;
+import io.baton.proto.v1.CoordinatorMessage;
+import io.baton.proto.v1.ErrorCode;
+import io.baton.proto.v1.GetAudienceRequest;
+import io.baton.proto.v1.Join;
+import io.baton.proto.v1.Open;
+import io.baton.proto.v1.Readiness;
+import io.baton.proto.v1.SessionServiceGrpc;
+import io.grpc.ManagedChannel;
+import io.grpc.stub.BlockingClientCall;
+import java.nio.file.Path;
+import java.util.List;
+import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** What an agent may do and learn, where roles count. */
+final class AgentAccessTest extends GuardedPort {
+  AgentAccessTest(@TempDir Path directory) throws Exception {
+    super(directory);
+  }
+
+  @Test
+  void aCoordinatorThatHasNotCaughtUpDeniesNoAgent() throws Exception {
+    try (ApiServer restarted = start(ClientLimits.DEFAULT)) {
+      ManagedChannel channel = channel(issued("granted-lately", tomorrow), restarted);
+      ThrowingCallable ask =
+          () ->
+              AccessServiceGrpc.newBlockingStub(channel)
+                  .getAudience(GetAudienceRequest.getDefaultInstance());
+
+      assertThatThrownBy(ask).hasMessageContaining("does not know all accounts yet");
+      restarted.ready(true);
+      refused("PERMISSION_DENIED", "has no role", ask);
+    }
+  }
+
+  @Test
+  void aMemberActsOnlyAsItself() throws Exception {
+    apply(new GroupCommand.CreateGroup("mail", GroupSpec.DEFAULT));
+    apply(new AgentCommand.OpenSession("a"));
+    long others = api.state.revision();
+    apply(((FromAgent.Join) AgentMessageCodec.decode(join("web", "web-2"))).command(others));
+    refused("PERMISSION_DENIED", "may not be member web-2", () -> session(others, 0).read());
+
+    var own = session(0, 0);
+    assertThat(own.read().hasWelcome()).isTrue();
+    own.write(join("web", "web-2"));
+    assertThat(own.read().getJoinAnswer().getRefused().getCode())
+        .isEqualTo(ErrorCode.ERROR_CODE_DENIED);
+    own.write(join("mail", "web-1"));
+    assertThat(own.read().getJoinAnswer().getRefused().getCode())
+        .isEqualTo(ErrorCode.ERROR_CODE_DENIED);
+    own.write(join("web", "web-1"));
+    assertThat(own.read().getJoinAnswer().getRefused().getField()).isEqualTo("limits.members");
+    assertThat(api.received).isEmpty();
+
+    apply(new AgentCommand.OpenSession("b"));
+    refused("RESOURCE_EXHAUSTED", "limits.sessions", () -> session(0, 0).read());
+  }
+
+  @Test
+  void anAgentThatKnowsMoreHoldsBackItsOwnGroupsOnly() throws Exception {
+    apply(new GroupCommand.CreateGroup("mail", GroupSpec.DEFAULT));
+    assertThat(session(0, api.state.revision()).read().hasWelcome()).isTrue();
+
+    assertThatThrownBy(() -> session(0, api.state.revision() + 1).read())
+        .hasMessageContaining("older copy");
+
+    assertThat(api.state.waits()).extracting(Wait::group).containsExactly("web");
+  }
+
+  @Test
+  void anAgentLearnsWhomToServeAndNothingOfOtherGroups() throws Exception {
+    grant("mail-*", Account.Role.AGENT, List.of("mail"), "");
+    grant("web-mailer", Account.Role.AGENT, List.of("mail"), "");
+    grant("web-old-*", Account.Role.NONE, List.of(), "");
+    var access = AccessServiceGrpc.newBlockingStub(channel(issued("web-1", tomorrow)));
+
+    var first = access.getAudience(GetAudienceRequest.getDefaultInstance());
+    assertThat(first.getAccountsList())
+        .extracting(each -> each.getName() + " " + each.getRole() + each.getTokenHash())
+        .containsExactly(
+            "coordinator-* ACCESS_ROLE_VIEWER",
+            "operator ACCESS_ROLE_VIEWER",
+            "viewer ACCESS_ROLE_VIEWER",
+            "web-mailer ACCESS_ROLE_NONE",
+            "web-old-* ACCESS_ROLE_NONE",
+            "web-* ACCESS_ROLE_AGENT");
+
+    var again = GetAudienceRequest.newBuilder().setVersion(first.getVersion()).build();
+    assertThat(access.getAudience(again).getAccountsList()).isEmpty();
+    apply(new AccessCommand.RevokeAccess("viewer"));
+    assertThat(access.getAudience(again).getAccountsList()).hasSize(5);
+  }
+
+  private BlockingClientCall<AgentMessage, CoordinatorMessage> session(long id, long seen)
+      throws Exception {
+    var call = SessionServiceGrpc.newBlockingV2Stub(channel(issued("web-1", tomorrow))).session();
+    call.write(
+        AgentMessage.newBuilder()
+            .setOpen(
+                Open.newBuilder()
+                    .setProtocolMin(1)
+                    .setProtocolMax(1)
+                    .setAgentId("a")
+                    .setStreamNumber(1)
+                    .setSession(id)
+                    .setClusterId("c-1")
+                    .setSeenRevision(seen))
+            .build());
+    return call;
+  }
+
+  private static AgentMessage join(String group, String member) {
+    return AgentMessage.newBuilder()
+        .setJoin(
+            Join.newBuilder()
+                .setGroup(group)
+                .setMember(member)
+                .setIncarnation("i")
+                .setReadiness(Readiness.READINESS_READY))
+        .build();
+  }
+}

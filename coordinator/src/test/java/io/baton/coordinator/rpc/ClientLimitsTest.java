@@ -1,0 +1,93 @@
+package io.baton.coordinator.rpc;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import io.baton.coordinator.security.ClientLimits;
+import io.baton.coordinator.state.AccessCommand;
+import io.baton.proto.v1.AdminServiceGrpc;
+import io.baton.proto.v1.WatchRequest;
+import io.baton.proto.v1.WatchServiceGrpc;
+import io.baton.tls.Credentials;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** How much a client may ask for, and what it is told beyond that. */
+final class ClientLimitsTest extends GuardedPort {
+  ClientLimitsTest(@TempDir Path directory) throws Exception {
+    super(directory);
+  }
+
+  @Test
+  void strangersCallsHaveARateToo() throws Exception {
+    try (ApiServer strict = start(new ClientLimits(CONNECTIONS, 5, 1, 2, 2, 1))) {
+      var stranger = AdminServiceGrpc.newBlockingStub(channel(Credentials.NONE, strict));
+
+      await()
+          .atMost(Duration.ofMinutes(1))
+          .pollInterval(Duration.ofMillis(1))
+          .untilAsserted(
+              () ->
+                  assertThatThrownBy(() -> stranger.listGroups(LIST))
+                      .hasMessageContaining("limits.rate"));
+    }
+  }
+
+  @Test
+  void aChangeCarriesTheProvenNameAndGroupsHaveALimit() throws Exception {
+    var admin = admin(issued("operator", tomorrow));
+    var unused = admin.createGroup(create("second"));
+
+    assertThat(api.submitted.get(0).actor().name()).isEqualTo("operator (certificate) as root");
+    assertThatThrownBy(() -> admin.createGroup(create("third")))
+        .hasMessageStartingWith("RESOURCE_EXHAUSTED: limits.groups");
+  }
+
+  @Test
+  void aWatchEndsWithItsAccountAndOneClientsStreamsLeaveRoomForOthers() throws Exception {
+    var watches = WatchServiceGrpc.newBlockingStub(channel(token("secret")));
+    var open =
+        Stream.generate(() -> watches.watch(WatchRequest.getDefaultInstance())).limit(5).toList();
+    await().atMost(Duration.ofMinutes(1)).until(() -> api.watches.size() == 5);
+    refused(
+        "RESOURCE_EXHAUSTED",
+        "limits.streams",
+        () -> watches.watch(WatchRequest.getDefaultInstance()).next());
+    assertThat(admin(issued("operator", tomorrow)).listGroups(LIST).getGroupsCount()).isOne();
+
+    apply(new AccessCommand.RevokeAccess("viewer"));
+    core.execute(() -> api.watches.forEach(watch -> watch.deliver(List.of(), 1)));
+
+    refused("UNAUTHENTICATED", "withdrawn", open.get(0)::next);
+    await().atMost(Duration.ofMinutes(1)).until(() -> api.cancelled == 5);
+  }
+
+  @Test
+  void aConnectionTooManyIsToldSoUntilAnotherEnds() throws Exception {
+    Credentials viewer = token("secret");
+    for (int i = 0; i < CONNECTIONS; i++) {
+      var unused = admin(viewer).listGroups(LIST);
+    }
+    var late = admin(viewer);
+    refused("RESOURCE_EXHAUSTED", "limits.connections", () -> late.listGroups(LIST));
+
+    channels.get(0).shutdownNow();
+    await()
+        .atMost(Duration.ofMinutes(1))
+        .ignoreExceptions()
+        .until(() -> late.listGroups(LIST).getGroupsCount() == 1);
+  }
+
+  @Test
+  void aMessageThatIsTooLargeIsToldTheLimit() throws Exception {
+    var admin = admin(issued("operator", tomorrow));
+    assertThatThrownBy(() -> admin.createGroup(create("x".repeat(ApiServer.MAX_MESSAGE_BYTES))))
+        .hasMessageStartingWith("RESOURCE_EXHAUSTED")
+        .hasMessageContaining("maximum size 262144");
+  }
+}
