@@ -37,6 +37,9 @@ import javax.net.ssl.SSLException;
 final class Visitor {
   private static final int READINGS = 5;
 
+  /** Only the quickest counts, and the first few are slow in a process that has just started. */
+  private static final int CLOCK_READINGS = 20;
+
   /**
    * Over so long, round trips of a millisecond leave a clock's rate open by a tenth of a percent.
    */
@@ -140,7 +143,7 @@ final class Visitor {
   private ClockReading bestReading(Endpoint endpoint) {
     Deadline enough = Deadline.in(ENOUGH);
     ClockReading best = reading(endpoint);
-    for (int i = 1; i < READINGS && !enough.passed(); i++) {
+    for (int i = 1; i < CLOCK_READINGS && !enough.passed(); i++) {
       ClockReading next = reading(endpoint);
       best = next.roundTripNanos() < best.roundTripNanos() ? next : best;
     }

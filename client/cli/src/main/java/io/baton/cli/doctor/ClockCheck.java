@@ -38,15 +38,19 @@ final class ClockCheck {
   static Subject of(Facts facts) {
     Map<String, Range> offsets = ranges(facts, ClockCheck::offsetMillis);
     Map<String, Range> rates = ranges(facts, ClockCheck::fasterPercent);
-    List<Finding> findings = new ArrayList<>();
-    findings.addAll(odd(offsets, APART_MILLIS, ClockCheck::wrongTime));
-    findings.addAll(odd(rates, APART_PERCENT, ClockCheck::wrongRate));
+    List<Finding> wrongRates = odd(rates, APART_PERCENT, ClockCheck::wrongRate);
+    List<Finding> findings = new ArrayList<>(odd(offsets, APART_MILLIS, ClockCheck::wrongTime));
+    findings.addAll(wrongRates);
     String measured =
         offsets.size() < 2
             ? ""
             : "wall clocks at most " + Times.span((long) Math.ceil(spread(offsets))) + " apart";
     if (rates.size() > 1) {
-      measured += ", their rates " + percent(spread(rates));
+      measured +=
+          wrongRates.isEmpty() && spread(rates) > 2 * APART_PERCENT
+              ? "; their rates are not judged, since slow answers leave %s open"
+                  .formatted(percent(spread(rates)))
+              : ", their rates at most " + percent(spread(rates));
     }
     return new Subject("clocks", measured, findings);
   }

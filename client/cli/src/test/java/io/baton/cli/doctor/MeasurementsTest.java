@@ -51,6 +51,22 @@ final class MeasurementsTest {
   }
 
   @Test
+  void ratesThatSlowAnswersLeaveOpenAreNotCalledGood() {
+    assertThat(clocks()).contains("their rates at most 0.");
+
+    patient.clocks.put("n2", Patient.clock(0, 1.02, 100));
+    assertThat(clocks()).contains("their rates are not judged");
+  }
+
+  private String clocks() {
+    return patient.assessment().subjects().stream()
+        .filter(subject -> subject.name().equals("clocks"))
+        .findFirst()
+        .orElseThrow()
+        .measured();
+  }
+
+  @Test
   void oneSlowFsyncIsNoSlowDisk() {
     DiskExamination.Builder disk = patient.told("n2").getDiskBuilder();
     disk.setFsyncMicros(0, 800_000);
