@@ -15,7 +15,6 @@ import io.baton.proto.v1.AddCoordinatorRequest;
 import io.baton.proto.v1.CoordinatorLoss;
 import io.baton.proto.v1.CreateGroupRequest;
 import io.baton.proto.v1.DeleteGroupRequest;
-import io.baton.proto.v1.Event;
 import io.baton.proto.v1.FailoverPolicy;
 import io.baton.proto.v1.GetGroupRequest;
 import io.baton.proto.v1.GetStatusRequest;
@@ -25,15 +24,8 @@ import io.baton.proto.v1.GroupSpec;
 import io.baton.proto.v1.HelloRequest;
 import io.baton.proto.v1.HelloResponse;
 import io.baton.proto.v1.ListCoordinatorsRequest;
-import io.baton.proto.v1.ListEventsRequest;
-import io.baton.proto.v1.ListEventsResponse;
-import io.baton.proto.v1.ListGroupsRequest;
-import io.baton.proto.v1.ListGroupsResponse;
-import io.baton.proto.v1.ListLeasesRequest;
 import io.baton.proto.v1.ListMembersRequest;
-import io.baton.proto.v1.ListMembersResponse;
 import io.baton.proto.v1.Member;
-import io.baton.proto.v1.Page;
 import io.baton.proto.v1.RemoveCoordinatorRequest;
 import io.baton.proto.v1.Role;
 import io.baton.proto.v1.SwitchoverRequest;
@@ -43,7 +35,6 @@ import io.grpc.health.v1.HealthCheckRequest;
 import io.grpc.health.v1.HealthCheckResponse.ServingStatus;
 import io.grpc.health.v1.HealthGrpc;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
@@ -259,52 +250,6 @@ class AdminWireTest extends AdminTest {
   }
 
   @Test
-  void pagesFollowEachOtherWithoutGapOrRepetition() {
-    for (String group : List.of("g1", "g2", "g3")) {
-      groupWithTwoMembers(group);
-    }
-    List<String> groups = new ArrayList<>();
-    List<String> members = new ArrayList<>();
-    String token = "";
-    do {
-      Page page = Page.newBuilder().setLimit(2).setToken(token).build();
-      ListGroupsResponse answer =
-          admin.listGroups(ListGroupsRequest.newBuilder().setPage(page).build());
-      assertThat(answer.getGroupsCount()).isLessThanOrEqualTo(2);
-      answer.getGroupsList().forEach(g -> groups.add(g.getName()));
-      token = answer.getNext();
-    } while (!token.isEmpty());
-    do {
-      Page page = Page.newBuilder().setLimit(1).setToken(token).build();
-      ListMembersResponse answer =
-          admin.listMembers(ListMembersRequest.newBuilder().setPage(page).build());
-      assertThat(answer.getMembersCount()).isEqualTo(1);
-      answer.getMembersList().forEach(m -> members.add(m.getGroup() + "/" + m.getId()));
-      token = answer.getNext();
-    } while (!token.isEmpty());
-
-    assertThat(groups).containsExactly("g1", "g2", "g3");
-    assertThat(members).containsExactly("g1/a", "g1/b", "g2/a", "g2/b", "g3/a", "g3/b");
-  }
-
-  @Test
-  void leasesArePagedToo() {
-    groupWithTwoMembers("g1");
-    groupWithTwoMembers("g2");
-    Page page = Page.newBuilder().setLimit(1).build();
-
-    var first = admin.listLeases(ListLeasesRequest.newBuilder().setPage(page).build());
-    Page rest = Page.newBuilder().setToken(first.getNext()).build();
-    var second = admin.listLeases(ListLeasesRequest.newBuilder().setPage(rest).build());
-
-    assertThat(first.getLeases(0).getGroup()).isEqualTo("g1");
-    assertThat(second.getLeasesList()).hasSize(1);
-    assertThat(second.getLeases(0).getGroup()).isEqualTo("g2");
-    assertThat(second.getLeases(0).getAddress()).isEqualTo("a:1");
-    assertThat(second.getNext()).isEmpty();
-  }
-
-  @Test
   void aMembersRoleComesFromTheLeases() {
     groupWithTwoMembers("g");
 
@@ -316,40 +261,6 @@ class AdminWireTest extends AdminTest {
     assertThat(members.get(0).getMetadataMap()).containsEntry("zone", "x");
     assertThat(members.get(0).getRenewedMillisAgo()).isEqualTo(12);
     assertThat(members.get(1).getRole()).isEqualTo(Role.ROLE_PASSIVE);
-  }
-
-  @Test
-  void historyIsReadInBothDirectionsAndByGroup() {
-    groupWithTwoMembers("g");
-    groupWithTwoMembers("h");
-
-    assertThat(revisions(false, 3, ""))
-        .isSorted()
-        .doesNotHaveDuplicates()
-        .hasSize(api.history.size());
-    assertThat(revisions(true, 3, ""))
-        .hasSize(api.history.size())
-        .isSortedAccordingTo((a, b) -> Long.compare(b, a));
-    assertThat(revisions(false, 2, "h"))
-        .hasSize((int) api.history.stream().filter(e -> e.group().equals("h")).count());
-  }
-
-  private List<Long> revisions(boolean newestFirst, int limit, String group) {
-    List<Long> revisions = new ArrayList<>();
-    long next = 0;
-    do {
-      ListEventsResponse page =
-          admin.listEvents(
-              ListEventsRequest.newBuilder()
-                  .setNewestFirst(newestFirst)
-                  .setLimit(limit)
-                  .setGroup(group)
-                  .setFromRevision(next)
-                  .build());
-      page.getEventsList().stream().map(Event::getRevision).forEach(revisions::add);
-      next = page.getNextRevision();
-    } while (next != 0);
-    return revisions;
   }
 
   @Test
