@@ -45,6 +45,9 @@ final class Visitor {
    */
   private static final Duration CLOCK_WINDOW = Duration.ofMillis(1_500);
 
+  /** Slower answers need a longer one, up to what somebody would wait for. */
+  private static final Duration LONGEST_CLOCK_WINDOW = Duration.ofSeconds(5);
+
   /** Who is slow has shown it by then. */
   private static final Duration ENOUGH = Duration.ofSeconds(2);
 
@@ -116,9 +119,9 @@ final class Visitor {
     Optional<Obstacle> obstacle = Optional.empty();
     try {
       clocks.add(bestReading(endpoint));
-      Deadline window = Deadline.in(CLOCK_WINDOW);
+      Deadline window = Deadline.in(clockWindow(clocks.get(0)));
       told = Optional.of(doctor(endpoint).examine(ExamineRequest.getDefaultInstance()));
-      window.pause(CLOCK_WINDOW);
+      window.pause(LONGEST_CLOCK_WINDOW);
       clocks.add(bestReading(endpoint));
     } catch (StatusRuntimeException failure) {
       if (told.isEmpty()) {
@@ -138,6 +141,12 @@ final class Visitor {
         told.map(Certificates::of).orElse(List.of()),
         clocks,
         httpAddress.isEmpty() ? "" : Sockets.failure(httpAddress, timeout));
+  }
+
+  /** Two such round trips leave half a percent of it open. */
+  private static Duration clockWindow(ClockReading first) {
+    long nanos = Math.max(CLOCK_WINDOW.toNanos(), 400 * first.roundTripNanos());
+    return Duration.ofNanos(Math.min(nanos, LONGEST_CLOCK_WINDOW.toNanos()));
   }
 
   private ClockReading bestReading(Endpoint endpoint) {
