@@ -70,7 +70,7 @@ final class ProveTest {
   }
 
   @Test
-  void whatHasPassedRunsAgainOnlyWhenMoreThanDocumentsHasChanged() throws Exception {
+  void whatHasPassedRunsAgainOnlyWhenMoreThanDocumentsAndTestsHaveChanged() throws Exception {
     assertThat(prove().status()).isZero();
     assertThat(ran())
         .contains("torture --mode", "simulate --every-mode", "trials crash")
@@ -79,6 +79,7 @@ final class ProveTest {
 
     write("docs/page.md", "A page.");
     write("README.md", "Another.");
+    write("coordinator/src/test/CodeTest.java", "class CodeTest {}");
     commit();
     assertThat(prove().status()).isZero();
     assertThat(ran()).isEmpty();
