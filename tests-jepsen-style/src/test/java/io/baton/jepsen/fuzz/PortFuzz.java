@@ -12,8 +12,10 @@ import io.baton.proto.v1.AdminServiceGrpc;
 import io.baton.proto.v1.AgentMessage;
 import io.baton.proto.v1.BackupServiceGrpc;
 import io.baton.proto.v1.CreateGroupRequest;
+import io.baton.proto.v1.DoctorServiceGrpc;
 import io.baton.proto.v1.HelloRequest;
 import io.baton.proto.v1.Join;
+import io.baton.proto.v1.LoggingServiceGrpc;
 import io.baton.proto.v1.Open;
 import io.baton.proto.v1.PeerServiceGrpc;
 import io.baton.proto.v1.Readiness;
@@ -119,7 +121,7 @@ final class PortFuzz {
         port(cluster.apiAddress(0)),
         "baton.v1.AdminService/Hello",
         PortFuzz::methodsOfApi);
-    traffic.http("HTTP port", http, "/health", "/ready");
+    traffic.http("HTTP port", http, "/health", "/ready", "/metrics", "/ui/");
     create("afterwards");
     awaitPage(http, "/ready");
     before.awaitAgain("the coordinator", cluster.pid(0));
@@ -134,6 +136,8 @@ final class PortFuzz {
                 WatchServiceGrpc.getServiceDescriptor(),
                 AccessServiceGrpc.getServiceDescriptor(),
                 BackupServiceGrpc.getServiceDescriptor(),
+                DoctorServiceGrpc.getServiceDescriptor(),
+                LoggingServiceGrpc.getServiceDescriptor(),
                 PeerGrpc.getServiceDescriptor(),
                 HealthGrpc.getServiceDescriptor(),
                 ServerReflectionGrpc.getServiceDescriptor()));
