@@ -3,10 +3,12 @@ package service;
 import io.baton.agent.Agent;
 import io.baton.agent.metrics.AgentMetrics;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.URI;
+import java.net.URLConnection;
 import java.nio.charset.StandardCharsets;
 
 /**
@@ -28,7 +30,7 @@ public final class Service {
                 .member("measured")
                 .http(http)
                 .start();
-        InputStream page = URI.create("http://" + http + "/metrics").toURL().openStream()) {
+        InputStream page = metricsAt(http)) {
       SimpleMeterRegistry registry = new SimpleMeterRegistry();
       new AgentMetrics(agent).bindTo(registry);
       String text = new String(page.readAllBytes(), StandardCharsets.UTF_8);
@@ -39,5 +41,12 @@ public final class Service {
       }
     }
     Member.run(args);
+  }
+
+  /** Unasked, this client says that it takes HTML, and gets what browsers get. */
+  private static InputStream metricsAt(String http) throws IOException {
+    URLConnection page = URI.create("http://" + http + "/metrics").toURL().openConnection();
+    page.setRequestProperty("Accept", "application/openmetrics-text");
+    return page.getInputStream();
   }
 }
