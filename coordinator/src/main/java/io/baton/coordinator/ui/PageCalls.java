@@ -8,9 +8,13 @@ import io.baton.coordinator.rpc.InProcessApi.Visitor;
 import io.baton.http.Reply;
 import io.baton.http.Request;
 import io.baton.proto.v1.AdminServiceGrpc;
+import io.baton.proto.v1.ListEventsRequest;
+import io.baton.proto.v1.ListMembersRequest;
+import io.baton.proto.v1.Page;
 import io.grpc.MethodDescriptor;
 import java.util.Objects;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 
 /**
  * The calls of the API that the page makes, each a POST of proto3's JSON. Thread-safe; blocks.
@@ -34,10 +38,13 @@ final class PageCalls {
       return Refusals.of(415, "this takes application/json");
     }
     return switch (name) {
-      case "ListMembers" -> read(AdminServiceGrpc.getListMembersMethod(), request, visitor);
-      case "ListLeases" -> read(AdminServiceGrpc.getListLeasesMethod(), request, visitor);
-      case "ListEvents" -> read(AdminServiceGrpc.getListEventsMethod(), request, visitor);
-      case "Explain" -> read(AdminServiceGrpc.getExplainMethod(), request, visitor);
+      case "ListMembers" ->
+          read(AdminServiceGrpc.getListMembersMethod(), request, visitor, PageCalls::fewMembers);
+      case "ListLeases" ->
+          read(AdminServiceGrpc.getListLeasesMethod(), request, visitor, asked -> asked);
+      case "ListEvents" ->
+          read(AdminServiceGrpc.getListEventsMethod(), request, visitor, PageCalls::fewEvents);
+      case "Explain" -> read(AdminServiceGrpc.getExplainMethod(), request, visitor, asked -> asked);
       case "Switchover" ->
           change(AdminServiceGrpc.getSwitchoverMethod(), request, visitor, arrivedNanos);
       case "Drain" -> change(AdminServiceGrpc.getDrainMethod(), request, visitor, arrivedNanos);
@@ -46,8 +53,23 @@ final class PageCalls {
   }
 
   private <Q extends Message, A extends Message> Reply read(
-      MethodDescriptor<Q, A> method, Request request, Visitor visitor) {
-    return inJson(method, request, asked -> Patience.await(api.call(visitor, method, asked)));
+      MethodDescriptor<Q, A> method, Request request, Visitor visitor, UnaryOperator<Q> bound) {
+    return inJson(
+        method, request, asked -> Patience.await(api.call(visitor, method, bound.apply(asked))));
+  }
+
+  private static ListMembersRequest fewMembers(ListMembersRequest asked) {
+    Page page = asked.getPage();
+    return asked.toBuilder().setPage(page.toBuilder().setLimit(few(page.getLimit()))).build();
+  }
+
+  private static ListEventsRequest fewEvents(ListEventsRequest asked) {
+    return asked.toBuilder().setLimit(few(asked.getLimit())).build();
+  }
+
+  /** Rounds wait while a list is read. An answer that is cut short says where the rest begins. */
+  private static int few(int unsignedLimit) {
+    return unsignedLimit > 0 ? Math.min(unsignedLimit, LocalLists.PAGE) : LocalLists.PAGE;
   }
 
   /** The API's port may serve who proves no name; the page changes nothing for these. */
