@@ -66,6 +66,8 @@
     <surefire.version>3.6.1</surefire.version>
     <zookeeper.version>3.9.6</zookeeper.version>
 
+    <error-prone.argument>-Xplugin:ErrorProne -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true</error-prone.argument>
+
     <!-- A library that others build against says false. -->
     <maven.deploy.skip>true</maven.deploy.skip>
 
@@ -433,7 +435,7 @@
                   <arg>-XDstringConcat=inline</arg>
                   <arg>-XDcompilePolicy=simple</arg>
                   <arg>--should-stop=ifError=FLOW</arg>
-                  <arg>-Xplugin:ErrorProne -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true</arg>
+                  <arg>${error-prone.argument}</arg>
                 </compilerArgs>
                 <annotationProcessorPaths>
                   <path>
@@ -458,7 +460,7 @@
                   <arg>-Werror</arg>
                   <arg>-XDcompilePolicy=simple</arg>
                   <arg>--should-stop=ifError=FLOW</arg>
-                  <arg>-Xplugin:ErrorProne -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true</arg>
+                  <arg>${error-prone.argument}</arg>
                 </compilerArgs>
                 <annotationProcessorPaths>
                   <path>
@@ -640,6 +642,16 @@
           </plugin>
         </plugins>
       </build>
+    </profile>
+    <!-- The same jars sooner, of code that has passed the checks already. -->
+    <profile>
+      <id>no-lint</id>
+      <properties>
+        <!-- An argument can't be empty, and javac has this one anyway. -->
+        <error-prone.argument>-parameters</error-prone.argument>
+        <japicmp.skip>true</japicmp.skip>
+        <spotless.check.skip>true</spotless.check.skip>
+      </properties>
     </profile>
     <!-- For scripts/release: POMs that stand without their parent. Modules add sources, Javadoc and the SBOM. -->
     <profile>
