@@ -101,12 +101,17 @@ check_repository() {
 }
 
 check_clone() {
-  local history
+  local history commit words
+  commit=$(released_commit)
   history=$(git -C "$root" rev-parse --absolute-git-dir)
   unpack_release
   make_local_repository
-  env -u GIT_DIR git clone -q "$history" "$dir/clone"
-  (cd "$dir/clone" && maven install -DskipTests)
+  unset GIT_DIR
+  git clone -q --no-checkout "$history" "$dir/clone"
+  git -C "$dir/clone" checkout -q --detach "$commit"
+  read -r -a words < <(block operations "The libraries" 2)
+  [[ ${words[0]} == mvn ]] || fail "docs/operations.md does not say how Maven installs the libraries."
+  (cd "$dir/clone" && maven "${words[@]:1}")
   build_service
   ok "the service is built against what \"mvn install\" has left"
   run_failover

@@ -17,6 +17,8 @@ pack_earlier() {
     rm -rf "$sources"
     mkdir -p "$sources"
     git -C "$root" archive "$earlier_commit" | tar -x -m -C "$sources"
+    # The linter takes more time than the compiler, and changes no class.
+    sed -i '/-Xplugin:ErrorProne/d' "$sources/pom.xml"
     (cd "$sources" && mvn -q -B -ntp -Dmaven.test.skip=true -pl client/cli -am package) ||
       fail "commit $earlier_commit could not be built."
     touch "$sources/built"
