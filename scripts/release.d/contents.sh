@@ -17,6 +17,9 @@ enclosed() {
   while read -r entry; do
     unzip -p "$1" "$entry" | tr -d '\r' | sed -n 's/^\(netty-.*\)\.version=/io.netty \1 /p'
   done < <(grep 'io\.netty\.versions\.properties$' <<<"$entries")
+  # Prometheus' client tells it by the name of a package alone.
+  sed -n 's,^.*/shaded/com_google_protobuf_\([0-9]*\)_\([0-9]*\)_\([0-9]*\)/$,com.google.protobuf protobuf-java \1.\2.\3,p' \
+    <<<"$entries"
   # Apache's jars list what they depend on. One that holds other libraries holds these.
   if grep -qx META-INF/DEPENDENCIES <<<"$entries" && (($(grep -c '/pom\.properties$' <<<"$entries") > 1)); then
     unzip -p "$1" META-INF/DEPENDENCIES | tr -d '\r' |

@@ -18,7 +18,7 @@ java_modules() {
     unzip -qo "$jar" '*.class' -x 'module-info.class' 'META-INF/*' -d "$classes" 2>/dev/null || (($? == 11))
   done < <(find "$1/lib" -name '*.jar' | sort)
   {
-    "$jdk/bin/jdeps" --ignore-missing-deps --print-module-deps "$classes" | tr , '\n'
+    "$jdk/bin/jdeps" -J-XX:TieredStopAtLevel=1 --ignore-missing-deps --print-module-deps "$classes" | tr , '\n'
     printf '%s\n' jdk.crypto.ec jdk.management
   } | sort -u | paste -sd ,
 }
