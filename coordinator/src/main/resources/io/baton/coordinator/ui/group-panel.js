@@ -14,7 +14,7 @@ const MEMBERS = 100;
 const EVENTS = 12;
 
 export function groupPanel(name) {
-  return { title: name, live: true, load: (before) => load(name, before), draw: (loaded) => draw(name, loaded) };
+  return { title: () => name, live: true, load: (before) => load(name, before), draw: (loaded) => draw(name, loaded) };
 }
 
 const rowOf = (name) => state.groups.find((group) => group.name === name);

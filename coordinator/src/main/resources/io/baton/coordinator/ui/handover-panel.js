@@ -3,10 +3,12 @@
 import { Refusal, read } from './api.js';
 import { h, pill, table } from './dom.js';
 import { groupLink } from './groups.js';
+import { state } from './live.js';
 import { instant, number, span, word } from './words.js';
 
 export function handoverPanel(group, revision) {
-  return { title: `Handover of ${group}`, live: false, load: () => load(group, revision), draw };
+  const isFailover = () => state.handovers.some((one) => one.failover && String(one.revision) === revision);
+  return { title: () => `${isFailover() ? 'Failover' : 'Handover'} of ${group}`, live: false, load: () => load(group, revision), draw };
 }
 
 async function load(group, revision) {
@@ -64,7 +66,7 @@ function phases(handover, next) {
       h('td', null, h('div', { class: `phase ${index === 0 && handover.silentMillis ? 'down' : 'info'}` }, h('i', { style }))),
       h('td', { class: 'figure' }, span(millis - from)));
   });
-  return [h('h3', null, `It took ${span(whole)}`), table('phases', ['Step', 'When', 'After'], rows)];
+  return [h('h3', null, `It took ${span(whole)}`), table('phases', ['Step', 'When', 'Took'], rows)];
 }
 
 function candidates({ candidates: all, rules = {} }) {

@@ -6,6 +6,7 @@ import { DAY, HOUR, MINUTE, SECOND, count, instant } from './words.js';
 const LANES = 6;
 const MARK_PIXELS = 26;
 const LABEL_PIXELS = 96;
+const NAME_PIXELS = 48;
 const STEPS = [
   10, 20, 50, 100, 200, 500,
   ...[SECOND, MINUTE].flatMap((unit) => [1, 2, 5, 10, 15, 30].map((times) => times * unit)),
@@ -41,11 +42,11 @@ function lane(key, name, newestFirst, view, group) {
   const handovers = newestFirst.toReversed();
   const heaps = heaped(handovers, view);
   return h('div', { class: 'lane', role: 'group', 'aria-label': name, 'data-key': key },
-    h('span', { title: name }, name),
+    h('span', { title: name }, name, group && group.mode !== 'active-passive' && h('small', null, group.mode)),
     h('div', null,
       h('div', { 'aria-hidden': 'true' },
         group?.mode === 'active-passive'
-          ? holders(heaps, group, view.stretch)
+          ? holders(heaps, group, view)
           : h('span', { class: 'held mixed', style: 'left:0;width:100%' }),
         heaps.map((heap) =>
           h('span', { class: `vacant ${toneOf(heap)}`, style: between(view.stretch, heap.at(-1).beganMillis, heap.at(-1).atMillis) }))),
@@ -64,8 +65,10 @@ function heaped(handovers, { stretch, pixels }) {
 }
 
 /** Who was active before each heap, and after the last while that still is so. */
-function holders(heaps, group, stretch) {
-  const bar = (member, from, to) => h('span', { class: 'held', style: between(stretch, from, to) }, member);
+function holders(heaps, group, { stretch, pixels }) {
+  const bar = (member, from, to) =>
+    h('span', { class: 'held', style: between(stretch, from, to), title: member },
+      pixels * (share(stretch, to) - share(stretch, from)) >= NAME_PIXELS && member);
   const last = heaps.at(-1).at(-1);
   return [
     heaps.map(([first], index) => bar(first.from, index === 0 ? stretch.start : heaps[index - 1][0].atMillis, first.beganMillis)),

@@ -109,7 +109,7 @@ async function listen() {
     timers.forEach(clearTimeout);
     timers = more.map(([millis, what]) => setTimeout(what, millis));
   };
-  const expectNews = () => inTime([STALE_MILLIS, () => set({ link: 'stale' })], [GIVE_UP_MILLIS, () => connection.abort()]);
+  const expectNews = () => inTime([STALE_MILLIS, () => set({ link: 'stale', refusal: null })], [GIVE_UP_MILLIS, () => connection.abort()]);
   stop = () => {
     stopped = true;
     inTime();

@@ -8,7 +8,7 @@ import { SECOND } from './words.js';
 
 const panel = byId('panel');
 
-/** { title, live, load(), draw(loaded) }, and what has come of loading it. */
+/** { title(), live, load(), draw(loaded) }, and what has come of loading it. */
 let shown = null;
 
 function named() {
@@ -27,7 +27,7 @@ export function showPanel() {
   }
   const due = !shown.loaded || shown.live;
   if (due && !shown.loading && performance.now() >= (shown.nextAt ?? 0)) load(shown);
-  fill(byId('panel-title'), shown.title);
+  fill(byId('panel-title'), shown.title());
   fill(byId('panel-body'),
     shown.failure && h('p', { class: 'error', 'data-key': 'failure' }, shown.failure.message),
     shown.loaded ? shown.draw(shown.loaded) : !shown.failure && h('p', { class: 'muted' }, 'Reading…'));

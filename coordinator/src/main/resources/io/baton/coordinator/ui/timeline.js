@@ -80,7 +80,7 @@ export function showTimeline() {
   };
   fill(byId('handovers'),
     h('ul', { class: 'rows', 'aria-label': count(handovers.length, 'handover') }, handovers.slice(0, listed).map(line)),
-    handovers.length > listed && button(`Show more of ${number(handovers.length)}`, more));
+    handovers.length > listed && button(`Show older (${number(handovers.length - listed)})`, more));
 }
 
 function nothing() {
@@ -92,9 +92,8 @@ function line(handover) {
   const { group, slot, from, to, cause, failover, atMillis, beganMillis } = handover;
   return h('li', { 'data-key': handover.revision },
     h('time', null, moment(atMillis, now())),
-    h('span', { class: 'what' },
-      h('a', { href: causeOf(handover) }, group, slot > 0 && ` slot ${slot}`, `: ${from} → ${to}`), ' ',
-      pill(failover ? 'down' : 'info', cause)),
+    h('a', { href: causeOf(handover) }, group, slot > 0 && ` slot ${slot}`, ' ', h('span', null, `${from} → ${to}`)),
+    h('span', null, pill(failover ? 'down' : 'info', cause)),
     h('span', { class: 'figure muted' }, `took ${span(atMillis - beganMillis)}`));
 }
 
