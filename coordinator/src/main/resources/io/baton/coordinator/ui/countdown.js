@@ -16,7 +16,7 @@ export function countdown(ttlMillis, silentMillis, knownAt) {
   const tone = left > ttlMillis / 2 ? 'ok' : left > ttlMillis / 4 ? 'warning' : 'down';
   const element = h('div',
     { class: `lease ${tone}`, role: 'timer', 'data-ttl': ttlMillis, 'data-left': left, 'data-known': knownAt },
-    h('span', null, h('i')),
+    h('i'),
     h('span', { class: 'figure' }, ' '));
   paint(element);
   return element;
@@ -26,7 +26,7 @@ function paint(element) {
   const { ttl, left, known } = element.dataset;
   const passed = calm.matches ? 0 : Math.min(LONGEST_GUESS_MILLIS, performance.now() - known);
   const millis = Math.max(0, left - passed);
-  element.firstChild.firstChild.style.transform = `scaleX(${(millis / ttl).toFixed(3)})`;
+  element.firstChild.style.backgroundSize = `${Math.round((100 * millis) / ttl)}%`;
   element.lastChild.firstChild.data = millis < 100 * SECOND ? `${(millis / SECOND).toFixed(1)} s` : span(millis);
 }
 

@@ -46,7 +46,7 @@ function reconcile(parent, wanted) {
 }
 
 function update(old, fresh) {
-  if (!old) return fresh;
+  if (!old || old === fresh) return fresh;
   if (old.nodeType === Node.TEXT_NODE) {
     if (old.data !== fresh.data) old.data = fresh.data;
     return old;

@@ -6,8 +6,10 @@ import { state } from './live.js';
 import { LEVELS, count, memberState, memberTone, number, span } from './words.js';
 
 const PAGE = 50;
+const NEW_ROWS_A_FRAME = 10;
 
 let first = 0;
+let nextFrame = 0;
 
 export const groupLink = (name) => h('a', { href: `#group=${name}` }, name);
 
@@ -25,11 +27,23 @@ export function showGroups() {
   const found = state.groups.filter((group) => group.words.includes(text) && (!onlyProblems || group.concerns.length > 0));
   first = Math.max(0, Math.min(first, Math.floor((found.length - 1) / PAGE) * PAGE));
   const page = found.slice(first, first + PAGE);
-  fill(byId('groups'), page.map(row));
+  showRows(page);
   fill(byId('count'), caption(found.length, page.length));
   byId('pager').hidden = found.length <= PAGE;
   byId('previous').ariaDisabled = first === 0;
   byId('next').ariaDisabled = first + PAGE >= found.length;
+}
+
+/** Makes a few new rows a frame. Meanwhile old ones fill the place of the others, so that nothing jumps. */
+function showRows(page) {
+  cancelAnimationFrame(nextFrame);
+  if (!state.cluster) return;
+  const old = new Map([...byId('groups').children].map((one) => [one.dataset.key, one]));
+  const putOff = new Set(page.filter((group) => !old.has(group.name)).slice(NEW_ROWS_A_FRAME));
+  page.forEach((group) => old.delete(group.name));
+  const fillers = [...old.values()].slice(-putOff.size);
+  fill(byId('groups'), page.map((group) => (putOff.has(group) ? fillers.shift() : row(group))));
+  if (putOff.size > 0) nextFrame = requestAnimationFrame(() => showRows(page));
 }
 
 function caption(found, shown) {
