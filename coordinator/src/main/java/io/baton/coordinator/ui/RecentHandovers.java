@@ -5,12 +5,14 @@ import io.baton.proto.v1.ListEventsResponse;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** The newest handovers: those that happen, and older ones a page at a time. One thread. */
+/** The newest handovers: those that happen, and older ones a few pages a frame. One thread. */
 final class RecentHandovers {
   static final int KEPT = 2_000;
 
   /** Of history, a thousand events each. */
   private static final int MOST_PAGES = 100;
+
+  private static final int PAGES_A_FRAME = 8;
 
   private final SortedMap<Long, String> byRevision = new TreeMap<>();
   private long nextOlder;
@@ -31,7 +33,7 @@ final class RecentHandovers {
   }
 
   void readOlder(LocalLists lists) {
-    if (!isRead()) {
+    for (int read = 0; read < PAGES_A_FRAME && !isRead(); read++) {
       ListEventsResponse page = lists.events(nextOlder, true);
       page.getEventsList().forEach(this::add);
       nextOlder = page.getNextRevision();
