@@ -85,7 +85,6 @@ final class PageJson {
   /** Of an event that ends a handover. */
   static String handover(Event event) {
     Handover handover = event.getHandover();
-    long detected = handover.getDetectedAtMillis();
     return GSON.toJson(
         Map.of(
             "revision", event.getRevision(),
@@ -95,9 +94,17 @@ final class PageJson {
             "to", event.getMember(),
             "cause", word(handover.getCause()),
             "failover", FAILOVERS.contains(handover.getCause().name()),
-            "beganMillis",
-                detected == 0 ? event.getAtMillis() : detected - handover.getSilentMillis(),
+            "beganMillis", beganMillis(event),
             "atMillis", event.getAtMillis()));
+  }
+
+  /** Silence is measured up to the end of the lease, and may have begun after the detection. */
+  private static long beganMillis(Event event) {
+    Handover handover = event.getHandover();
+    long detected = handover.getDetectedAtMillis();
+    long freed = Math.max(detected, handover.getFreedAtMillis());
+    long lastWord = freed - handover.getSilentMillis();
+    return detected == 0 ? event.getAtMillis() : Math.min(detected, lastWord);
   }
 
   static String cluster(

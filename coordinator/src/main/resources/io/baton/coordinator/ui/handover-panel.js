@@ -46,16 +46,19 @@ function draw({ forgotten, event, choice }) {
 
 function phases(handover, next) {
   const detected = Number(handover.detectedAtMillis ?? 0);
+  // Silence is measured up to the end of the lease, and may have begun after the detection.
+  const lastWord = Math.max(detected, Number(handover.freedAtMillis ?? 0)) - Number(handover.silentMillis ?? 0);
+  const silentFirst = lastWord < detected;
   const stopped = handover.endedCause === 'CAUSE_STOPPED';
   const steps = [
-    ['Detected', handover.silentMillis ? `${handover.from} was silent` : 'the cluster learnt of it', detected],
+    ['Detected', silentFirst ? `${handover.from} was silent` : 'the cluster learnt of it', detected],
     ['Decided', 'the lease was revoked', handover.decidedAtMillis],
     ['Freed', stopped ? `${handover.from} said that it had stopped` : 'the lease ended', handover.freedAtMillis],
     ['Granted', `${next} got the lease`, handover.grantedAtMillis],
     ['Active', `${next} had started`, handover.activeAtMillis],
   ].map(([name, what, millis]) => [name, what, Number(millis ?? 0)]).filter(([, , millis]) => millis > 0);
   if (steps.length === 0) return null;
-  const began = steps[0][2] - Number(handover.silentMillis ?? 0);
+  const began = silentFirst ? lastWord : steps[0][2];
   const whole = steps.at(-1)[2] - began;
   const percent = (millis) => (99 * Math.max(0, millis)) / Math.max(1, whole);
   const rows = steps.map(([name, what, millis], index) => {
@@ -63,7 +66,7 @@ function phases(handover, next) {
     const style = `left:${percent(from - began)}%;width:${percent(millis - from)}%`;
     return h('tr', null,
       h('th', { scope: 'row' }, h('b', null, name), h('small', null, what)),
-      h('td', null, h('div', { class: `phase ${index === 0 && handover.silentMillis ? 'down' : 'info'}` }, h('i', { style }))),
+      h('td', null, h('div', { class: `phase ${index === 0 && silentFirst ? 'down' : 'info'}` }, h('i', { style }))),
       h('td', { class: 'figure' }, span(millis - from)));
   });
   return [h('h3', null, `It took ${span(whole)}`), table('phases', ['Step', 'When', 'Took'], rows)];
