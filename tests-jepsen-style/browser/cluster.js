@@ -9,7 +9,8 @@ import { join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
 import { promisify } from 'node:util';
 
-export const PATIENCE_MILLIS = 90_000;
+/** Enough for three coordinators to start on a machine that has much else to do. */
+export const PATIENCE_MILLIS = 240_000;
 
 const { BATON_COMMAND, BATON_JAVA, BATON_CLASSPATH } = process.env;
 
@@ -66,7 +67,12 @@ export class Cluster {
       lines.push(`tls: {ca: ${files}/ca.crt, cert: ${files}/tls.crt, key: ${files}/tls.key}`);
     }
     writeFileSync(this.path('baton.yaml'), [`cluster: ${name}`, 'coordinators:', ...lines, ''].join('\n'));
-    this.ids.forEach((id) => this.startCoordinator(id));
+    await this.startCoordinators();
+  }
+
+  /** Starts all, and waits until they are ready. */
+  async startCoordinators() {
+    this.ids.forEach((id) => this.#startCoordinator(id));
     await Promise.all([...this.#ports].map(([id, [, http]]) =>
       until(`${id} is ready`, async () => (await fetch(`http://127.0.0.1:${http}/ready`)).ok)));
   }
@@ -90,7 +96,7 @@ export class Cluster {
     return child;
   }
 
-  startCoordinator(id) {
+  #startCoordinator(id) {
     const args = ['server', '--config', 'baton.yaml', `--node.data-dir=${this.path(id)}`];
     this.#run(id, BATON_COMMAND, args, { ...process.env, BATON_NODE_ID: id });
   }

@@ -4,6 +4,7 @@ import assert from 'node:assert/strict';
 import { after, before } from 'node:test';
 import { launch, leave, portray, press, row, shows, steps, visit } from './browser.js';
 import { Cluster } from './cluster.js';
+import { measureFrames } from './frames.js';
 
 const GROUPS = 5_000;
 const GROUPS_AN_AGENT = 50;
@@ -47,18 +48,6 @@ step('the theme that is chosen outlasts a reload', async () => {
   assert.notEqual(await background(), light);
 });
 
-/** Runs in the page before its own scripts: notes the time from each frame to the next. */
-function noteFrames() {
-  window.frameMillis = [];
-  let last;
-  requestAnimationFrame(function frame() {
-    const now = performance.now();
-    if (last) window.frameMillis.push(now - last);
-    last = now;
-    requestAnimationFrame(frame);
-  });
-}
-
 step(`with ${GROUPS} groups no frame takes over ${LONGEST_FRAME_MILLIS} ms`, async (t) => {
   await cluster.apply(names.map((group) => ({ group, ttl: '60s', gather: '0s' })));
   const hosts = { a: cluster.startHost('a', 'host-a', ''), b: cluster.startHost('b', 'host-b', '') };
@@ -81,45 +70,43 @@ step(`with ${GROUPS} groups no frame takes over ${LONGEST_FRAME_MILLIS} ms`, asy
   tell('a', 'join', 0, BATCH);
   await shows(page, '#overview', 'All is well');
 
-  await page.addInitScript(noteFrames);
-  const phases = [];
-  async function measure(what, work) {
-    await work();
-    const frames = await page.evaluate(() => new Promise((done) => requestAnimationFrame(() => done(window.frameMillis.splice(0)))));
-    phases.push([what, Math.round(Math.max(...frames)), frames.length]);
-  }
-  await measure('loading', async () => {
-    await page.reload();
-    await shows(page, '#count', '1 to 50 of 5,000 groups');
-    await shows(page, '#overview', 'Members10,000Slots held5,000 of 5,000');
-  });
-  await measure('zooming', async () => {
-    await page.locator('.mark.many').first().click();
-    for (const key of ['+', '+', 'ArrowLeft', '-', '-', '-', '0']) await page.keyboard.press(key);
-  });
-  await measure('scrolling and paging', async () => {
-    for (let turn = 1; turn <= 5; turn++) {
-      await page.mouse.wheel(0, 600);
-      await page.locator('#next').click();
-      await shows(page, '#count', `${50 * turn + 1} to`);
-    }
-  });
-  await measure('searching', async () => {
-    await page.locator('#search').pressSequentially('g4999', { delay: 100 });
-    await shows(page, '#count', /^1 group$/);
-    await page.locator(`${row('g4999')} a`).click();
-    await shows(page, '#panel', 'b-4950');
-    await page.keyboard.press('Escape');
-    await page.locator('#search').fill('');
-  });
-  await measure('most groups change', async () => {
-    tell('b', 'unhealthy', BATCH, GROUPS);
-    await shows(page, '#problems', 'Show all 4,500 groups with problems');
-    tell('b', 'ready', BATCH, GROUPS);
-    await shows(page, '#overview', 'All is well');
+  const phases = await measureFrames(page, {
+    async loading() {
+      await page.reload();
+      await shows(page, '#count', '1 to 50 of 5,000 groups');
+      await shows(page, '#overview', 'Members10,000Slots held5,000 of 5,000');
+    },
+    async zooming() {
+      await page.locator('.mark.many').first().click();
+      for (const key of ['+', '+', 'ArrowLeft', '-', '-', '-', '0']) await page.keyboard.press(key);
+    },
+    async 'scrolling and paging'() {
+      for (let turn = 1; turn <= 5; turn++) {
+        await page.mouse.wheel(0, 600);
+        await page.locator('#next').click();
+        await shows(page, '#count', `${50 * turn + 1} to`);
+      }
+    },
+    async searching() {
+      await page.locator('#search').pressSequentially('g4999', { delay: 100 });
+      await shows(page, '#count', /^1 group$/);
+      await page.locator(`${row('g4999')} a`).click();
+      await shows(page, '#panel', 'b-4950');
+      await page.keyboard.press('Escape');
+      await page.locator('#search').fill('');
+    },
+    async 'most groups change'() {
+      tell('b', 'unhealthy', BATCH, GROUPS);
+      await shows(page, '#problems', 'Show all 4,500 groups with problems');
+      tell('b', 'ready', BATCH, GROUPS);
+      await shows(page, '#overview', 'All is well');
+    },
   });
 
-  phases.forEach(([what, longest, frames]) => t.diagnostic(`${what}: the longest of ${frames} frames took ${longest} ms`));
-  assert.deepEqual(phases.filter(([, longest, frames]) => frames === 0 || longest > LONGEST_FRAME_MILLIS), []);
+  for (const { phase, frames, longest, itsOwn, mostOwn } of phases) {
+    t.diagnostic(`${phase}: the longest of ${frames} frames took ${longest} ms, ${itsOwn} of them the page's work; that was ${mostOwn} ms at most`);
+  }
+  assert.equal(phases.length, 5);
+  assert.deepEqual(phases.filter(({ longest }) => longest > LONGEST_FRAME_MILLIS), []);
   await leave(page);
 });

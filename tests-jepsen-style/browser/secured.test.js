@@ -216,7 +216,7 @@ step('the timeline zooms by keys, buttons and dragging, and a mark leads to the 
 
   await press(page, 'All');
   await page.getByRole('link', { name: /^Failover of orders from orders-3/ }).click();
-  await shows(page, '#panel', /Causesession expired.*orders-3 was silent.*chosen/);
+  await shows(page, '#panel', /Failover of orders.*Causesession expired.*orders-3 was silent.*chosen/s);
   await portray(page, 'failover', { colorScheme: 'dark' });
   await portray(page, null, { viewport: NARROW });
   await page.reload();
@@ -262,7 +262,7 @@ step('the page says what it can not know: without a coordinator, a quorum, or it
   await shows(page, row('payments'), 'pay-2');
   await portray(page);
 
-  cluster.ids.forEach((id) => cluster.startCoordinator(id));
+  await cluster.startCoordinators();
   await shows(page, '#link', 'Live');
   await shows(page, row('payments'), /^OK/);
 });
