@@ -38,13 +38,14 @@ now_millis() {
   fi
 }
 
-# await SECONDS WHAT COMMAND...: tries the command until it succeeds, or gives up with a message.
+# await SECONDS WHAT COMMAND...: tries the command until it succeeds, or gives up with a message. $await_pause has the
+# seconds between two tries.
 await() {
   local deadline=$(($(now_millis) + $1 * 1000)) what=$2 seconds=$1
   shift 2
   until "$@"; do
     (($(now_millis) < deadline)) || fail "waited $seconds s in vain: $what"
-    sleep 0.05
+    sleep "${await_pause:-0.05}"
   done
 }
 
