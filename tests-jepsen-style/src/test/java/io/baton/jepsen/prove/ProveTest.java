@@ -107,7 +107,7 @@ final class ProveTest {
     commit();
 
     assertThat(prove().status()).isZero();
-    assertThat(ran()).containsExactly("browser-test ", "installation ");
+    assertThat(ran()).containsExactly("browser-test ", "installation --commit");
   }
 
   @Test
