@@ -125,6 +125,7 @@ last_words() {
   [[ -e $dir/machines ]] || return 0
   while read -r machine; do
     echo "==> the journal of $machine <=="
-    ! is_alive "$machine" || on "$machine" "journalctl -q --no-pager -n 25 -u 'baton-*'" </dev/null || true
+    ! is_alive "$machine" || on "$machine" "journalctl -q --no-pager -u 'baton-*'" </dev/null |
+      grep -v event=GROUP_CREATED | tail -n 60 || true
   done <"$dir/machines"
 }

@@ -57,6 +57,13 @@ files_of() {
   on "$1" "cd '$libraries' && find . -name '*.jar' -exec cksum {} + | sort | grep ."
 }
 
+# requires_calm WHEN: since the first write, no role of the load has changed and no write has failed.
+requires_calm() {
+  local events
+  events=$(sed -nE '/^written /,${/^(role|failed) /p}' "$dir/load.log")
+  [[ -z $events ]] || fail "the load was disturbed $1, at a load average of $(cut -d ' ' -f 1 /proc/loadavg): $events"
+}
+
 # replace_all FILE: one at a time, the leader last.
 replace_all() {
   local node before wanted order
@@ -72,6 +79,7 @@ replace_all() {
     await "$patience" "$node to be ready" is_serving "$node"
     [[ $(class_path_of "$node" baton-server) == */"$wanted".*/lib ]] || fail "$node does not run $wanted."
     await "$patience" "more writes" has_written_more_than "$(($(written) + 5))"
+    requires_calm "while $node went to $wanted"
   done
   ok "all three run $wanted"
 }
@@ -81,7 +89,7 @@ requires_no_loss() {
   local lost
   on desk 'touch enough'
   await "$patience" "the load to end" grep -q '^ended$' "$dir/load.log"
-  ! sed -n '/^written /,$p' "$dir/load.log" | grep -E '^(role|failed) ' || fail "the load was disturbed."
+  requires_calm "at its end"
   lost=$(comm -23 <(sed -n 's/^written //p' "$dir/load.log" | sort) <(ask '.[].name' groups | sort))
   [[ -z $lost ]] || fail "acknowledged, and lost: $lost"
 }
