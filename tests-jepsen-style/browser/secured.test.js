@@ -40,7 +40,7 @@ before(async () => {
   ]);
   await cluster.baton('access', 'grant', 'admin', 'admin');
   await cluster.baton('access', 'grant', 'member', 'agent', '--groups', '*', '--members', '*');
-  tokens.operator = await cluster.token('maria', 'operator');
+  tokens.operator = await cluster.token('on-call', 'operator');
   tokens.viewer = await cluster.token('wall', 'viewer');
   tokens.agent = await cluster.token('pay', 'agent', '--groups', 'payments');
   await cluster.baton('access', 'enable');
@@ -117,7 +117,7 @@ step('a switchover at a follower waits for its confirmation, and history names t
   await press(ask, 'Switch over');
   await shows(page, '#outcome', 'pay-1 hands over to pay-2');
   await shows(page, row('payments'), 'pay-2 active');
-  assert.deepEqual((await lastHandover('payments')).orderedBy, { name: 'maria (token) as status page', reason: 'new kernel on app-1' });
+  assert.deepEqual((await lastHandover('payments')).orderedBy, { name: 'on-call (token) as status page', reason: 'new kernel on app-1' });
   await close();
 });
 

@@ -125,7 +125,7 @@ final class PageCallsTest {
             JsonParser.parseString(json).toString(),
             "127.0.0.1",
             true,
-            Optional.of("maria"));
+            Optional.of("on-call"));
     InProcessApi.Visitor visitor = new InProcessApi.Visitor("127.0.0.1", Optional.empty(), "");
     return JsonParser.parseString(calls.answer(call, request, visitor, arrivedNanos).text())
         .getAsJsonObject();
