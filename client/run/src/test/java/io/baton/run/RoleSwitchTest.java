@@ -68,7 +68,9 @@ final class RoleSwitchTest {
 
   @Test
   void aSignalWhoseEffectCannotBeSeenTakesAllOfItsTime() throws Exception {
-    Child command = shell("trap '' USR2; while :; do sleep 0.02; done");
+    Path said = directory.resolve("said");
+    Child command = shell("trap '' USR2; echo up >" + said + "; while :; do sleep 0.02; done");
+    await().atMost(PATIENCE).until(() -> said().equals("up"));
     long until = System.nanoTime() + Duration.ofMillis(300).toNanos();
     new SignalSwitch("SIGUSR2", true).tell(command, TOLD, until);
     assertThat(System.nanoTime() - until).isGreaterThanOrEqualTo(0);
