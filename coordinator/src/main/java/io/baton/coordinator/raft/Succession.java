@@ -95,8 +95,7 @@ final class Succession implements AutoCloseable {
     if (leader == null || leader.equals(division.getId()) || recently) {
       return;
     }
-    // Longer election timeouts are those of slower machines, and until then nobody else looks.
-    if (!hasEnded(leader, Math.max(LOOKING_MILLIS, config.elections().minMillis() / 3))) {
+    if (!hasEnded(leader, stretched(LOOKING_MILLIS))) {
       return;
     }
     List<RaftPeer> voters = List.copyOf(division.getRaftConf().getCurrentPeers());
@@ -105,13 +104,19 @@ final class Succession implements AutoCloseable {
     if (own == null || !own.isMajorityWith(witnesses, voters.size())) {
       return;
     }
-    TimeUnit.MILLISECONDS.sleep(own.turnAmong(witnesses) * TURN_MILLIS);
+    TimeUnit.MILLISECONDS.sleep(own.turnAmong(witnesses) * stretched(TURN_MILLIS));
     if (leader.equals(division.getInfo().getLeaderId())
         && term == division.getInfo().getCurrentTerm()) {
       electedNanos = System.nanoTime();
       LOG.info("leader {} has died: stands for election", leader);
       var unused = server.startLeaderElection(election(leader));
     }
+  }
+
+  /** Longer election timeouts are those of slower machines: each wait here grows with them. */
+  private long stretched(long millis) {
+    long usual = RaftConfig.Elections.DEFAULT.minMillis();
+    return millis * Math.max(usual, config.elections().minMillis()) / usual;
   }
 
   /** As the dead leader would have asked for it, had it handed leadership on. */
@@ -207,7 +212,7 @@ final class Succession implements AutoCloseable {
   private @Nullable LogEnd ask(RaftPeer voter, RaftPeerId leader) {
     String id = voter.getId().toString();
     try {
-      long millis = Math.max(TESTIMONY_MILLIS, config.elections().minMillis());
+      long millis = stretched(TESTIMONY_MILLIS);
       Testimony said = peers.at(id, voter.getClientAddress()).testify(leader.toString(), millis);
       return said.getEnded() ? new LogEnd(id, said.getLastTerm(), said.getLastIndex()) : null;
     } catch (IOException silent) {

@@ -1,7 +1,6 @@
 package io.baton.coordinator.raft;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import java.nio.file.Path;
 import java.util.List;
@@ -28,18 +27,17 @@ class SuccessionTest {
     cluster.close();
   }
 
-  /** Who wins is not asked: on a slow machine both stand at once, and a tie takes a timeout. */
   @Test
-  void aLeadersDeathBeginsAnElectionThoughNoTimeoutHasPassed() throws Exception {
+  void aDeadLeaderIsFollowedThoughNoTimeoutHasPassed() throws Exception {
     assertThat(cluster.leader().config.self()).isEqualTo("n1");
     cluster.createGroups("before-", 3);
     cluster.awaitEqualStates();
-    TestNode follower = cluster.follower();
-    long term = follower.log.status().term();
 
     cluster.stop("n1");
 
-    await().atMost(TestCluster.PATIENCE).until(() -> follower.log.status().term() > term);
+    assertThat(cluster.leader().config.self()).isNotEqualTo("n1");
+    cluster.createGroups("after-", 3);
+    cluster.awaitEqualStates();
   }
 
   @Test
