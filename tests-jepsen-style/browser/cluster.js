@@ -9,8 +9,7 @@ import { join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
 import { promisify } from 'node:util';
 
-/** Enough for three coordinators to start on a machine that has much else to do. */
-export const PATIENCE_MILLIS = 240_000;
+export const PATIENCE_MILLIS = 90_000;
 
 const { BATON_COMMAND, BATON_JAVA, BATON_CLASSPATH } = process.env;
 

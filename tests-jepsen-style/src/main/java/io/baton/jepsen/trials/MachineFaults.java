@@ -59,7 +59,8 @@ final class MachineFaults {
         new Expected("too-old", "n3", "upgrade n3"));
     String list = type("baton coordinator list");
     transcript.say("%s", list.stripTrailing().indent(4));
-    if (list.lines().noneMatch(line -> line.startsWith("n3 ") && line.contains(" 0.1.0"))) {
+    if (list.lines()
+        .noneMatch(line -> line.startsWith("n3 ") && line.endsWith(" 0.1.0-SNAPSHOT"))) {
       transcript.broken("coordinator list does not show the version of n3");
     }
     cluster.install(2, ClusterPlan.of(1).home());
