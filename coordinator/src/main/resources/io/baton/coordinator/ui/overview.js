@@ -7,6 +7,8 @@ import { now, state } from './live.js';
 import { DAY, LEVELS, count, number } from './words.js';
 
 const GROUPS_LISTED = 6;
+/** As many as a coordinator keeps for its pages. */
+const HANDOVERS_KEPT = 2_000;
 const ROLES = { leader: 'info', follower: 'plain', unreachable: 'down', candidate: 'warning' };
 
 /** How the cluster does: a tone, a sign and a sentence. */
@@ -25,16 +27,23 @@ export function showOverview() {
   showProblems();
 }
 
+/** A "+" says that the day has had more handovers than are kept. */
+function failoversOfTheDay() {
+  const ofTheDay = state.handovers.filter((one) => one.atMillis > now() - DAY);
+  const failovers = number(ofTheDay.filter((one) => one.failover).length);
+  if (ofTheDay.length >= HANDOVERS_KEPT) return `${failovers}+`;
+  return state.historyRead ? failovers : `${failovers}…`;
+}
+
 function summary() {
-  const { cluster, groups, handovers, historyRead } = state;
+  const { cluster, groups } = state;
   const [tone, sign, sentence] = verdict();
   const sum = (field) => number(groups.reduce((all, group) => all + group[field], 0));
-  const failovers = handovers.filter((one) => one.failover && one.atMillis > now() - DAY).length;
   const figures = [
     ['Groups', number(groups.length)],
     ['Members', sum('present')],
     ['Slots held', `${sum('held')} of ${sum('wanted')}`],
-    ['Failovers, 24 h', number(failovers) + (historyRead ? '' : '…')],
+    ['Failovers, 24 h', failoversOfTheDay()],
   ];
   return h('div', { class: 'card' },
     h('div', { class: `verdict ${tone}` },
