@@ -13,6 +13,9 @@ final class Consultations {
   /** A fault takes a while to show, and so does the repair of the one before. */
   private static final Duration PATIENCE = Duration.ofMinutes(2);
 
+  /** One right answer may be luck. */
+  private static final int IN_A_ROW = 2;
+
   private final Transcript transcript;
   private int faults;
   private int found;
@@ -90,21 +93,23 @@ final class Consultations {
       throws InterruptedException {
     long begun = System.nanoTime();
     int calls = 0;
+    int rightInARow = 0;
     Said said;
     do {
       said = ask(console);
       calls++;
-    } while (!said.is(code, expected) && System.nanoTime() - begun < PATIENCE.toNanos());
+      rightInARow = said.is(code, expected) ? rightInARow + 1 : 0;
+    } while (rightInARow < IN_A_ROW && System.nanoTime() - begun < PATIENCE.toNanos());
     transcript.say("%s: exit code %d, at call %d", what, said.code(), calls);
     for (JsonObject each : said.findings()) {
       transcript.say(
           "    %s %s: %s%n      Try: %s",
           text(each, "severity"), text(each, "id"), text(each, "text"), text(each, "advice"));
     }
-    if (!said.is(code, expected)) {
+    if (rightInARow < IN_A_ROW) {
       transcript.broken("%s: expected were exit code %d and %s", what, code, expected);
     }
-    return said.is(code, expected);
+    return rightInARow == IN_A_ROW;
   }
 
   private static Said ask(Console console) throws InterruptedException {
