@@ -70,6 +70,18 @@ step(`with ${GROUPS} groups no frame takes over ${LONGEST_FRAME_MILLIS} ms`, asy
   tell('a', 'join', 0, BATCH);
   await shows(page, '#overview', 'All is well');
 
+  async function zoom() {
+    const range = () => page.locator('#shown-range').innerText();
+    await page.locator('#chart').focus();
+    await page.keyboard.press('0');
+    const whole = parseFloat(await range());
+    await page.locator('.mark.many').first().click();
+    await page.locator('#chart').focus();
+    for (const key of ['+', '+', 'ArrowLeft']) await page.keyboard.press(key);
+    await shows(page, '#shown-range', new RegExp(`^(?!${whole} ).* until (?!now)`));
+    for (const key of ['-', '-', '-', '0']) await page.keyboard.press(key);
+  }
+
   const phases = await measureFrames(page, {
     async loading() {
       await page.reload();
@@ -77,8 +89,7 @@ step(`with ${GROUPS} groups no frame takes over ${LONGEST_FRAME_MILLIS} ms`, asy
       await shows(page, '#overview', 'Members10,000Slots held5,000 of 5,000');
     },
     async zooming() {
-      await page.locator('.mark.many').first().click();
-      for (const key of ['+', '+', 'ArrowLeft', '-', '-', '-', '0']) await page.keyboard.press(key);
+      await zoom();
     },
     async 'scrolling and paging'() {
       for (let turn = 1; turn <= 5; turn++) {
@@ -95,18 +106,24 @@ step(`with ${GROUPS} groups no frame takes over ${LONGEST_FRAME_MILLIS} ms`, asy
       await page.keyboard.press('Escape');
       await page.locator('#search').fill('');
     },
-    async 'most groups change'() {
+    async 'most standbys fall ill'() {
       tell('b', 'unhealthy', BATCH, GROUPS);
       await shows(page, '#problems', 'Show all 4,500 groups with problems');
       tell('b', 'ready', BATCH, GROUPS);
       await shows(page, '#overview', 'All is well');
+    },
+    async 'most groups fail over'() {
+      tell('a', 'unhealthy', BATCH, GROUPS);
+      await shows(page, '#problems', 'Show all 4,500 groups with problems');
+      await shows(page, '#overview', 'Slots held5,000 of 5,000Failovers, 24 h2,000+');
+      await zoom();
     },
   });
 
   for (const { phase, frames, longest, itsOwn, mostOwn } of phases) {
     t.diagnostic(`${phase}: the longest of ${frames} frames took ${longest} ms, ${itsOwn} of them the page's work; that was ${mostOwn} ms at most`);
   }
-  assert.equal(phases.length, 5);
+  assert.equal(phases.length, 6);
   assert.deepEqual(phases.filter(({ longest }) => longest > LONGEST_FRAME_MILLIS), []);
   await leave(page);
 });
