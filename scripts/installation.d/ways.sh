@@ -133,14 +133,39 @@ check_archive() {
   run_cluster
 }
 
-# as_container USER ARGUMENT...: on n3, as an engine starts the image: its entry point is process 1.
+image_config() {
+  tar -xOf "$release"/baton-*.oci.tar "$(tar -xOf "$release"/baton-*.oci.tar manifest.json | jq -r '.[0].Config')"
+}
+
+# as_container MOUNTS USER ARGUMENT...: on n3, as an engine starts the image: its entry point is process 1.
+# MOUNTS are commands that are run in the image's root before.
 as_container() {
   local config
-  config=$(tar -xOf "$release"/baton-*.oci.tar "$(tar -xOf "$release"/baton-*.oci.tar manifest.json | jq -r '.[0].Config')")
+  config=$(image_config)
   on n3 "unshare --mount --pid --fork sh -ec '
-    cd /opt/baton-image; mount -t proc proc proc; mount --rbind /dev dev
+    mount --bind /opt/baton-image /opt/baton-image
+    cd /opt/baton-image; mount -t proc proc proc; mount --rbind /dev dev; $1
     exec env -i $(jq -r '.config.Env | join(" ")' <<<"$config") /usr/sbin/chroot \
-      --userspec=${1:-$(jq -r .config.User <<<"$config")} . $(jq -r '.config.Entrypoint | join(" ")' <<<"$config") ${*:2}'"
+      --userspec=${2:-$(jq -r .config.User <<<"$config")} . $(jq -r '.config.Entrypoint | join(" ")' <<<"$config") ${*:3}'"
+}
+
+is_container_serving() { on n3 "$(declare -f http_ok); http_ok 7101 /ready"; }
+
+# With nothing but what the manual names to write to, as in a pod with a read-only root.
+requires_default_command() {
+  on n3 'mkdir -p /srv/alone; cat >/srv/alone/baton.yaml' <<'END'
+cluster: alone
+node: {id: alone, data-dir: /var/lib/baton}
+coordinators:
+  - {id: alone, api: "127.0.0.1:7100", http: "127.0.0.1:7101", raft: "127.0.0.1:7102"}
+END
+  as_container "mount --bind -o ro /srv/alone etc/baton; mount --bind var/lib/baton var/lib/baton
+    mount -t tmpfs tmpfs tmp; mount -o remount,bind,ro /opt/baton-image" \
+    "" "$(image_config | jq -r '.config.Cmd | join(" ")')" >>"$dir/typed.log" 2>&1 &
+  await "$patience" "the container to be ready" is_container_serving
+  [[ $(on n3 'stat -c %u /opt/baton-image/var/lib/baton/baton.marker') == 10001 ]] ||
+    fail "the container's data are not those of user 10001."
+  ok "as user 10001 and on a read-only root, the image's own command serves"
 }
 
 check_image() {
@@ -153,7 +178,8 @@ check_image() {
   done
   requires_contents n1 /opt/baton-image/opt/baton /opt/baton-image/opt/baton
   run_cluster /opt/baton-image
-  as_container "" certs init --ca /var/lib/baton/ca >>"$dir/typed.log" 2>&1 || fail "the image's user can't run the command."
-  as_container 0:0 server --prepare >>"$dir/typed.log" 2>&1 || fail "no archive of classes can be made in the image."
+  requires_default_command
+  as_container "" "" certs init --ca /var/lib/baton/ca >>"$dir/typed.log" 2>&1 || fail "the image's user can't run the command."
+  as_container "" 0:0 server --prepare >>"$dir/typed.log" 2>&1 || fail "no archive of classes can be made in the image."
   ok "as process 1, the image's entry point runs the command and makes the archive of classes"
 }
