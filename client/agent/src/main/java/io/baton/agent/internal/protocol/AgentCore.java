@@ -357,8 +357,18 @@ public final class AgentCore {
     }
     if (link.synced()) {
       for (Seat seat : seats.values()) {
-        seat.speak(now, joinIds, link::send);
+        speakFor(seat, at);
       }
+    }
+  }
+
+  /** What could not be sent counts as said, so everything is said again, as on a new stream. */
+  private void speakFor(Seat seat, long at) {
+    try {
+      seat.speak(now, joinIds, link::send);
+    } catch (RuntimeException | Error e) {
+      seat.newStream(at);
+      throw e;
     }
   }
 

@@ -17,6 +17,8 @@ import java.util.Map;
 import java.util.Queue;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.stream.Stream;
+import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.constraints.Size;
@@ -41,6 +43,16 @@ class AgentCorePropertiesTest {
     World world = new World(seed);
     world.failures = 10;
     play(world, steps);
+  }
+
+  /** The report that ends a hold-back is the send that fails. */
+  @Example
+  void aReportThatCouldNotBeSentIsSentAgain() {
+    theyHoldWhereWhatTheCoreWantsDoneFails(
+        377,
+        Stream.of(0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 5, 9, 0, 11, 17, 14, 0, 3, 19)
+            .map(Integer::byteValue)
+            .toList());
   }
 
   private static void play(World world, List<Byte> steps) {
