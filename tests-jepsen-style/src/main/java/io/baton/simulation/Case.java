@@ -112,6 +112,10 @@ enum Case {
 
   LEFT_IN_TURN(HostsAreLeftInTurn.class, "lease taken from a drained host after another group's"),
 
+  LOCK_HELD(LocksAreHeldOnce.class, "lock held"),
+  LOCK_SHARED(LocksAreHeldOnce.class, "lock held by several, as they permit"),
+  LOCK_WAITED_FOR(LocksAreHeldOnce.class, "lock held after a time in its queue"),
+  LOCK_LOST(LocksAreHeldOnce.class, "lock not valid any more when it was released"),
   TAKEN_FROM_FEW(EnoughStayActive.class, "lease taken where no fewer may be active");
 
   private final Class<? extends Invariant> invariant;

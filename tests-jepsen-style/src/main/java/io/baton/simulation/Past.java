@@ -1,5 +1,6 @@
 package io.baton.simulation;
 
+import io.baton.coordinator.memory.MemoryStore;
 import io.baton.coordinator.state.Actor;
 import io.baton.coordinator.state.ClusterInfo;
 import io.baton.coordinator.state.ClusterState;

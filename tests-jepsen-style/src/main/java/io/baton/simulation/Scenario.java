@@ -83,9 +83,15 @@ public record Scenario(
       new Scenario(
           "--every-mode", 3, 7, 2, 3_000, DRIFT_BOUND, 5_000, false, Mix.OPERATED, Shapes.ANY, 0);
 
+  /** The same, and every member takes and releases locks of a few names. */
+  public static final Scenario LOCKS =
+      new Scenario(
+          "--locks", 3, 7, 2, 3_000, DRIFT_BOUND, 5_000, false, Mix.OPERATED, Shapes.ANY, 0);
+
   /** The scenario of a command line's option. */
   static Scenario of(String option) {
-    for (Scenario each : List.of(STORMY, AGENTS_WELL, AGENTS_UNHEARD, BEYOND_DRIFT, EVERY_MODE)) {
+    for (Scenario each :
+        List.of(STORMY, AGENTS_WELL, AGENTS_UNHEARD, BEYOND_DRIFT, EVERY_MODE, LOCKS)) {
       if (each.option.equals(option)) {
         return each;
       }
@@ -124,6 +130,10 @@ public record Scenario(
   /** Whether clocks keep to what promise 1 assumes. */
   boolean withinDrift() {
     return driftPermille <= DRIFT_BOUND;
+  }
+
+  boolean usesLocks() {
+    return option.equals(LOCKS.option);
   }
 
   boolean strikesAgents() {

@@ -6,6 +6,7 @@ import io.baton.agent.Readiness;
 import io.baton.agent.internal.protocol.AgentCore;
 import io.baton.agent.internal.protocol.Ask;
 import io.baton.agent.internal.protocol.Callback;
+import io.baton.agent.internal.protocol.Claim;
 import io.baton.agent.internal.protocol.CoreConfig;
 import io.baton.agent.internal.protocol.Effects;
 import io.baton.agent.internal.protocol.Inbound;
@@ -43,6 +44,7 @@ final class SimAgent implements Machine {
   private final SimService service;
   private final CallbackThreads threads = new CallbackThreads();
   private SimProcess life;
+  private SimLocks locks;
   private AgentCore core;
   private Alarm wake;
   private String incarnation = "";
@@ -78,6 +80,7 @@ final class SimAgent implements Machine {
     this.together = seating.together;
     this.service = new SimService(world, this, clock);
     this.life = new SimProcess(scheduler);
+    this.locks = new SimLocks(world, this, life, clock);
     this.slumber = new Slumber(world);
     this.core = make();
     this.wake = waking();
@@ -148,6 +151,9 @@ final class SimAgent implements Machine {
 
   void start() {
     act(life, () -> core.start(reading()));
+    if (world.wantsLocks()) {
+      locks.keepAsking();
+    }
   }
 
   private Reading reading() {
@@ -159,6 +165,10 @@ final class SimAgent implements Machine {
   /** What it says it is active for, if asked now: by its clock, whether it runs or not. */
   List<Tenure> beliefs() {
     return life.alive() ? service.beliefs() : List.of();
+  }
+
+  SimLocks locks() {
+    return locks;
   }
 
   /** When a belief ends, by its own clock. */
@@ -302,6 +312,14 @@ final class SimAgent implements Machine {
     act(life, () -> core.setProgress(reading(), seating.group, progress));
   }
 
+  void claim(Claim.Terms terms, Consumer<Claim> asked) {
+    act(life, () -> asked.accept(core.claim(reading(), seating.group, terms, () -> {})));
+  }
+
+  void release(Claim claim) {
+    act(life, () -> core.release(reading(), seating.group, claim));
+  }
+
   void close() {
     act(life, () -> core.close(reading()));
   }
@@ -390,6 +408,7 @@ final class SimAgent implements Machine {
     }
     life.kill();
     life = new SimProcess(scheduler);
+    locks = new SimLocks(world, this, life, clock);
     closed = false;
     slumber = new Slumber(world);
     stream = null;

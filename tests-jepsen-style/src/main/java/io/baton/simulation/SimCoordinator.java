@@ -1,5 +1,6 @@
 package io.baton.simulation;
 
+import io.baton.coordinator.memory.MemoryStore;
 import io.baton.coordinator.service.Api;
 import io.baton.coordinator.service.Journal;
 import io.baton.coordinator.service.Log;

@@ -52,7 +52,8 @@ final class Versions {
     this.random = new SplittableRandom(seed ^ 0x5deece66dL);
     boolean mixed = scenario.shapes() == Shapes.ANY;
     UpgradePlan drawn = UpgradePlan.values()[random.nextInt(UpgradePlan.values().length)];
-    this.plan = mixed ? drawn : UpgradePlan.OLD;
+    UpgradePlan usual = mixed ? drawn : UpgradePlan.OLD;
+    this.plan = scenario.usesLocks() ? UpgradePlan.NEW : usual;
     this.raising = plan == UpgradePlan.NEW;
   }
 

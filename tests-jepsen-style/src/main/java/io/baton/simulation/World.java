@@ -47,10 +47,12 @@ final class World {
   private final RevisionHasNoGaps revisions = new RevisionHasNoGaps();
   private final WatchesTellHistory watches = new WatchesTellHistory(history);
   private final NewestStreamCounts newestStream = new NewestStreamCounts();
+  private final LocksAreHeldOnce locks = new LocksAreHeldOnce();
   private final List<Invariant> invariants = new ArrayList<>();
   private final Coverage coverage = new Coverage();
   private final Versions versions;
   private long historySeen;
+  private boolean calm;
 
   World(Scenario scenario, long seed, Trace trace) {
     this.scenario = scenario;
@@ -75,7 +77,8 @@ final class World {
     populate();
     invariants.addAll(observer.invariants());
     invariants.addAll(operator.invariants());
-    invariants.addAll(List.of(versions.invariant(), replicas, newestStream, revisions, watches));
+    invariants.addAll(
+        List.of(versions.invariant(), replicas, newestStream, revisions, watches, locks));
     this.historySeen = history.newest();
   }
 
@@ -137,6 +140,7 @@ final class World {
     scheduler.runUntil(end);
     versions.stop();
     faults.stop();
+    calm = true;
     scheduler.runUntil(end + CALM - LAST_WORDS);
     long known = history.newest();
     scheduler.runUntil(end + CALM);
@@ -213,6 +217,11 @@ final class World {
   /** Whether promise 1 holds for a group: a grace for broken connections gives it up. */
   boolean promisesOneHolder(String group) {
     return withinDrift() && !operator.hasGivenUpOneHolder(group);
+  }
+
+  /** Whether services ask for more locks. */
+  boolean wantsLocks() {
+    return scenario.usesLocks() && !calm;
   }
 
   int coordinatorCount() {
@@ -324,6 +333,7 @@ final class World {
 
   void acted(SimAgent agent) {
     observer.acted(agent);
+    locks.look(agent, this);
     check();
   }
 
@@ -383,6 +393,9 @@ final class World {
       if (!group.info().holds().isEmpty()) {
         throw stuck("a lowered TTL of " + name + " does not settle");
       }
+    }
+    if (!leader.state().locks().claims().isEmpty()) {
+      throw stuck("nobody wants a lock, and there are " + leader.state().locks().claims());
     }
     if (leader.state().sessions().size() != scenario.agents()) {
       throw stuck(leader.state().sessions().size() + " sessions of " + scenario.agents());

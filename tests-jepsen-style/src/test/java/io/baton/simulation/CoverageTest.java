@@ -2,14 +2,18 @@ package io.baton.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.common.base.Suppliers;
 import io.baton.coordinator.state.Rule;
 import java.util.EnumSet;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
 /** A promise that is never put to the test is not shown to hold: every listed case occurs. */
 final class CoverageTest {
+  private static final Supplier<Coverage> EVERY_MODE = Suppliers.memoize(CoverageTest::everyMode);
+
   @Test
   void everyInterestingCaseOccurs() {
     Coverage coverage = new Coverage();
@@ -21,7 +25,10 @@ final class CoverageTest {
       coverage.add(Simulation.play(Scenario.AGENTS_UNHEARD, seed, Trace.OFF).coverage());
       coverage.add(Simulation.play(Scenario.BEYOND_DRIFT, seed, Trace.OFF).coverage());
     }
-    coverage.add(everyMode());
+    for (long seed = 1; seed <= 3; seed++) {
+      coverage.add(Simulation.play(Scenario.LOCKS, seed, Trace.OFF).coverage());
+    }
+    coverage.add(EVERY_MODE.get());
     Set<Case> never = EnumSet.allOf(Case.class);
     never.removeIf(each -> coverage.count(each) > 0);
 
@@ -35,7 +42,7 @@ final class CoverageTest {
    */
   @Test
   void everyRuleOfFailoverDecides() {
-    Coverage coverage = everyMode();
+    Coverage coverage = EVERY_MODE.get();
     Set<Rule> never = EnumSet.allOf(Rule.class);
     never.removeIf(each -> each.retired() || coverage.count(each) > 0);
     never.removeAll(Set.of(Rule.FEWEST_LEASES, Rule.RESTORED, Rule.OLD_COPY));

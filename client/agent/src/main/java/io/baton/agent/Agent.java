@@ -1,5 +1,6 @@
 package io.baton.agent;
 
+import io.baton.agent.lock.Locks;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -168,6 +169,14 @@ public interface Agent extends AutoCloseable {
    */
   void progress(String group, String loop);
 
+  /**
+   * Locks by name that the members of that group share, whatever their roles. {@link #close} waits
+   * for those that are held.
+   */
+  default Locks locks(String group) {
+    throw new UnsupportedOperationException("locks");
+  }
+
   /** Everyone who is active in that group, by slot, as far as this agent has heard. */
   List<ActiveMember> activeMembers(String group);
 
@@ -244,6 +253,11 @@ public interface Agent extends AutoCloseable {
   /** As {@link #runIfActive(String, int, LeaseTask)}. */
   default <E extends Exception> boolean runIfActive(int slot, LeaseTask<E> task) throws E {
     return runIfActive(onlyGroup(), slot, task);
+  }
+
+  /** As {@link #locks(String)}. */
+  default Locks locks() {
+    return locks(onlyGroup());
   }
 
   /** As {@link #resign(String)}. */

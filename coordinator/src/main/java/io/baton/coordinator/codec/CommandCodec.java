@@ -14,7 +14,8 @@ final class CommandCodec {
           OperatorCommandCodec::decode,
           AgentCommandCodec::decode,
           DutyCommandCodec::decode,
-          AccessCodec::decode);
+          AccessCodec::decode,
+          LockCodec::decode);
 
   private CommandCodec() {}
 
@@ -32,7 +33,8 @@ final class CommandCodec {
             new OperatorCommandCodec(request),
             new AgentCommandCodec(request),
             new DutyCommandCodec(request),
-            new AccessCodec(request)));
+            new AccessCodec(request),
+            new LockCodec(request)));
   }
 
   /** Takes the command out of the request that carries it. */

@@ -47,6 +47,8 @@ final class EntityKeys {
       case AGREEMENT -> 10;
       case CHRONICLE -> 11;
       case ACCESS -> 12;
+      case CLAIM -> 13;
+      case LOCK_EPOCH -> 14;
     };
   }
 }

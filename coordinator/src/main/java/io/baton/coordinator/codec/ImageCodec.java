@@ -5,6 +5,7 @@ import io.baton.coordinator.state.Access;
 import io.baton.coordinator.state.Actor;
 import io.baton.coordinator.state.Agreement;
 import io.baton.coordinator.state.Chronicle;
+import io.baton.coordinator.state.Claim;
 import io.baton.coordinator.state.ClusterInfo;
 import io.baton.coordinator.state.Coordinator;
 import io.baton.coordinator.state.Drain;
@@ -14,6 +15,7 @@ import io.baton.coordinator.state.GroupInfo;
 import io.baton.coordinator.state.HandoverRecord;
 import io.baton.coordinator.state.HostDrain;
 import io.baton.coordinator.state.Lease;
+import io.baton.coordinator.state.LockEpoch;
 import io.baton.coordinator.state.Member;
 import io.baton.coordinator.state.OperatingState;
 import io.baton.coordinator.state.PauseNote;
@@ -66,6 +68,8 @@ public final class ImageCodec {
       case AGREEMENT -> image.setAgreement(AgreementCodec.encode((Agreement) entity));
       case CHRONICLE -> image.setChronicle(encode((Chronicle) entity));
       case ACCESS -> image.setAccess(AccessCodec.encode((Access) entity));
+      case CLAIM -> image.setClaim(LockCodec.encode((Claim) entity));
+      case LOCK_EPOCH -> image.setLockEpoch(((LockEpoch) entity).last());
     }
     return image.build().toByteArray();
   }
@@ -97,6 +101,8 @@ public final class ImageCodec {
       case AGREEMENT -> AgreementCodec.decode(image.getAgreement());
       case CHRONICLE -> decode(image.getChronicle());
       case ACCESS -> AccessCodec.decode(image.getAccess());
+      case CLAIM -> LockCodec.decode(image.getClaim());
+      case LOCK_EPOCH -> new LockEpoch(image.getLockEpoch());
       case ENTITY_NOT_SET -> throw new CorruptDataException("an entity of an unknown kind");
     };
   }

@@ -79,6 +79,10 @@ final class NodeMeters {
         "baton_feature_level", "The cluster's feature level.", () -> node.get().featureLevel());
     meters.gauge("baton_sessions", "Sessions of the cluster.", () -> node.get().sessions());
     meters.gauge(
+        "baton_lock_claims",
+        "Claims of locks: held, waiting and resting.",
+        () -> node.get().lockClaims());
+    meters.gauge(
         "baton_session_streams",
         "Sessions that are connected to this coordinator.",
         () -> node.get().streams());

@@ -38,6 +38,8 @@ import io.baton.proto.v1.ListGroupsRequest;
 import io.baton.proto.v1.ListGroupsResponse;
 import io.baton.proto.v1.ListLeasesRequest;
 import io.baton.proto.v1.ListLeasesResponse;
+import io.baton.proto.v1.ListLocksRequest;
+import io.baton.proto.v1.ListLocksResponse;
 import io.baton.proto.v1.ListMembersRequest;
 import io.baton.proto.v1.ListMembersResponse;
 import io.baton.proto.v1.PauseRequest;
@@ -344,15 +346,19 @@ final class AdminEndpoint extends AdminServiceGrpc.AdminServiceImplBase {
   @Override
   public void listLeases(ListLeasesRequest request, StreamObserver<ListLeasesResponse> out) {
     parse(
+        out, () -> readOfGroup(request.getLocal(), request.getGroup(), leases.list(request), out));
+  }
+
+  @Override
+  public void listLocks(ListLocksRequest request, StreamObserver<ListLocksResponse> out) {
+    parse(
         out,
-        () -> {
-          Function<View, Optional<ListLeasesResponse>> query = leases.list(request);
-          enqueue(
-              out,
-              () ->
-                  api.read(
-                      !request.getLocal(), query, Answer.found(out, "group", request.getGroup())));
-        });
+        () -> readOfGroup(request.getLocal(), request.getGroup(), LockQueries.list(request), out));
+  }
+
+  private <T> void readOfGroup(
+      boolean local, String group, Function<View, Optional<T>> query, StreamObserver<T> out) {
+    enqueue(out, () -> api.read(!local, query, Answer.found(out, "group", group)));
   }
 
   @Override

@@ -63,6 +63,8 @@ public final class AgentMessageCodec {
       case JOIN -> join(message.getJoin());
       case LEAVE -> leave(message.getLeave());
       case REPORT -> report(message.getReport());
+      case ACQUIRE -> ClaimCodec.decode(message.getAcquire());
+      case RELEASE -> ClaimCodec.decode(message.getRelease());
       case CLOSE -> new FromAgent.Close();
       case OPEN -> throw InvalidRequest.field("open", "a stream is opened once");
       case MESSAGE_NOT_SET ->

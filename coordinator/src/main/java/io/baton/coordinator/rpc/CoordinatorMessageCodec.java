@@ -8,6 +8,7 @@ import io.baton.coordinator.state.Outcome;
 import io.baton.proto.v1.Ack;
 import io.baton.proto.v1.ActiveMember;
 import io.baton.proto.v1.Assignment;
+import io.baton.proto.v1.Claims;
 import io.baton.proto.v1.CompleteSet;
 import io.baton.proto.v1.CoordinatorMessage;
 import io.baton.proto.v1.Coverage;
@@ -49,6 +50,8 @@ public final class CoordinatorMessageCodec {
       wire.setAssignment(assignment(assignment));
     } else if (message instanceof ToAgent.Ack ack) {
       wire.setAck(ack(ack));
+    } else if (message instanceof ToAgent.ClaimState claim) {
+      wire.setClaim(ClaimCodec.encode(claim));
     } else if (message instanceof ToAgent.JoinAnswer answer) {
       wire.setJoinAnswer(joinAnswer(answer));
     } else if (message instanceof ToAgent.GroupView view) {
@@ -89,7 +92,9 @@ public final class CoordinatorMessageCodec {
     CompleteSet.Builder wire =
         CompleteSet.newBuilder().setSession(set.session()).setRevision(set.revision());
     set.assignments().forEach(a -> wire.addAssignments(assignment(a)));
-    return wire.build();
+    Claims.Builder claims = Claims.newBuilder();
+    set.claims().forEach(claim -> claims.addClaims(ClaimCodec.encode(claim)));
+    return wire.setClaims(claims).build();
   }
 
   private static Assignment assignment(ToAgent.Assignment assignment) {

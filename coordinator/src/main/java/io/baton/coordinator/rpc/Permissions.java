@@ -34,6 +34,7 @@ final class Permissions {
             "GetGroup",
             "ListMembers",
             "ListLeases",
+            "ListLocks",
             "ListEvents",
             "Explain",
             "ListCoordinators")

@@ -2,6 +2,7 @@ package io.baton.coordinator.service;
 
 import io.baton.coordinator.state.AgentCommand;
 import io.baton.coordinator.state.Cause;
+import io.baton.coordinator.state.ClaimRef;
 import io.baton.coordinator.state.ClusterState;
 import io.baton.coordinator.state.Group;
 import io.baton.coordinator.state.HistoryEvent;
@@ -133,6 +134,12 @@ final class AgentStreams {
       Connection connection = bySession.get(ref.session());
       if (connection != null) {
         connection.assign(ref.group());
+      }
+    }
+    for (ClaimRef ref : result.claims()) {
+      Connection connection = bySession.get(ref.session());
+      if (connection != null) {
+        connection.tell(ref, null);
       }
     }
     views.changed(result.views());

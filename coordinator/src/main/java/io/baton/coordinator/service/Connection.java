@@ -3,9 +3,12 @@ package io.baton.coordinator.service;
 import io.baton.coordinator.state.Actor;
 import io.baton.coordinator.state.AgentCommand;
 import io.baton.coordinator.state.Cause;
+import io.baton.coordinator.state.Claim;
+import io.baton.coordinator.state.ClaimRef;
 import io.baton.coordinator.state.ClusterState;
 import io.baton.coordinator.state.Command;
 import io.baton.coordinator.state.DutyCommand;
+import io.baton.coordinator.state.LockCommand;
 import io.baton.coordinator.state.Outcome;
 import io.baton.coordinator.state.Progress;
 import io.baton.coordinator.state.Renewal;
@@ -33,6 +36,10 @@ final class Connection implements Api.AgentConnection {
    * message asks for waits here.
    */
   static final int MAX_QUEUED = Rounds.MAX_OPERATIONS;
+
+  private static final Outcome.Rejected NO_LOCKS_YET =
+      new Outcome.Rejected(
+          Outcome.Code.PRECONDITION, "", "locks need feature level 2: baton cluster raise-level");
 
   private final String agentId;
   private final long number;
@@ -131,6 +138,10 @@ final class Connection implements Api.AgentConnection {
       send(List.of(new AgentCommand.Leave(session, leave.group(), leave.joinRevision())));
     } else if (message instanceof FromAgent.Report report) {
       send(ReportedCommands.of(core.state(), session, report));
+    } else if (message instanceof FromAgent.Acquire acquire) {
+      claim(new ClaimRef(session, acquire.group(), acquire.number()), acquire.command(session));
+    } else if (message instanceof FromAgent.Release release) {
+      claim(new ClaimRef(session, release.group(), release.number()), release.command(session));
     } else if (message instanceof FromAgent.Close) {
       send(List.of(new AgentCommand.CloseSession(session)));
     }
@@ -192,6 +203,25 @@ final class Connection implements Api.AgentConnection {
     }
     if (!requests.isEmpty()) {
       core.propose(requests, replies);
+    }
+  }
+
+  /** What the cluster's feature level does not know would end a coordinator of an older version. */
+  private void claim(ClaimRef ref, LockCommand command) {
+    if (command.neededLevel() > core.state().cluster().featureLevel()) {
+      tell(ref, NO_LOCKS_YET);
+      return;
+    }
+    ReplyTo<Outcome> reply =
+        reply(outcome -> tell(ref, outcome instanceof Outcome.Rejected why ? why : null));
+    core.propose(List.of(Request.of(command)), List.of(reply));
+  }
+
+  /** Says where a claim stands after the whole round. */
+  void tell(ClaimRef ref, Outcome.@Nullable Rejected refused) {
+    if (!closed) {
+      Claim claim = core.state().claim(ref);
+      stream.send(new ToAgent.ClaimState(ref, claim, claim == null ? refused : null));
     }
   }
 

@@ -117,7 +117,7 @@ final class Deadlines {
       long leaseNanos,
       long readyNanos,
       List<Command> due) {
-    if (session.memberships().isEmpty() && !session.holdsLeases()) {
+    if (session.memberships().isEmpty() && session.holdsNothing()) {
       long ttl = state.cluster().defaultTtlMillis();
       GroupSpec spec = GroupSpec.DEFAULT.withTtlMillis(ttl);
       if (leaseNanos > deadline(note.atNanos, spec, false, readyNanos)) {

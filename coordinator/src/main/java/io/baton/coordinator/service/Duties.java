@@ -24,6 +24,7 @@ final class Duties {
   private final NodeSettings settings;
   private final Deadlines deadlines;
   private final OldHistory oldHistory;
+  private final LockRests rests;
   private final BiConsumer<Command, ReplyTo<Outcome>> submit;
   private final Runnable transferLeadership;
   private final Journal journal;
@@ -35,12 +36,14 @@ final class Duties {
       NodeSettings settings,
       Deadlines deadlines,
       OldHistory oldHistory,
+      LockRests rests,
       BiConsumer<Command, ReplyTo<Outcome>> submit,
       Runnable transferLeadership,
       Journal journal) {
     this.settings = settings;
     this.deadlines = deadlines;
     this.oldHistory = oldHistory;
+    this.rests = rests;
     this.submit = submit;
     this.transferLeadership = transferLeadership;
     this.journal = journal;
@@ -77,6 +80,8 @@ final class Duties {
   void run(ClusterState state, long nowNanos, long leaseNanos, long readyNanos) {
     List<Command> due = deadlines.due(state, leaseNanos, readyNanos);
     due.addAll(oldHistory.due(state, leaseNanos));
+    // Half, so that expiries always find room.
+    due.addAll(rests.due(leaseNanos, MAX_PENDING / 2));
     if (due.isEmpty()) {
       return;
     }

@@ -2,6 +2,7 @@ package io.baton.coordinator.service;
 
 import io.baton.coordinator.state.AgentCommand;
 import io.baton.coordinator.state.Cause;
+import io.baton.coordinator.state.LockCommand;
 import io.baton.coordinator.state.Progress;
 import io.baton.coordinator.state.Readiness;
 import io.baton.coordinator.state.Site;
@@ -78,6 +79,29 @@ public sealed interface FromAgent {
       long stoppedEpoch,
       boolean returns)
       implements FromAgent {}
+
+  /** Asks for a lock; see {@link LockCommand.Acquire}. */
+  record Acquire(
+      String group,
+      long joinRevision,
+      long number,
+      String name,
+      int permits,
+      long restMillis,
+      boolean waits)
+      implements FromAgent {
+    LockCommand command(long session) {
+      return new LockCommand.Acquire(
+          session, group, joinRevision, number, name, permits, restMillis, waits);
+    }
+  }
+
+  /** Gives a lock back, or waits for it no longer. */
+  record Release(String group, long number, long restMillis) implements FromAgent {
+    LockCommand command(long session) {
+      return new LockCommand.Release(session, group, number, restMillis);
+    }
+  }
 
   /** Ends the session. */
   record Close() implements FromAgent {}

@@ -34,6 +34,7 @@ public final class Node implements Api, LogListener {
   private final Timing timing;
   private final LeaseClock clock;
   private final Notes notes = new Notes();
+  private final LockRests rests;
   private final Rounds rounds;
   private final Takeovers takeovers = new Takeovers(notes);
   private final Duties duties;
@@ -80,6 +81,7 @@ public final class Node implements Api, LogListener {
     this.access = loaded.access();
     this.shortestTtl = new ShortestTtl(loaded);
     this.timing = new Timing(settings.driftPermille());
+    this.rests = new LockRests(ports.wallMillis());
     this.clock = new LeaseClock(ports.ticker().nanos());
     this.rounds =
         new Rounds(
@@ -95,12 +97,14 @@ public final class Node implements Api, LogListener {
             settings,
             new Deadlines(timing, notes, () -> shortestTtl.millis()),
             new OldHistory(ports.wallMillis()),
+            rests,
             (command, reply) -> rounds.submit(Request.of(command), reply),
             () -> ports.log().transferLeadership("suspects itself"),
             ports.journal());
     this.streams = new AgentStreams(new StreamCore(), views, takeovers);
     this.watches = new Watches(ports.store());
     notes.adopt(loaded, clock.nanos());
+    rests.adopt(loaded, clock.nanos());
   }
 
   // ------------------------------------------------------------------ time
@@ -233,6 +237,7 @@ public final class Node implements Api, LogListener {
             result.lasting(),
             state.cluster().compactedRevision());
     notes.observe(result, state, lease);
+    rests.observe(result.touched(), lease);
     news.applied(term, index, result.events());
     if (!result.events().isEmpty()) {
       shortestTtl.changed(state, result.touched());
@@ -312,6 +317,7 @@ public final class Node implements Api, LogListener {
     roundAtMillis = 0;
     shortestTtl = new ShortestTtl(replaced);
     notes.adopt(replaced, advance(ports.ticker().nanos()));
+    rests.adopt(replaced, clock.nanos());
     watches.forgetRecent();
     leadership.refresh(state);
     watches.pump(state, ports.ticker().nanos());

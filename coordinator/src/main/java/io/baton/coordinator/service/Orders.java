@@ -2,6 +2,8 @@ package io.baton.coordinator.service;
 
 import io.baton.coordinator.state.Agreement;
 import io.baton.coordinator.state.Cause;
+import io.baton.coordinator.state.Claim;
+import io.baton.coordinator.state.ClaimRef;
 import io.baton.coordinator.state.ClusterState;
 import io.baton.coordinator.state.Explanation;
 import io.baton.coordinator.state.Group;
@@ -23,10 +25,15 @@ final class Orders {
   /** Every membership of the session, and what has still to stop of those that ended. */
   static ToAgent.CompleteSet completeSet(ClusterState state, Session session) {
     List<ToAgent.Assignment> all = new ArrayList<>();
+    List<ToAgent.ClaimState> claims = new ArrayList<>();
     for (String group : session.groups()) {
       all.add(assignment(state, session.id(), group, 0));
+      for (Claim claim : state.claims(session, group)) {
+        claims.add(
+            new ToAgent.ClaimState(new ClaimRef(session.id(), group, claim.number()), claim, null));
+      }
     }
-    return new ToAgent.CompleteSet(session.id(), state.revision(), all);
+    return new ToAgent.CompleteSet(session.id(), state.revision(), all, claims);
   }
 
   /**

@@ -6,6 +6,7 @@ import io.baton.coordinator.state.ClusterCommand;
 import io.baton.coordinator.state.Command;
 import io.baton.coordinator.state.GroupCommand;
 import io.baton.coordinator.state.GroupSpec;
+import io.baton.coordinator.state.LockCommand;
 import io.baton.coordinator.state.Renewal;
 import io.baton.coordinator.state.Request;
 
@@ -42,6 +43,9 @@ final class RequestSize {
           + join.directory().length()
           + join.site().host().length()
           + join.site().zone().length();
+    }
+    if (command instanceof LockCommand.Acquire acquire) {
+      return acquire.name().length();
     }
     if (command instanceof GroupCommand.CreateGroup create) {
       return textOf(create.spec());

@@ -1,6 +1,8 @@
 package io.baton.coordinator.service;
 
 import io.baton.coordinator.state.Cause;
+import io.baton.coordinator.state.Claim;
+import io.baton.coordinator.state.ClaimRef;
 import io.baton.coordinator.state.FailoverPolicy;
 import io.baton.coordinator.state.GroupCheck;
 import io.baton.coordinator.state.Outcome;
@@ -22,7 +24,17 @@ public sealed interface ToAgent {
       implements ToAgent {}
 
   /** Every membership with its orders; what is absent is lost (rule 13). */
-  record CompleteSet(long session, long revision, List<Assignment> assignments)
+  record CompleteSet(
+      long session, long revision, List<Assignment> assignments, List<ClaimState> claims)
+      implements ToAgent {}
+
+  /**
+   * Where a claim stands.
+   *
+   * @param claim null: the session has no such claim
+   * @param refused why it has none, if it has just asked
+   */
+  record ClaimState(ClaimRef ref, @Nullable Claim claim, Outcome.@Nullable Rejected refused)
       implements ToAgent {}
 
   /**

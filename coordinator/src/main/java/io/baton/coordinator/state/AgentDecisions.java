@@ -34,6 +34,10 @@ final class AgentDecisions implements AgentCommand.Handler<Decision> {
       return Decision.refuse(
           Code.PRECONDITION, "session", "session " + command.session() + " still holds a lease");
     }
+    if (!session.holdsNothing()) {
+      return Decision.refuse(
+          Code.PRECONDITION, "session", "session " + command.session() + " still claims a lock");
+    }
     return Decision.accept(Outcome.Done.DONE, LeaseEndings.end(state, session, Cause.LEFT));
   }
 
@@ -68,12 +72,14 @@ final class AgentDecisions implements AgentCommand.Handler<Decision> {
       return rejoin;
     }
     List<Event> events = new ArrayList<>();
+    List<LockStep> locks = new ArrayList<>();
     Member registered = group.member(command.member());
     if (registered != null) {
       Session old = state.session(registered.session());
       if (old == null || !command.provesDeathOf(registered)) {
         return alreadyExists(command);
       }
+      old.groups().forEach(name -> locks.addAll(LockDecisions.endAll(state, old, name)));
       events.addAll(LeaseEndings.end(state, old, Cause.PROVEN_DEAD));
     }
     events.addAll(agreements.joined(command));
@@ -88,7 +94,7 @@ final class AgentDecisions implements AgentCommand.Handler<Decision> {
             command.metadata(),
             command.site(),
             readiness(command, group)));
-    return Decision.accept(new Outcome.Joined(state.revision() + events.size()), events);
+    return Decision.accept(new Outcome.Joined(state.revision() + events.size()), locks, events);
   }
 
   /** Whether its checks pass it does not know yet: it learns of them now. */
@@ -149,7 +155,7 @@ final class AgentDecisions implements AgentCommand.Handler<Decision> {
 
   @Override
   public Decision leave(AgentCommand.Leave command) {
-    Member member = member(command.session(), command.group(), command.joinRevision());
+    Member member = state.member(command.session(), command.group(), command.joinRevision());
     if (member == null) {
       return noMembership(command.group());
     }
@@ -158,12 +164,16 @@ final class AgentDecisions implements AgentCommand.Handler<Decision> {
       return Decision.refuse(
           Code.PRECONDITION, "group", "the member still holds a lease of " + command.group());
     }
+    if (session != null && !session.claimsIn(command.group()).isEmpty()) {
+      return Decision.refuse(
+          Code.PRECONDITION, "group", "the member still claims a lock of " + command.group());
+    }
     return Decision.accept(new MemberEvent.MemberGone(command.group(), member.id(), Cause.LEFT));
   }
 
   @Override
   public Decision setReadiness(AgentCommand.SetReadiness command) {
-    Member member = member(command.session(), command.group(), command.joinRevision());
+    Member member = state.member(command.session(), command.group(), command.joinRevision());
     if (member == null) {
       return noMembership(command.group());
     }
@@ -179,7 +189,7 @@ final class AgentDecisions implements AgentCommand.Handler<Decision> {
 
   @Override
   public Decision returns(AgentCommand.Returns command) {
-    Member member = member(command.session(), command.group(), command.joinRevision());
+    Member member = state.member(command.session(), command.group(), command.joinRevision());
     if (member == null) {
       return noMembership(command.group());
     }
@@ -199,23 +209,12 @@ final class AgentDecisions implements AgentCommand.Handler<Decision> {
     return colon < 0 ? detail : detail.substring(0, colon);
   }
 
-  private @Nullable Member member(long sessionId, String groupName, long joinRevision) {
-    Session session = state.session(sessionId);
-    Group group = state.group(groupName);
-    if (session == null || session.superseded() || group == null) {
-      return null;
-    }
-    String id = session.memberships().get(groupName);
-    Member member = id == null ? null : group.member(id);
-    return member != null && member.joinRevision() == joinRevision ? member : null;
-  }
-
   private static Decision noSession(long session) {
     return Decision.refuse(
         Code.NOT_FOUND, "session", "session " + session + " is gone; open a new one");
   }
 
-  private static Decision noMembership(String group) {
+  static Decision noMembership(String group) {
     return Decision.refuse(
         Code.NOT_FOUND, "join_revision", "the session has no such membership of " + group);
   }

@@ -4,10 +4,12 @@ package io.baton.coordinator.state;
 final class ClusterChanges {
   private final ClusterState state;
   private final Changes changes;
+  private final LockChanges locks;
 
-  ClusterChanges(ClusterState state, Changes changes) {
+  ClusterChanges(ClusterState state, Changes changes, LockChanges locks) {
     this.state = state;
     this.changes = changes;
+    this.locks = locks;
   }
 
   void clusterFounded(ClusterEvent.ClusterFounded event) {
@@ -53,6 +55,7 @@ final class ClusterChanges {
     HostDrain drain = new HostDrain(event.host(), new Drain(state.revision(), changes.actor()));
     state.put(drain);
     changes.touch(drain.key());
+    state.groups().values().forEach(locks::dropWaitingOfDrained);
     changes.unsettleAllGroups();
   }
 
@@ -78,9 +81,10 @@ final class ClusterChanges {
   }
 
   void oldCopyNoticed(ClusterEvent.OldCopyNoticed event) {
-    event
-        .groups()
-        .forEach(group -> changes.beginWait(group, Wait.Kind.OLD_COPY, 0, Wait.FOR_EVER_MILLIS));
+    for (String group : event.groups()) {
+      changes.beginWait(group, Wait.Kind.OLD_COPY, 0, Wait.FOR_EVER_MILLIS);
+      locks.dropWaiting(state.locks().claimsIn(group));
+    }
   }
 
   void accessGranted(ClusterEvent.AccessGranted event) {

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -30,6 +31,7 @@ public final class ClusterState {
   private final TreeMap<String, HostDrain> hostDrains = new TreeMap<>();
   private final TreeMap<String, Agreement> agreements = new TreeMap<>();
   private final TreeMap<String, Chronicle> chronicles = new TreeMap<>();
+  private final LockTable locks = new LockTable();
   private final Command.Handlers<Decision> deciders =
       new Command.Handlers<>(
           new ClusterDecisions(this),
@@ -37,7 +39,8 @@ public final class ClusterState {
           new OperatorDecisions(this),
           new AgentDecisions(this),
           new DutyDecisions(this),
-          new AccessDecisions(this));
+          new AccessDecisions(this),
+          new LockDecisions(this));
   private final Consequences consequences = new Consequences(this);
   private ClusterInfo cluster = ClusterInfo.UNFOUNDED;
   private Access access = Access.NONE;
@@ -97,7 +100,8 @@ public final class ClusterState {
         changes.lasting(),
         changes.touched(),
         changes.orders(),
-        changes.views());
+        changes.views(),
+        evolution.locks().news());
   }
 
   /**
@@ -148,6 +152,9 @@ public final class ClusterState {
     }
     Decision.Accept accepted = (Decision.Accept) decision;
     evolution.begin(request.actor());
+    for (LockStep step : accepted.locks()) {
+      step.change(evolution.locks());
+    }
     for (Event event : accepted.events()) {
       evolution.evolve(event);
     }
@@ -247,7 +254,38 @@ public final class ClusterState {
     return waits.get(key);
   }
 
+  /** The locks of all groups. */
+  public LockTable locks() {
+    return locks;
+  }
+
+  /** A claim that is still its session's, or null. */
+  public @Nullable Claim claim(ClaimRef ref) {
+    Session session = sessions.get(ref.session());
+    Long epoch = session == null ? null : session.claimsIn(ref.group()).get(ref.number());
+    return epoch == null ? null : locks.claim(epoch);
+  }
+
+  /** What a session holds and waits for in a group. */
+  public List<Claim> claims(Session session, String group) {
+    return session.claimsIn(group).values().stream()
+        .map(epoch -> Objects.requireNonNull(locks.claim(epoch)))
+        .toList();
+  }
+
   // ------------------------------------------------------------------ for this package
+
+  /** That very membership, if it lives. */
+  @Nullable Member member(long sessionId, String groupName, long joinRevision) {
+    Session session = sessions.get(sessionId);
+    Group group = groups.get(groupName);
+    if (session == null || session.superseded() || group == null) {
+      return null;
+    }
+    String id = session.memberships().get(groupName);
+    Member member = id == null ? null : group.member(id);
+    return member != null && member.joinRevision() == joinRevision ? member : null;
+  }
 
   void put(Access next) {
     access = next;
@@ -349,6 +387,8 @@ public final class ClusterState {
       case AGREEMENT -> agreements.get(key.name());
       case ACCESS -> access.equals(Access.NONE) ? null : access;
       case CHRONICLE -> chronicles.get(key.name());
+      case CLAIM -> locks.claim(key.number());
+      case LOCK_EPOCH -> locks.epoch().equals(LockEpoch.NONE) ? null : locks.epoch();
     };
   }
 

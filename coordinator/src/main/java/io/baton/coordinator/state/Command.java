@@ -7,7 +7,8 @@ public sealed interface Command
         OperatorCommand,
         AgentCommand,
         DutyCommand,
-        AccessCommand {
+        AccessCommand,
+        LockCommand {
   /** Hands this command to its case of the handler of its family. */
   <R> R accept(Handlers<R> handlers);
 
@@ -23,5 +24,6 @@ public sealed interface Command
       OperatorCommand.Handler<R> operators,
       AgentCommand.Handler<R> agents,
       DutyCommand.Handler<R> duties,
-      AccessCommand.Handler<R> access) {}
+      AccessCommand.Handler<R> access,
+      LockCommand.Handler<R> locks) {}
 }

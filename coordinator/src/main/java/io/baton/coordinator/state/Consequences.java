@@ -47,7 +47,9 @@ final class Consequences {
       return List.of();
     }
     if (group.info().deleting()) {
-      return group.hasLeases() ? List.of() : List.of(new GroupEvent.GroupRemoved(groupName));
+      return group.hasLeases() || state.locks().count(groupName).owned() > 0
+          ? List.of()
+          : List.of(new GroupEvent.GroupRemoved(groupName));
     }
     if (Restoration.holdingBack(state, groupName) != null) {
       return List.of();
@@ -81,7 +83,7 @@ final class Consequences {
 
   List<Event> of(long sessionId) {
     Session session = state.session(sessionId);
-    return session != null && session.superseded() && !session.holdsLeases()
+    return session != null && session.superseded() && session.holdsNothing()
         ? List.of(new MemberEvent.SessionEnded(sessionId, Cause.SUPERSEDED))
         : List.of();
   }

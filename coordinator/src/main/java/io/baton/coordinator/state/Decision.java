@@ -4,16 +4,26 @@ import java.util.List;
 
 /** What a command would do: the events of it and what it gives back, or why it is refused. */
 sealed interface Decision {
-  record Accept(List<Event> events, Outcome.Result result) implements Decision {}
+  /** The steps of locks come before the events. */
+  record Accept(List<LockStep> locks, List<Event> events, Outcome.Result result)
+      implements Decision {}
 
   record Refuse(Outcome.Rejected why) implements Decision {}
 
   static Decision accept(Outcome.Result result, List<Event> events) {
-    return new Accept(List.copyOf(events), result);
+    return accept(result, List.of(), events);
+  }
+
+  static Decision accept(Outcome.Result result, List<LockStep> locks, List<Event> events) {
+    return new Accept(List.copyOf(locks), List.copyOf(events), result);
+  }
+
+  static Decision ofLocks(LockStep step) {
+    return new Accept(List.of(step), List.of(), Outcome.Done.DONE);
   }
 
   static Decision accept(Event... events) {
-    return new Accept(List.of(events), Outcome.Done.DONE);
+    return new Accept(List.of(), List.of(events), Outcome.Done.DONE);
   }
 
   /** The command is fine and there is nothing to do. */

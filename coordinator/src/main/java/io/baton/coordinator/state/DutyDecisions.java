@@ -76,7 +76,8 @@ final class DutyDecisions implements DutyCommand.Handler<Decision> {
     if (member != null) {
       events.add(new MemberEvent.MemberGone(groupName, member, cause));
     }
-    return Decision.accept(Outcome.Done.DONE, events);
+    return Decision.accept(
+        Outcome.Done.DONE, LockDecisions.endAll(state, session, groupName), events);
   }
 
   @Override
@@ -85,7 +86,7 @@ final class DutyDecisions implements DutyCommand.Handler<Decision> {
     if (session == null || session.renewalNumber() != command.renewalNumber()) {
       return Decision.overtaken("renewed since, or gone");
     }
-    if (!session.memberships().isEmpty() || session.holdsLeases()) {
+    if (!session.memberships().isEmpty() || !session.holdsNothing()) {
       return Decision.overtaken("the session belongs to a group");
     }
     return Decision.accept(new MemberEvent.SessionEnded(session.id(), Cause.SESSION_EXPIRED));

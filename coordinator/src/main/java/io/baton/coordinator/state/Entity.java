@@ -16,7 +16,9 @@ public sealed interface Entity
         HostDrain,
         Agreement,
         Chronicle,
-        Access {
+        Access,
+        Claim,
+        LockEpoch {
   /** The key under which this entity stands. */
   Key key();
 
@@ -33,7 +35,9 @@ public sealed interface Entity
     HOST_DRAIN,
     AGREEMENT,
     CHRONICLE,
-    ACCESS
+    ACCESS,
+    CLAIM,
+    LOCK_EPOCH
   }
 
   /**
@@ -41,7 +45,8 @@ public sealed interface Entity
    *
    * @param name group, coordinator, host or client; empty where the kind has none
    * @param part member within a group, kind of a wait; empty where the kind has none
-   * @param number slot, session, request sequence, number of a wait; 0 where the kind has none
+   * @param number slot, session, request sequence, number of a wait, epoch of a claim; 0 where the
+   *     kind has none
    */
   record Key(Kind kind, String name, String part, long number) implements Comparable<Key> {
     /** As a record's own, which is slow before C2 has compiled it. */

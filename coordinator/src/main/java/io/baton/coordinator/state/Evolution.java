@@ -17,14 +17,16 @@ final class Evolution {
   private final MemberChanges members;
   private final LeaseChanges leases;
   private final AgreementChanges agreements;
+  private final LockChanges locks;
 
   Evolution(ClusterState state, long atMillis) {
     this.state = state;
     this.changes = new Changes(state, atMillis);
     Failovers failovers = new Failovers(changes);
-    this.cluster = new ClusterChanges(state, changes);
-    this.groups = new GroupChanges(state, changes);
-    this.members = new MemberChanges(state, changes, failovers);
+    this.locks = new LockChanges(state, changes);
+    this.cluster = new ClusterChanges(state, changes, locks);
+    this.groups = new GroupChanges(state, changes, locks);
+    this.members = new MemberChanges(state, changes, failovers, locks);
     this.agreements = new AgreementChanges(state, changes);
     this.leases = new LeaseChanges(state, changes, failovers, agreements);
   }
@@ -57,6 +59,7 @@ final class Evolution {
       }
       drains = consequences.ofHostDrains(settled);
     } while (!drains.isEmpty());
+    locks.settle();
   }
 
   private void settle(Consequences consequences, Set<String> settled) {
@@ -156,6 +159,10 @@ final class Evolution {
 
   LeaseChanges leases() {
     return leases;
+  }
+
+  LockChanges locks() {
+    return locks;
   }
 
   AgreementChanges agreements() {

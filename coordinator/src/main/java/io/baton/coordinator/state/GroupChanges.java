@@ -6,10 +6,12 @@ import java.util.List;
 final class GroupChanges {
   private final ClusterState state;
   private final Changes changes;
+  private final LockChanges locks;
 
-  GroupChanges(ClusterState state, Changes changes) {
+  GroupChanges(ClusterState state, Changes changes, LockChanges locks) {
     this.state = state;
     this.changes = changes;
+    this.locks = locks;
   }
 
   void groupCreated(GroupEvent.GroupCreated event) {
@@ -97,6 +99,7 @@ final class GroupChanges {
 
   void groupRemoved(GroupEvent.GroupRemoved event) {
     Group group = state.groupThatExists(event.group());
+    locks.dropResting(event.group());
     changes.touch(group.info().key());
     group.slots().values().forEach(s -> changes.touch(s.key()));
     group.gone().forEach(m -> changes.touch(m.key()));

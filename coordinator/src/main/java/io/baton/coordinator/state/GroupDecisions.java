@@ -25,8 +25,11 @@ final class GroupDecisions implements GroupCommand.Handler<Decision> {
     }
     Group known = state.group(command.group());
     if (known != null) {
+      String last = state.locks().count(command.group()).owned() > 0 ? "lock" : "lease";
       String deleting =
-          known.info().deleting() ? " and is being deleted: its last lease has not ended" : "";
+          known.info().deleting()
+              ? " and is being deleted: its last " + last + " has not ended"
+              : "";
       return Decision.refuse(
           Code.ALREADY_EXISTS, "name", "group " + command.group() + " exists" + deleting);
     }

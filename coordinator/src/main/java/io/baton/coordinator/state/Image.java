@@ -42,6 +42,8 @@ final class Image {
     all.addAll(state.agreements().values());
     all.addAll(state.chronicles().values());
     state.entity(Access.KEY).ifPresent(all::add);
+    all.addAll(state.locks().claims());
+    state.entity(LockEpoch.KEY).ifPresent(all::add);
     return all.stream();
   }
 
@@ -71,6 +73,10 @@ final class Image {
             state.put(chronicle);
           } else if (entity instanceof Access access) {
             state.put(access);
+          } else if (entity instanceof Claim claim) {
+            state.locks().put(claim);
+          } else if (entity instanceof LockEpoch epoch) {
+            state.locks().put(epoch);
           } else if (entity instanceof Slot slot) {
             slots.add(slot);
           } else if (entity instanceof Member member) {
@@ -82,6 +88,9 @@ final class Image {
     slots.forEach(this::restore);
     restoreMembers(members);
     state.answers().restore(answers);
+    state.locks().claims().stream()
+        .filter(claim -> claim.session() != 0)
+        .forEach(claim -> state.sessionThatExists(claim.session()).claim(claim));
   }
 
   private void restore(Slot slot) {

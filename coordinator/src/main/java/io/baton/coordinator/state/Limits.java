@@ -107,6 +107,24 @@ public final class Limits {
   /** Accounts of a cluster. */
   public static final int MAX_ACCOUNTS = 10_000;
 
+  /** The name of a lock. */
+  public static final int MAX_LOCK_NAME_CHARS = 255;
+
+  /** Longest time for which a lock rests: a year. */
+  public static final long MAX_REST_MILLIS = 366 * DAY_MILLIS;
+
+  /** Those who hold one lock and those who wait for it. */
+  public static final int MAX_CLAIMS_OF_A_LOCK = 10_000;
+
+  /** Locks that one member holds or waits for. */
+  public static final int MAX_CLAIMS_OF_A_MEMBER = 20_000;
+
+  /** Claims of a group, resting ones too: one service leaves room for the others. */
+  public static final int MAX_CLAIMS_OF_A_GROUP = 50_000;
+
+  /** Claims of a cluster, resting ones too. */
+  public static final int MAX_CLAIMS = 200_000;
+
   private Limits() {}
 
   /** Whether {@code name} may name a group, a member or a coordinator. */

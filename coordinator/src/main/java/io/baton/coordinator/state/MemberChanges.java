@@ -4,11 +4,13 @@ package io.baton.coordinator.state;
 final class MemberChanges {
   private final ClusterState state;
   private final Changes changes;
+  private final LockChanges locks;
   private final Failovers failovers;
 
-  MemberChanges(ClusterState state, Changes changes, Failovers failovers) {
+  MemberChanges(ClusterState state, Changes changes, Failovers failovers, LockChanges locks) {
     this.state = state;
     this.changes = changes;
+    this.locks = locks;
     this.failovers = failovers;
   }
 
@@ -95,6 +97,7 @@ final class MemberChanges {
     }
     Session session = state.session(member.session());
     if (session != null) {
+      locks.dropWaiting(state.claims(session, event.group()));
       session.part(event.group());
       changes.order(member.session(), event.group());
     }
@@ -121,6 +124,7 @@ final class MemberChanges {
   void memberDrained(MemberEvent.MemberDrained event) {
     Drain drain = new Drain(state.revision(), changes.actor());
     changes.operating(event.group(), s -> s.drain(event.member(), drain));
+    locks.dropWaitingOfDrained(state.groupThatExists(event.group()));
   }
 
   void memberUndrained(MemberEvent.MemberUndrained event) {

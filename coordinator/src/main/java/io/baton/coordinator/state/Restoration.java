@@ -52,8 +52,8 @@ public final class Restoration {
   }
 
   /**
-   * What the new coordinators begin with: no sessions, members, leases or coordinators, and no id,
-   * so that nobody is served before {@link ClusterCommand.Restore}.
+   * What the new coordinators begin with: no sessions, members, leases, locks or coordinators, and
+   * no id, so that nobody is served before {@link ClusterCommand.Restore}.
    */
   public static ClusterState seed(ClusterState old) {
     ClusterInfo info = old.cluster();
@@ -80,6 +80,7 @@ public final class Restoration {
     kept.addAll(old.hostDrains().values());
     kept.addAll(old.chronicles().values());
     kept.add(old.access());
+    old.entity(LockEpoch.KEY).ifPresent(any -> kept.add(old.locks().epoch().restored()));
     return ClusterState.restore(kept.stream());
   }
 

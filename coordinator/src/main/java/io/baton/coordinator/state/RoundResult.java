@@ -15,6 +15,7 @@ import java.util.Set;
  *     change
  * @param orders memberships whose orders changed, or that ended
  * @param views groups whose active members changed
+ * @param claims that were granted or ended without a word of their agents
  */
 public record RoundResult(
     Round round,
@@ -24,4 +25,5 @@ public record RoundResult(
     List<HistoryEvent> lasting,
     Map<Entity.Key, Optional<Entity>> touched,
     Set<MembershipRef> orders,
-    Set<String> views) {}
+    Set<String> views,
+    List<ClaimRef> claims) {}

@@ -16,6 +16,7 @@ public final class Session {
   private final TreeMap<String, String> memberships = new TreeMap<>();
   private final TreeMap<String, TreeSet<Integer>> slots = new TreeMap<>();
   private final TreeMap<String, Progress> progress = new TreeMap<>();
+  private final TreeMap<String, TreeMap<Long, Long>> claims = new TreeMap<>();
   private long renewalNumber;
   private boolean superseded;
 
@@ -51,10 +52,11 @@ public final class Session {
     return Collections.unmodifiableSortedMap(memberships);
   }
 
-  /** The groups in which something of this session can expire: a membership or a lease. */
+  /** The groups in which something of this session can expire: a membership, a lease or a lock. */
   public NavigableSet<String> groups() {
     NavigableSet<String> all = new TreeSet<>(memberships.keySet());
     all.addAll(slots.keySet());
+    all.addAll(claims.keySet());
     return all;
   }
 
@@ -64,9 +66,20 @@ public final class Session {
     return held == null ? Collections.emptySet() : Collections.unmodifiableSet(held);
   }
 
+  /** The epochs of its claims in a group, by the numbers that its agent gave them. */
+  public SortedMap<Long, Long> claimsIn(String group) {
+    TreeMap<Long, Long> own = claims.get(group);
+    return own == null ? Collections.emptySortedMap() : Collections.unmodifiableSortedMap(own);
+  }
+
   /** Whether it holds any lease. */
   public boolean holdsLeases() {
     return !slots.isEmpty();
+  }
+
+  /** Whether it holds neither a lease nor a lock, and waits for no lock. */
+  public boolean holdsNothing() {
+    return slots.isEmpty() && claims.isEmpty();
   }
 
   /** In how many groups it holds leases, but for that one. */
@@ -116,6 +129,17 @@ public final class Session {
   /** Takes in how far a member is, and says whether that is news. */
   boolean progress(String group, Progress next) {
     return memberships.containsKey(group) && !next.equals(progress.put(group, next));
+  }
+
+  void claim(Claim claim) {
+    claims.computeIfAbsent(claim.group(), g -> new TreeMap<>()).put(claim.number(), claim.epoch());
+  }
+
+  void unclaim(Claim claim) {
+    TreeMap<Long, Long> own = claims.get(claim.group());
+    if (own != null && own.remove(claim.number()) != null && own.isEmpty()) {
+      claims.remove(claim.group());
+    }
   }
 
   void hold(String group, int slot) {

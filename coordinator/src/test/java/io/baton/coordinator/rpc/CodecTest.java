@@ -10,6 +10,7 @@ import io.baton.coordinator.service.ToAgent;
 import io.baton.coordinator.state.Actor;
 import io.baton.coordinator.state.Candidate;
 import io.baton.coordinator.state.Cause;
+import io.baton.coordinator.state.ClaimRef;
 import io.baton.coordinator.state.FailoverPolicy;
 import io.baton.coordinator.state.GroupSpec;
 import io.baton.coordinator.state.HandoverRecord;
@@ -184,13 +185,14 @@ class CodecTest {
     List<ToAgent> messages =
         List.of(
             new ToAgent.Welcome("c", 7, 8, 10, 5_000, HINT),
-            new ToAgent.CompleteSet(7, 8, List.of(assignment)),
+            new ToAgent.CompleteSet(7, 8, List.of(assignment), List.of()),
             assignment,
             new ToAgent.Ack(7, 8, 9, List.of(coverage)),
             new ToAgent.JoinAnswer(7, 8, 9, "g", null, refused),
             new ToAgent.GroupView(
                 7, 8, "g", 1, List.of(new ToAgent.Active(0, 4, "m", "a", Map.of("k", "v"), true))),
             new ToAgent.SessionGone(7, 8, Cause.SUPERSEDED),
+            new ToAgent.ClaimState(new ClaimRef(7, "g", 1), null, refused),
             new ToAgent.Leader(HINT));
 
     assertThat(messages.stream().map(Object::getClass).collect(Collectors.toSet()))

@@ -29,7 +29,10 @@ final class RecordedLogTest {
           ClusterCommand.Witness.class,
           AccessCommand.GrantAccess.class,
           AccessCommand.RevokeAccess.class,
-          AccessCommand.EnforceAccess.class);
+          AccessCommand.EnforceAccess.class,
+          LockCommand.Acquire.class,
+          LockCommand.Release.class,
+          LockCommand.Rested.class);
 
   @Test
   void theRecordedLogIsDecidedAsItWas() throws Exception {

@@ -2,6 +2,7 @@ package io.baton.agent.runtime;
 
 import io.baton.agent.internal.runtime.SharedRuntime;
 import java.nio.file.Path;
+import java.util.function.LongSupplier;
 
 /**
  * The threads, connections and clock that the agents of a process share: a watchdog, two network
@@ -36,6 +37,20 @@ public final class AgentRuntime extends SharedRuntime {
    */
   public AgentRuntime(int callbackThreads, Path credentials) {
     super(callbackThreads, credentials);
+  }
+
+  private AgentRuntime(LongSupplier nanos) {
+    super(DEFAULT_CALLBACK_THREADS, nanos);
+  }
+
+  /**
+   * A runtime whose agents live by that clock, and connect in plaintext; {@code baton-testkit}
+   * makes such. No promise holds where it runs slower than the coordinators' clocks.
+   *
+   * @param nanos never negative, and never less than before
+   */
+  public static AgentRuntime forTests(LongSupplier nanos) {
+    return new AgentRuntime(nanos);
   }
 
   /**

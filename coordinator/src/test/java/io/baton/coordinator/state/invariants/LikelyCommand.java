@@ -204,6 +204,9 @@ final class LikelyCommand {
     List<Member> members =
         state.groups().values().stream().flatMap(g -> g.members().values().stream()).toList();
     Member member = dice.of(members);
+    if (state.cluster().featureLevel() >= FeatureLevel.SECOND && dice.oneIn(2)) {
+      return LikelyLockCommand.draw(state, dice, member);
+    }
     long joined = dice.about(member.joinRevision());
     return dice.of(
         new AgentCommand.SetReadiness(

@@ -46,7 +46,7 @@ final class SessionIndexesAgreeWithSlotsAndMembers implements Invariant {
         .isEqualTo(claims.stream().anyMatch(c -> c.contains(" holds ")));
     if (session.superseded()) {
       assertThat(session.memberships()).isEmpty();
-      assertThat(session.holdsLeases()).isTrue();
+      assertThat(session.holdsNothing()).isFalse();
     }
     return claims;
   }

@@ -3,6 +3,7 @@ package io.baton.agent.internal.grpc;
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.baton.agent.ActiveMember;
 import io.baton.agent.Cause;
+import io.baton.agent.internal.protocol.Claim;
 import io.baton.agent.internal.protocol.CoordinatorLoss;
 import io.baton.agent.internal.protocol.GroupCheck;
 import io.baton.agent.internal.protocol.GroupCheck.Kind;
@@ -15,10 +16,13 @@ import io.baton.agent.internal.protocol.StreamEnd;
 import io.baton.proto.v1.Ack;
 import io.baton.proto.v1.Assignment;
 import io.baton.proto.v1.Check;
+import io.baton.proto.v1.ClaimPhase;
+import io.baton.proto.v1.ClaimState;
 import io.baton.proto.v1.CompleteSet;
 import io.baton.proto.v1.CoordinatorAddress;
 import io.baton.proto.v1.CoordinatorMessage;
 import io.baton.proto.v1.Coverage;
+import io.baton.proto.v1.ErrorCode;
 import io.baton.proto.v1.ErrorDetail;
 import io.baton.proto.v1.GroupView;
 import io.baton.proto.v1.JoinAnswer;
@@ -48,6 +52,7 @@ public final class FromWire {
       case ACK -> ack(message.getAck());
       case JOIN_ANSWER -> joinAnswer(message.getJoinAnswer());
       case GROUP_VIEW -> groupView(message.getGroupView());
+      case CLAIM -> claim(message.getClaim());
       case SESSION_GONE -> sessionGone(message.getSessionGone());
       case LEADER_HINT -> new Inbound.Leader(hint(message.getLeaderHint()));
       case MESSAGE_NOT_SET -> null;
@@ -82,7 +87,24 @@ public final class FromWire {
     return new Inbound.CompleteSet(
         set.getSession(),
         set.getRevision(),
-        set.getAssignmentsList().stream().map(FromWire::assignment).toList());
+        set.getAssignmentsList().stream().map(FromWire::assignment).toList(),
+        set.hasClaims()
+            ? set.getClaims().getClaimsList().stream().map(FromWire::claim).toList()
+            : null);
+  }
+
+  private static Inbound.ClaimState claim(ClaimState claim) {
+    ErrorDetail refused = claim.getRefused();
+    return new Inbound.ClaimState(
+        claim.getSession(),
+        claim.getGroup(),
+        claim.getNumber(),
+        claim.getPhase() != ClaimPhase.CLAIM_PHASE_UNSPECIFIED,
+        claim.getPhase() == ClaimPhase.CLAIM_PHASE_HELD ? claim.getEpoch() : 0,
+        claim.hasRefused()
+            ? new Claim.Refusal(
+                refused.getCode() == ErrorCode.ERROR_CODE_CONFLICT, describe(refused))
+            : null);
   }
 
   private static Inbound.Assignment assignment(Assignment assignment) {

@@ -5,6 +5,7 @@ import io.baton.agent.Readiness;
 import io.baton.agent.internal.protocol.MemberConfig;
 import io.baton.agent.internal.protocol.MemberProgress;
 import io.baton.agent.internal.protocol.Outbound;
+import io.baton.proto.v1.Acquire;
 import io.baton.proto.v1.AgentMessage;
 import io.baton.proto.v1.CloseSession;
 import io.baton.proto.v1.Join;
@@ -13,6 +14,7 @@ import io.baton.proto.v1.Lapse;
 import io.baton.proto.v1.LapseCause;
 import io.baton.proto.v1.Leave;
 import io.baton.proto.v1.Open;
+import io.baton.proto.v1.Release;
 import io.baton.proto.v1.Report;
 import io.baton.proto.v1.Site;
 import io.baton.proto.v1.SlotEpoch;
@@ -99,6 +101,32 @@ public final class ToWire implements Outbound.Handler<AgentMessage> {
     message.stopped().forEach(grant -> report.addStopped(grant(grant)));
     message.lapsed().forEach(lapse -> report.addLapsed(lapse(lapse)));
     return AgentMessage.newBuilder().setReport(report).build();
+  }
+
+  @Override
+  public AgentMessage acquire(Outbound.Acquire message) {
+    return AgentMessage.newBuilder()
+        .setAcquire(
+            Acquire.newBuilder()
+                .setGroup(message.group())
+                .setJoinRevision(message.joinRevision())
+                .setNumber(message.number())
+                .setName(message.name())
+                .setPermits(message.permits())
+                .setRestMillis(message.restMillis())
+                .setWaits(message.waits()))
+        .build();
+  }
+
+  @Override
+  public AgentMessage release(Outbound.Release message) {
+    return AgentMessage.newBuilder()
+        .setRelease(
+            Release.newBuilder()
+                .setGroup(message.group())
+                .setNumber(message.number())
+                .setRestMillis(message.restMillis()))
+        .build();
   }
 
   @Override

@@ -168,6 +168,34 @@ public final class AgentCore {
   }
 
   /**
+   * Asks for a lock of a group.
+   *
+   * @param changed told of each change of the claim; it may not block, nor call the core
+   */
+  public Claim claim(Reading at, String group, Claim.Terms terms, Runnable changed) {
+    begin(at);
+    Claim claim = seat(group).claims().ask(terms, changed);
+    evaluate();
+    return claim;
+  }
+
+  /** Counts the times of a lock anew; false: it is not valid. */
+  public boolean extend(
+      Reading at, String group, Claim claim, long atMostNanos, long atLeastNanos) {
+    begin(at);
+    boolean valid = seat(group).claims().extend(claim, atMostNanos, atLeastNanos, at.nanos());
+    evaluate();
+    return valid;
+  }
+
+  /** Gives a lock back, or waits for it no longer. */
+  public void release(Reading at, String group, Claim claim) {
+    begin(at);
+    seat(group).claims().release(claim);
+    evaluate();
+  }
+
+  /**
    * Ends everything in good order; {@link Effects#closed} follows, after the configured time at the
    * latest.
    */
@@ -264,7 +292,7 @@ public final class AgentCore {
 
   private Retries.Stake stake() {
     for (Seat seat : seats.values()) {
-      if (seat.holds()) {
+      if (seat.holds() || seat.claims().holds()) {
         return Retries.Stake.LEASE;
       }
     }
@@ -276,7 +304,8 @@ public final class AgentCore {
     for (Seat seat : seats.values()) {
       Membership membership = seat.current();
       if (membership != null) {
-        quickest = quickest == null ? membership.pace() : quickest.and(membership.pace());
+        Pace own = membership.pace(seat.claims().inUse());
+        quickest = quickest == null ? own : quickest.and(own);
       }
     }
     return quickest == null ? Times.pace(session.defaultTtlMillis(), false) : quickest;
@@ -384,11 +413,13 @@ public final class AgentCore {
     if (!closing.begun()) {
       return;
     }
-    boolean quiet = isQuiet();
+    boolean quiet = isQuiet() && seats.values().stream().noneMatch(seat -> seat.claims().holds());
+    boolean said = seats.values().stream().allMatch(seat -> seat.claims().isSaid());
     if (closing.endIfDue(at, quiet, session.id() != 0)) {
       link.shutDown();
+      seats.values().forEach(seat -> seat.claims().closed());
       core.effects().closed();
-    } else if (quiet && link.synced() && closing.takeGoodbye()) {
+    } else if (quiet && said && link.synced() && closing.takeGoodbye()) {
       seats.values().forEach(seat -> seat.leave(link::send));
       link.send(new Outbound.CloseSession());
     }
@@ -417,11 +448,14 @@ public final class AgentCore {
       if (message.session() != session.id()) {
         return;
       }
-      if (gate.admits(message.revision())) {
+      boolean current = gate.admits(message.revision());
+      if (current) {
         for (Seat seat : seats.values()) {
           seat.completeSet(of(message.assignments(), seat.config().group()), now.nanos());
         }
       }
+      List<Inbound.ClaimState> claims = current ? message.claims() : List.of();
+      seats.values().forEach(seat -> seat.claims().completeSet(claims));
       link.completed();
       seats.values().forEach(seat -> seat.newStream(now.nanos()));
     }
@@ -471,6 +505,14 @@ public final class AgentCore {
       if (news) {
         viewRevisions.put(message.group(), message.revision());
         core.effects().viewChanged(message.group(), message.slots(), message.active());
+      }
+    }
+
+    @Override
+    public void claimState(Inbound.ClaimState message) {
+      Seat seat = seats.get(message.group());
+      if (seat != null && message.session() == session.id()) {
+        seat.claims().told(message);
       }
     }
 

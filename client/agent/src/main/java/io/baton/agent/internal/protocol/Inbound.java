@@ -20,8 +20,19 @@ public sealed interface Inbound {
     }
   }
 
-  /** Every membership of the session with its orders; what is absent is lost. */
-  record CompleteSet(long session, long revision, List<Assignment> assignments) implements Inbound {
+  /**
+   * Every membership of the session with its orders; what is absent is lost.
+   *
+   * @param claims null: the coordinator knows no locks
+   */
+  record CompleteSet(
+      long session, long revision, List<Assignment> assignments, @Nullable List<ClaimState> claims)
+      implements Inbound {
+    /** Of a session without claims. */
+    public CompleteSet(long session, long revision, List<Assignment> assignments) {
+      this(session, revision, assignments, List.of());
+    }
+
     public CompleteSet {
       assignments = List.copyOf(assignments);
     }
@@ -157,6 +168,26 @@ public sealed interface Inbound {
     }
   }
 
+  /**
+   * Where a claim stands.
+   *
+   * @param epoch 0 unless it is held
+   * @param refused why it does not exist, if it was just asked for
+   */
+  record ClaimState(
+      long session,
+      String group,
+      long number,
+      boolean exists,
+      long epoch,
+      Claim.@Nullable Refusal refused)
+      implements Inbound {
+    @Override
+    public void accept(Handler handler) {
+      handler.claimState(this);
+    }
+  }
+
   /** The session does not exist any more; the last message of the stream. */
   record SessionGone(long session, long revision, String cause) implements Inbound {
     @Override
@@ -186,6 +217,8 @@ public sealed interface Inbound {
     void joinAnswer(JoinAnswer message);
 
     void groupView(GroupView message);
+
+    void claimState(ClaimState message);
 
     void sessionGone(SessionGone message);
 

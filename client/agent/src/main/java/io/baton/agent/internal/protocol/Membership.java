@@ -56,15 +56,20 @@ final class Membership {
   }
 
   /** How often it wants to be renewed. */
-  Pace pace() {
+  Pace pace(boolean usesLocks) {
     if (keepaliveMillis != 0) {
       return new Pace(keepaliveMillis * Times.MILLI, 2 * keepaliveMillis * Times.MILLI);
     }
-    return Times.pace(ttlMillis, !tenures.isEmpty());
+    return Times.pace(ttlMillis, usesLocks || !tenures.isEmpty());
   }
 
   long deadline() {
     return deadline;
+  }
+
+  /** For how long what is in doubt waits to be confirmed. */
+  long margin() {
+    return core.leaseLength().margin(ttlMillis);
   }
 
   Collection<Tenure> tenures() {
@@ -113,7 +118,7 @@ final class Membership {
     deadline = Math.min(deadline, now);
     agreement.doubt();
     for (Tenure tenure : tenures.values()) {
-      tenure.doubt(now, core.leaseLength().margin(ttlMillis));
+      tenure.doubt(now, margin());
     }
   }
 

@@ -116,6 +116,34 @@ public sealed interface Outbound {
     }
   }
 
+  /**
+   * Asks for a lock.
+   *
+   * @param restMillis for so long nobody gets it if the session ends while it is held
+   */
+  record Acquire(
+      String group,
+      long joinRevision,
+      long number,
+      String name,
+      int permits,
+      long restMillis,
+      boolean waits)
+      implements Outbound {
+    @Override
+    public <R> R accept(Handler<R> handler) {
+      return handler.acquire(this);
+    }
+  }
+
+  /** Gives a lock back, or waits for it no longer. */
+  record Release(String group, long number, long restMillis) implements Outbound {
+    @Override
+    public <R> R accept(Handler<R> handler) {
+      return handler.release(this);
+    }
+  }
+
   /** Ends the session in good order. */
   record CloseSession() implements Outbound {
     @Override
@@ -135,6 +163,10 @@ public sealed interface Outbound {
     R leave(Leave message);
 
     R report(Report message);
+
+    R acquire(Acquire message);
+
+    R release(Release message);
 
     R closeSession(CloseSession message);
   }

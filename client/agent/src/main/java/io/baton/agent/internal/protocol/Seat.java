@@ -24,6 +24,7 @@ final class Seat {
   private final Promises promises;
   private final Memberships memberships = new Memberships();
   private final OwnState own;
+  private final Claims claims;
   private @Nullable Assignment early;
   private boolean closing;
   private long asks;
@@ -35,6 +36,7 @@ final class Seat {
     this.callbacks = new Callbacks(core.effects(), config.together());
     this.promises = new Promises(core.leaseLength());
     this.own = new OwnState(config.readiness());
+    this.claims = new Claims(config.group());
   }
 
   /** The process begins. */
@@ -159,6 +161,7 @@ final class Seat {
     for (Membership membership : memberships.all()) {
       membership.lose(now);
     }
+    claims.sessionGone();
     early = null;
     joining.again(now);
   }
@@ -206,6 +209,8 @@ final class Seat {
     promises.suspended(before, now);
     if (unmeasured) {
       memberships.all().forEach(membership -> membership.doubt(now));
+      Membership current = memberships.current();
+      claims.doubt(now, current == null ? 0 : current.margin());
     }
   }
 
@@ -303,6 +308,7 @@ final class Seat {
 
   void close(long now) {
     closing = true;
+    claims.close();
     for (Membership membership : memberships.all()) {
       membership.endAll(Cause.CLOSING, now);
     }
@@ -316,6 +322,7 @@ final class Seat {
   // ------------------------------------------------------------------ level-triggered
 
   void expire(long now) {
+    claims.expire(now);
     memberships.expire(now);
   }
 
@@ -325,6 +332,7 @@ final class Seat {
       overdue(membership, now);
     }
     retire(now);
+    claims.follow(memberships.current(), now);
     callbacks.next(memberships.past(), memberships.current(), now, promises.over());
     show(now);
   }
@@ -401,6 +409,7 @@ final class Seat {
               now.nanos(), own.shown(), own.why(), stoppedEpoch(), closing && core.comesBack())
           .forEach(out);
     }
+    claims.speak(memberships.current(), now.nanos(), out);
     if (mayJoin()) {
       Outbound.Join join = joining.speak(now, joinIds, own.shown(), stoppedEpoch());
       if (join != null) {
@@ -427,6 +436,10 @@ final class Seat {
 
   // ------------------------------------------------------------------ looks
 
+  Claims claims() {
+    return claims;
+  }
+
   MemberConfig config() {
     return config;
   }
@@ -452,7 +465,7 @@ final class Seat {
 
   /** When something is due without a message; what is to be said only where it could be sent. */
   long nextWake(long now, boolean canTell) {
-    long wake = own.nextWake(now);
+    long wake = Math.min(own.nextWake(now), claims.nextWake());
     Membership current = memberships.current();
     if (canTell && mayJoin()) {
       wake = Math.min(wake, joining.nextWake());

@@ -30,6 +30,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiConsumer;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -162,6 +163,13 @@ final class AgentEngine {
     }
   }
 
+  /** The same, for an input that gives something back. */
+  <T> T ask(BiFunction<AgentCore, Reading, T> input) {
+    AtomicReference<T> answer = new AtomicReference<>();
+    drive((c, now) -> answer.set(input.apply(c, now)));
+    return Objects.requireNonNull(answer.get());
+  }
+
   private synchronized void driveLocked(BiConsumer<AgentCore, Reading> input) {
     Reading now = runtime.clock().reading();
     long retry = now.nanos() + SHORTEST_RETRY_NANOS;
@@ -280,6 +288,18 @@ final class AgentEngine {
     return seats;
   }
 
+  AgentClock clock() {
+    return runtime.clock();
+  }
+
+  boolean isClosing() {
+    return closing;
+  }
+
+  synchronized Optional<String> problem() {
+    return outputs.troubles().text();
+  }
+
   LogLane log() {
     return runtime.log();
   }
@@ -337,9 +357,7 @@ final class AgentEngine {
   // ------------------------------------------------------------------ what other threads bring
 
   private Promise asked(Ask ask) {
-    AtomicReference<Promise> answer = new AtomicReference<>();
-    drive((c, now) -> answer.set(c.asked(now, ask)));
-    return Objects.requireNonNull(answer.get());
+    return ask((c, now) -> c.asked(now, ask));
   }
 
   private void hint(LeaderHint hint) {

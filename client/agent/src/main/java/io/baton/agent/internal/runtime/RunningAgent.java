@@ -9,10 +9,13 @@ import io.baton.agent.LeaseTask;
 import io.baton.agent.NotActiveException;
 import io.baton.agent.Readiness;
 import io.baton.agent.Role;
+import io.baton.agent.lock.Locks;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,6 +24,7 @@ import org.jspecify.annotations.Nullable;
 public final class RunningAgent implements Agent {
   private final AgentEngine engine;
   private final Shutdown shutdown;
+  private final Map<String, Locks> locks = new ConcurrentHashMap<>();
 
   private RunningAgent(AgentEngine engine, Shutdown shutdown) {
     this.engine = engine;
@@ -169,6 +173,12 @@ public final class RunningAgent implements Agent {
   }
 
   @Override
+  public Locks locks(String group) {
+    String own = engine.seats().get(group).settings().group();
+    return locks.computeIfAbsent(own, name -> new GroupLocks(engine, name));
+  }
+
+  @Override
   public List<ActiveMember> activeMembers(String group) {
     return engine.seats().get(group).picture().active();
   }
@@ -187,9 +197,7 @@ public final class RunningAgent implements Agent {
 
   @Override
   public Optional<String> problem() {
-    synchronized (engine) {
-      return engine.outputs().troubles().text();
-    }
+    return engine.problem();
   }
 
   @Override

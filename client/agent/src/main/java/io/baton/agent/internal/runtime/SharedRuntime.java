@@ -9,6 +9,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -51,6 +52,11 @@ public class SharedRuntime implements AutoCloseable {
         credentials,
         log,
         RuntimeThreads.start(callbackThreads));
+  }
+
+  /** The same without credentials, and with a clock that is the caller's. */
+  protected SharedRuntime(int callbackThreads, LongSupplier nanos) {
+    this(callbackThreads, new GivenClock(nanos));
   }
 
   SharedRuntime(int callbackThreads, AgentClock clock) {

@@ -343,7 +343,7 @@ final class FakeCoordinator extends SessionServiceGrpc.SessionServiceImplBase
       case JOIN -> join(message.getJoin());
       case REPORT -> report(message.getReport());
       case CLOSE -> send(gone());
-      case LEAVE, MESSAGE_NOT_SET -> {}
+      case LEAVE, ACQUIRE, RELEASE, MESSAGE_NOT_SET -> {}
     }
   }
 

@@ -1,4 +1,4 @@
-package io.baton.jepsen.inprocess;
+package io.baton.coordinator.memory;
 
 import io.baton.coordinator.service.Log;
 import io.baton.coordinator.service.LogListener;

@@ -1,4 +1,4 @@
-package io.baton.jepsen.inprocess;
+package io.baton.coordinator.memory;
 
 import io.baton.coordinator.service.Membership;
 import io.baton.coordinator.state.Actor;

@@ -1,4 +1,4 @@
-package io.baton.simulation;
+package io.baton.coordinator.memory;
 
 import io.baton.coordinator.service.Store;
 import io.baton.coordinator.state.Chronicle;
@@ -32,19 +32,20 @@ public final class MemoryStore implements Store {
   public MemoryStore() {}
 
   /** A store that begins with a past. */
-  MemoryStore(List<Entity> image, List<HistoryEvent> history) {
+  public MemoryStore(List<Entity> image, List<HistoryEvent> history) {
     image.forEach(e -> entities.put(e.key(), e));
     events.addAll(history);
   }
 
-  MemoryStore copy() {
+  /** One that shares nothing with this. */
+  public MemoryStore copy() {
     MemoryStore copy = new MemoryStore();
     copy.replaceBy(this);
     return copy;
   }
 
   /** Takes another's content in place of its own. */
-  void replaceBy(MemoryStore other) {
+  public void replaceBy(MemoryStore other) {
     entities.clear();
     entities.putAll(other.entities);
     events.clear();
@@ -55,7 +56,7 @@ public final class MemoryStore implements Store {
   }
 
   /** Everything it was told, with the sessions' latest images. */
-  List<Entity> image(Stream<Entity> sessions) {
+  public List<Entity> image(Stream<Entity> sessions) {
     sessions.forEach(e -> entities.put(e.key(), e));
     return List.copyOf(entities.values());
   }

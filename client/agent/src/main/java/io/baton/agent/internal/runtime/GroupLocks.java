@@ -1,0 +1,115 @@
+package io.baton.agent.internal.runtime;
+
+import io.baton.agent.internal.protocol.Claim;
+import io.baton.agent.lock.HeldLock;
+import io.baton.agent.lock.LockRequest;
+import io.baton.agent.lock.Locks;
+import io.baton.agent.lock.LocksUnavailableException;
+import io.baton.agent.lock.NamedLock;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/** The locks of one group: waits, on the caller's thread, for what the core makes of its claims. */
+final class GroupLocks implements Locks {
+  private static final long RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
+
+  private final AgentEngine engine;
+  private final String group;
+  private final ThreadLocks threads = new ThreadLocks(this);
+
+  GroupLocks(AgentEngine engine, String group) {
+    this.engine = engine;
+    this.group = group;
+  }
+
+  @Override
+  public Optional<HeldLock> acquire(LockRequest request) throws InterruptedException {
+    long begun = System.nanoTime();
+    long patience = LockGrant.nanos(request.patience());
+    while (true) {
+      if (Thread.interrupted()) {
+        throw new InterruptedException();
+      }
+      LockGrant grant = new LockGrant(engine, group, request);
+      if (isGranted(grant, begun, patience)) {
+        return Optional.of(grant);
+      }
+      Claim claim = grant.claim();
+      Claim.Refusal refusal = claim.refusal();
+      long waited = System.nanoTime() - begun;
+      if (waited >= patience && (refusal == null ? claim.isQueued() : refusal.taken())) {
+        return Optional.empty();
+      }
+      if (engine.isClosing() || waited >= Math.max(patience, LockGrant.ANSWER_NANOS)) {
+        throw new LocksUnavailableException(request.name(), why(refusal));
+      }
+      if (refusal != null) {
+        TimeUnit.NANOSECONDS.sleep(RETRY_NANOS);
+      }
+    }
+  }
+
+  /**
+   * Otherwise it is given up. A patience that is shorter than a round trip still gets a free lock.
+   */
+  private static boolean isGranted(LockGrant grant, long begun, long patience)
+      throws InterruptedException {
+    boolean held = false;
+    try {
+      grant.await(GroupLocks::isAnswered, Math.max(patience, LockGrant.ANSWER_NANOS), begun);
+      grant.await(claim -> claim.phase() != Claim.Phase.OPEN, patience, begun);
+      held = grant.claim().wasHeld();
+    } finally {
+      if (!held) {
+        grant.giveUp();
+      }
+    }
+    return held;
+  }
+
+  private static boolean isAnswered(Claim claim) {
+    return claim.phase() != Claim.Phase.OPEN || claim.isQueued();
+  }
+
+  private String why(Claim.@Nullable Refusal refusal) {
+    if (engine.isClosing()) {
+      return "the agent is closed";
+    }
+    return refusal != null ? refusal.why() : engine.problem().orElse("no coordinator has answered");
+  }
+
+  @Override
+  public Optional<HeldLock> tryLock(String name, Duration atMost, Duration atLeast) {
+    return acquireUninterruptibly(LockRequest.of(name).held(atMost, atLeast));
+  }
+
+  /** An interrupt costs the place in the queue, and is set again afterwards. */
+  Optional<HeldLock> acquireUninterruptibly(LockRequest request) {
+    boolean interrupted = Thread.interrupted();
+    try {
+      while (true) {
+        try {
+          return acquire(request);
+        } catch (InterruptedException e) {
+          interrupted = true;
+        }
+      }
+    } finally {
+      if (interrupted) {
+        Thread.currentThread().interrupt();
+      }
+    }
+  }
+
+  @Override
+  public NamedLock lock(String name) {
+    return threads.of(LockRequest.of(name));
+  }
+
+  @Override
+  public NamedLock readLock(String name) {
+    return threads.of(LockRequest.of(name).permits(LockRequest.SHARED));
+  }
+}

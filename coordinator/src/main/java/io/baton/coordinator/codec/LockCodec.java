@@ -1,0 +1,104 @@
+package io.baton.coordinator.codec;
+
+import io.baton.coordinator.state.Claim;
+import io.baton.coordinator.state.Command;
+import io.baton.coordinator.state.LockCommand;
+import io.baton.disk.v1.AcquireCommand;
+import io.baton.disk.v1.ClaimImage;
+import io.baton.disk.v1.LogRequest;
+import io.baton.disk.v1.ReleaseCommand;
+import org.jspecify.annotations.Nullable;
+
+/** Commands of locks, in the request that carries them, and the image of a claim. */
+record LockCodec(LogRequest.Builder request) implements LockCommand.Handler<LogRequest.Builder> {
+  @Override
+  public LogRequest.Builder acquire(LockCommand.Acquire command) {
+    return request.setAcquire(
+        AcquireCommand.newBuilder()
+            .setSession(command.session())
+            .setGroup(command.group())
+            .setJoinRevision(command.joinRevision())
+            .setNumber(command.number())
+            .setName(command.name())
+            .setPermits(command.permits())
+            .setRestMillis(command.restMillis())
+            .setWaits(command.waits()));
+  }
+
+  @Override
+  public LogRequest.Builder release(LockCommand.Release command) {
+    return request.setRelease(
+        ReleaseCommand.newBuilder()
+            .setSession(command.session())
+            .setGroup(command.group())
+            .setNumber(command.number())
+            .setRestMillis(command.restMillis()));
+  }
+
+  @Override
+  public LogRequest.Builder rested(LockCommand.Rested command) {
+    return request.setRested(command.epoch());
+  }
+
+  /** The command, or null: it is of another family. */
+  static @Nullable Command decode(LogRequest request) {
+    return switch (request.getCommandCase()) {
+      case ACQUIRE -> {
+        var c = request.getAcquire();
+        yield new LockCommand.Acquire(
+            c.getSession(),
+            c.getGroup(),
+            c.getJoinRevision(),
+            c.getNumber(),
+            c.getName(),
+            c.getPermits(),
+            c.getRestMillis(),
+            c.getWaits());
+      }
+      case RELEASE -> {
+        var c = request.getRelease();
+        yield new LockCommand.Release(
+            c.getSession(), c.getGroup(), c.getNumber(), c.getRestMillis());
+      }
+      case RESTED -> new LockCommand.Rested(request.getRested());
+      default -> null;
+    };
+  }
+
+  static ClaimImage.Builder encode(Claim claim) {
+    return ClaimImage.newBuilder()
+        .setGroup(claim.group())
+        .setName(claim.name())
+        .setEpoch(claim.epoch())
+        .setSession(claim.session())
+        .setNumber(claim.number())
+        .setPermits(claim.permits())
+        .setRestMillis(claim.restMillis())
+        .setRestEndMillis(claim.restEndMillis())
+        .setPhase(
+            switch (claim.phase()) {
+              case WAITING -> ClaimImage.Phase.PHASE_WAITING;
+              case HELD -> ClaimImage.Phase.PHASE_HELD;
+              case RESTING -> ClaimImage.Phase.PHASE_RESTING;
+            });
+  }
+
+  static Claim decode(ClaimImage image) throws CorruptDataException {
+    return new Claim(
+        image.getGroup(),
+        image.getName(),
+        image.getEpoch(),
+        image.getSession(),
+        image.getNumber(),
+        image.getPermits(),
+        image.getRestMillis(),
+        image.getRestEndMillis(),
+        switch (image.getPhase()) {
+          case PHASE_WAITING -> Claim.Phase.WAITING;
+          case PHASE_HELD -> Claim.Phase.HELD;
+          case PHASE_RESTING -> Claim.Phase.RESTING;
+          case PHASE_UNSPECIFIED, UNRECOGNIZED ->
+              throw new CorruptDataException("a claim in an unknown phase");
+        });
+  }
+}

@@ -1,0 +1,118 @@
+package io.baton.coordinator.state;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+
+/** Changes locks, within one round. */
+final class LockChanges {
+  private final ClusterState state;
+  private final Changes changes;
+  private final Set<LockName> unsettled = new LinkedHashSet<>();
+  private final List<ClaimRef> news = new ArrayList<>();
+
+  private record LockName(String group, String name) {}
+
+  LockChanges(ClusterState state, Changes changes) {
+    this.state = state;
+    this.changes = changes;
+  }
+
+  void claimed(LockStep.Claimed step) {
+    LockCommand.Acquire asked = step.asked();
+    LockEpoch epoch = new LockEpoch(state.locks().epoch().next(changes.atMillis()));
+    state.locks().put(epoch);
+    changes.touch(epoch.key());
+    Claim claim =
+        new Claim(
+            asked.group(),
+            asked.name(),
+            epoch.last(),
+            asked.session(),
+            asked.number(),
+            asked.permits(),
+            asked.restMillis(),
+            0,
+            Claim.Phase.WAITING);
+    put(step.phase() == Claim.Phase.HELD ? claim.granted(changes.atMillis()) : claim);
+    state.sessionThatExists(claim.session()).claim(claim);
+  }
+
+  void granted(LockStep.Granted step) {
+    put(step.claim().granted(changes.atMillis()));
+    tell(step.claim());
+  }
+
+  void ended(LockStep.Ended step) {
+    Claim claim = step.claim();
+    Session session = state.session(claim.session());
+    if (session != null) {
+      session.unclaim(claim);
+      changes.unsettleSession(session.id());
+      if (!step.asked()) {
+        tell(claim);
+      }
+    }
+    if (step.restMillis() > 0) {
+      long end = step.asked() ? changes.atMillis() + step.restMillis() : claim.restEndMillis();
+      put(claim.resting(step.restMillis(), end));
+    } else {
+      state.locks().remove(claim);
+      changes.touch(claim.key());
+      unsettled.add(new LockName(claim.group(), claim.name()));
+    }
+    if (state.groupThatExists(claim.group()).info().deleting()) {
+      changes.unsettle(claim.group());
+    }
+  }
+
+  /** Those that wait will never be granted, and their agents ask again if they still want to. */
+  void dropWaiting(Collection<Claim> claims) {
+    drop(claims, Claim.Phase.WAITING);
+  }
+
+  /** A drained member gets no lock. */
+  void dropWaitingOfDrained(Group group) {
+    for (Member member : group.members().values()) {
+      Session session = state.session(member.session());
+      if (session != null && MemberRules.drained(state, group, member)) {
+        dropWaiting(state.claims(session, member.group()));
+      }
+    }
+  }
+
+  /** Their group is about to be gone. */
+  void dropResting(String group) {
+    drop(state.locks().claimsIn(group), Claim.Phase.RESTING);
+  }
+
+  private void drop(Collection<Claim> claims, Claim.Phase phase) {
+    claims.stream()
+        .filter(claim -> claim.phase() == phase)
+        .forEach(claim -> ended(new LockStep.Ended(claim, 0, false)));
+  }
+
+  /** Grants what has become free; after all else, since that may end more claims. */
+  void settle() {
+    for (LockName lock : unsettled) {
+      LockDecisions.grants(state, lock.group(), lock.name()).forEach(step -> step.change(this));
+    }
+    unsettled.clear();
+  }
+
+  /** Claims that have changed without a word of their agent. */
+  List<ClaimRef> news() {
+    return news;
+  }
+
+  private void put(Claim claim) {
+    state.locks().put(claim);
+    changes.touch(claim.key());
+  }
+
+  private void tell(Claim claim) {
+    news.add(new ClaimRef(claim.session(), claim.group(), claim.number()));
+  }
+}

@@ -1,0 +1,253 @@
+package io.baton.coordinator.state;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.baton.coordinator.state.Outcome.Code;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** Who has a lock, and what ends it. */
+final class LocksTest {
+  private static final String GROUP = "orders";
+  private static final String NAME = "Reports/TaskScheduler_dailyReport";
+  private static final int SHARED = Integer.MAX_VALUE;
+
+  private final StateFixture cluster = founded();
+  private final long a = cluster.member(GROUP, "a", "a-1", "directory");
+  private final long b = cluster.member("b");
+  private final long c = cluster.member("c");
+
+  private static StateFixture founded() {
+    StateFixture fixture = StateFixture.withGroup();
+    fixture.accept(new ClusterCommand.RaiseLevel(2, "0.2.0"));
+    return fixture;
+  }
+
+  @Test
+  void aLockLeavesNoHistoryAndIsGoneWithItsLastClaim() {
+    long revision = cluster.state().revision();
+
+    cluster.accept(tries(a, 1));
+    cluster.refuse(Code.CONFLICT, "name", tries(b, 1));
+    assertThat(queue()).containsExactly("a HELD");
+    release(a, 1, 0);
+
+    assertThat(cluster.state().revision()).isEqualTo(revision);
+    assertThat(cluster.state().locks().names(GROUP)).isEmpty();
+    assertThat(cluster.session(a).claimsIn(GROUP)).isEmpty();
+  }
+
+  @Test
+  void thoseWhoWaitGetItInTurnUnderGrowingEpochs() {
+    List.of(a, c, b).forEach(session -> cluster.accept(waits(session, 1, 0)));
+    long first = head().epoch();
+
+    release(a, 1, 0);
+
+    assertThat(queue()).containsExactly("c HELD", "b WAITING");
+    assertThat(head().epoch()).isGreaterThan(first);
+    assertThat(cluster.last().claims()).containsExactly(new ClaimRef(c, GROUP, 1));
+  }
+
+  @Test
+  void askingAgainUnderOneNumberChangesNothing() {
+    cluster.accept(tries(a, 1));
+    Claim held = head();
+
+    cluster.accept(tries(a, 1));
+
+    assertThat(cluster.state().locks().claims()).containsExactly(held);
+  }
+
+  @Test
+  void readersShareAndNoneOvertakesAWriter() {
+    cluster.accept(waits(a, SHARED, 0));
+    cluster.accept(acquire(a, 2, NAME, SHARED, 0, true));
+    cluster.accept(waits(b, 1, 0));
+    cluster.accept(waits(c, SHARED, 0));
+    assertThat(queue()).containsExactly("a HELD", "a HELD", "b WAITING", "c WAITING");
+
+    release(b, 1, 0);
+
+    assertThat(queue()).containsExactly("a HELD", "a HELD", "c HELD");
+  }
+
+  @Test
+  void theFewestPermitsAmongTheHoldersCount() {
+    cluster.accept(waits(a, 2, 0));
+    cluster.accept(waits(b, 3, 0));
+    cluster.accept(waits(c, 3, 0));
+    assertThat(queue()).containsExactly("a HELD", "b HELD", "c WAITING");
+
+    release(b, 1, 0);
+
+    assertThat(queue()).containsExactly("a HELD", "c HELD");
+  }
+
+  @Test
+  void aLockThatRestsOutlivesItsSession() {
+    cluster.accept(tries(b, 1));
+    cluster.accept(waits(c, 1, 0));
+
+    release(b, 1, 30_000);
+    cluster.accept(new AgentCommand.CloseSession(b));
+    assertThat(queue()).containsExactly("RESTING 30000", "c WAITING");
+
+    cluster.accept(new LockCommand.Rested(head().epoch()));
+    assertThat(queue()).containsExactly("c HELD");
+    cluster.refuse(Code.CONFLICT, "", new LockCommand.Rested(head().epoch()));
+  }
+
+  @Test
+  void itEndsByTheVerdictThatEndsALeaseUnlessItsMemberHasRenewed() {
+    cluster.accept(waits(b, 1, 7_000));
+    DutyCommand.Expire late = cluster.expiry(b, GROUP);
+    cluster.renew(b);
+    cluster.refuse(Code.CONFLICT, "", late);
+
+    cluster.accept(cluster.expiry(b, GROUP));
+
+    assertThat(queue()).containsExactly("RESTING 7000");
+  }
+
+  @Test
+  void aMemberWhosePlaceIsTakenKeepsWhatItHoldsUntilItHasRunOut() {
+    cluster.accept(tries(b, 1));
+    cluster.accept(acquire(b, 2, NAME, 1, 0, true));
+    cluster.accept(waits(c, 1, 0));
+
+    cluster.accept(cluster.takeover(b));
+    assertThat(cluster.session(b).claimsIn(GROUP)).containsOnlyKeys(1L);
+    assertThat(head().session()).isEqualTo(b);
+
+    cluster.accept(cluster.expiry(b, GROUP));
+    assertThat(queue()).containsExactly("c HELD");
+    assertThat(cluster.state().session(b)).isNull();
+  }
+
+  @Test
+  void aProofOfDeathFreesItAtOnce() {
+    cluster.accept(tries(a, 1));
+    cluster.accept(waits(c, 1, 0));
+    long next = cluster.open("agent-a-2");
+
+    cluster.join(JoinBuilder.of(next, GROUP, "a").as("a-2").from("directory").declaringDead("a-1"));
+
+    assertThat(queue()).containsExactly("c HELD");
+  }
+
+  @Test
+  void whoHoldsOneCanNeitherLeaveNorClose() {
+    cluster.accept(tries(b, 1));
+    long joined = cluster.membership(b, GROUP).joinRevision();
+
+    cluster.refuse(Code.PRECONDITION, "group", new AgentCommand.Leave(b, GROUP, joined));
+    cluster.refuse(Code.PRECONDITION, "session", new AgentCommand.CloseSession(b));
+  }
+
+  @Test
+  void theNameOfADeletedGroupIsFreeOnlyWhenItsLocksAre() {
+    cluster.accept(tries(b, 1));
+    cluster.accept(waits(c, 1, 0));
+    Lease lease = cluster.lease(GROUP);
+    cluster.accept(new GroupCommand.DeleteGroup(GROUP, 0));
+    cluster.accept(StateFixture.stopped(lease));
+    assertThat(cluster.state().group(GROUP)).isNotNull();
+
+    release(b, 1, 30_000);
+
+    assertThat(cluster.state().group(GROUP)).isNull();
+    assertThat(cluster.state().locks().claims()).isEmpty();
+  }
+
+  @Test
+  void aDrainedMemberGetsNone() {
+    cluster.accept(new OperatorCommand.DrainMember(GROUP, "b", true));
+
+    cluster.refuse(Code.CONFLICT, "", tries(b, 1));
+  }
+
+  @Test
+  void aDrainEndsTheWait() {
+    List.of(a, b, c).forEach(session -> cluster.accept(waits(session, 1, 0)));
+
+    cluster.accept(new OperatorCommand.DrainMember(GROUP, "b", true));
+
+    assertThat(queue()).containsExactly("a HELD", "c WAITING");
+  }
+
+  @Test
+  void theRestOfADeadHolderEndsWhenItWouldHave() {
+    cluster.accept(waits(b, 1, 7_000));
+    long end = head().restEndMillis();
+
+    cluster.accept(cluster.expiry(b, GROUP));
+
+    assertThat(head().restEndMillis()).isPositive().isEqualTo(end);
+    assertThat(cluster.state().locks().count(GROUP)).isEqualTo(new LockTable.Count(1, 0));
+  }
+
+  @Test
+  void locksThatRestCountAgainstTheirGroup() {
+    for (int i = 1; i <= Limits.MAX_CLAIMS_OF_A_GROUP; i++) {
+      cluster.state().locks().put(new Claim(GROUP, "n" + i, i, 0, 0, 1, 1, 1, Claim.Phase.RESTING));
+    }
+
+    assertThat(new LockDecisions(cluster.state()).acquire((LockCommand.Acquire) tries(a, 1)))
+        .isEqualTo(Decision.refuse(Code.LIMIT, "", "a group has at most 50000 claims at once"));
+  }
+
+  @Test
+  void aRestoreKeepsNoClaimAndLeapsOverTheirEpochs() {
+    cluster.accept(tries(a, 1));
+
+    ClusterState seed = Restoration.seed(cluster.state());
+
+    assertThat(seed.locks().claims()).isEmpty();
+    assertThat(seed.locks().epoch().next(0)).isGreaterThan(head().epoch() + (1L << 32));
+  }
+
+  @Test
+  void whatIsWrongIsNamed() {
+    cluster.accept(acquire(a, 1, "x".repeat(255), 1, 0, false));
+
+    cluster.refuse(Code.INVALID, "name", acquire(a, 2, "x".repeat(256), 1, 0, false));
+    cluster.refuse(Code.INVALID, "name", acquire(a, 2, "", 1, 0, false));
+    cluster.refuse(Code.INVALID, "name", acquire(a, 2, "a\nb", 1, 0, false));
+    cluster.refuse(Code.INVALID, "permits", acquire(a, 2, NAME, 0, 0, false));
+    cluster.refuse(Code.INVALID, "rest_millis", acquire(a, 2, NAME, 1, Long.MAX_VALUE, false));
+  }
+
+  private Command tries(long session, long number) {
+    return acquire(session, number, NAME, 1, 0, false);
+  }
+
+  private Command waits(long session, int permits, long restMillis) {
+    return acquire(session, 1, NAME, permits, restMillis, true);
+  }
+
+  private Command acquire(
+      long session, long number, String name, int permits, long restMillis, boolean waits) {
+    long joined = cluster.membership(session, GROUP).joinRevision();
+    return new LockCommand.Acquire(
+        session, GROUP, joined, number, name, permits, restMillis, waits);
+  }
+
+  private void release(long session, long number, long restMillis) {
+    cluster.accept(new LockCommand.Release(session, GROUP, number, restMillis));
+  }
+
+  private Claim head() {
+    return cluster.state().locks().queue(GROUP, NAME).iterator().next();
+  }
+
+  private List<String> queue() {
+    return cluster.state().locks().queue(GROUP, NAME).stream()
+        .map(
+            claim ->
+                claim.session() == 0
+                    ? claim.phase() + " " + claim.restMillis()
+                    : cluster.membership(claim.session(), GROUP).id() + " " + claim.phase())
+        .toList();
+  }
+}

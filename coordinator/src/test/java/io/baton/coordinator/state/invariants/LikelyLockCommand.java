@@ -1,0 +1,33 @@
+package io.baton.coordinator.state.invariants;
+
+import io.baton.coordinator.state.Claim;
+import io.baton.coordinator.state.ClusterState;
+import io.baton.coordinator.state.Command;
+import io.baton.coordinator.state.LockCommand;
+import io.baton.coordinator.state.Member;
+import java.util.List;
+
+/** Draws what a member may ask of locks, and what ends one that is there. */
+final class LikelyLockCommand {
+  private LikelyLockCommand() {}
+
+  static Command draw(ClusterState state, Dice dice, Member member) {
+    List<Claim> claims = List.copyOf(state.locks().claims());
+    if (claims.isEmpty() || !dice.oneIn(3)) {
+      return new LockCommand.Acquire(
+          member.session(),
+          member.group(),
+          dice.about(member.joinRevision()),
+          1 + dice.below(4),
+          dice.of("Job", "Job", "a/b"),
+          dice.of(1, 1, 2, Integer.MAX_VALUE),
+          dice.of(0L, 0L, 900L),
+          !dice.oneIn(4));
+    }
+    Claim claim = dice.of(claims);
+    return claim.session() == 0
+        ? new LockCommand.Rested(dice.about(claim.epoch()))
+        : new LockCommand.Release(
+            claim.session(), claim.group(), dice.about(claim.number()), dice.of(0L, 0L, 900L));
+  }
+}
