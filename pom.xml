@@ -59,10 +59,13 @@
     <protobuf.version>4.36.2</protobuf.version>
     <ratis.version>3.3.0</ratis.version>
     <rocksdb.version>11.8.1</rocksdb.version>
+    <shedlock.version>7.9.0</shedlock.version>
     <slf4j.version>2.0.20</slf4j.version>
     <snappy.version>1.1.10.12</snappy.version>
     <snakeyaml-engine.version>3.2</snakeyaml-engine.version>
     <spotbugs.version>4.9.8</spotbugs.version>
+    <spring-boot-3.version>3.5.16</spring-boot-3.version>
+    <spring-boot-4.version>4.2.0</spring-boot-4.version>
     <surefire.version>3.6.1</surefire.version>
     <zookeeper.version>3.9.6</zookeeper.version>
 
@@ -119,6 +122,11 @@
       </dependency>
       <dependency>
         <groupId>io.baton</groupId>
+        <artifactId>baton-operator</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.baton</groupId>
         <artifactId>baton-run</artifactId>
         <version>${project.version}</version>
       </dependency>
@@ -146,6 +154,16 @@
       <dependency>
         <groupId>io.baton</groupId>
         <artifactId>baton-agent</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.baton</groupId>
+        <artifactId>baton-testkit</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.baton</groupId>
+        <artifactId>baton-spring</artifactId>
         <version>${project.version}</version>
       </dependency>
 

@@ -21,6 +21,7 @@
     <module>agent</module>
     <module>agent-shaded</module>
     <module>fence-jdbc</module>
+    <module>operator</module>
     <module>run</module>
     <module>proxy</module>
     <module>balancers</module>

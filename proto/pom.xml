@@ -12,6 +12,11 @@
   <name>Baton: proto</name>
   <description>The public wire contract, baton.v1.</description>
 
+  <!-- Published for baton-operator. -->
+  <properties>
+    <maven.deploy.skip>false</maven.deploy.skip>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>com.google.protobuf</groupId>

@@ -12,6 +12,11 @@
   <name>Baton: files</name>
   <description>Settings as people write and save them.</description>
 
+  <!-- Published for baton-operator. -->
+  <properties>
+    <maven.deploy.skip>false</maven.deploy.skip>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>org.snakeyaml</groupId>

@@ -12,6 +12,11 @@
   <name>Baton: tls</name>
   <description>Certificates and tokens of coordinators, agents and the command.</description>
 
+  <!-- Published for baton-operator. -->
+  <properties>
+    <maven.deploy.skip>false</maven.deploy.skip>
+  </properties>
+
   <dependencies>
     <!-- Only who issues certificates needs it. -->
     <dependency>

@@ -1,10 +1,10 @@
 package io.baton.cli;
 
-import io.baton.cli.exit.ExitCode;
-import io.baton.cli.exit.Failure;
 import io.baton.cli.verb.Baton;
 import io.baton.cli.verb.Habits;
 import io.baton.cli.verb.Shell;
+import io.baton.operator.ExitCode;
+import io.baton.operator.internal.Failure;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.util.List;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
-import io.baton.cli.exit.ExitCode;
+import io.baton.operator.ExitCode;
 import io.baton.proto.v1.ApplyGroupsRequest;
 import io.baton.proto.v1.CreateGroupRequest;
 import io.baton.proto.v1.CreateGroupResponse;

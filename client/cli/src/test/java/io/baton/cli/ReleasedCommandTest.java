@@ -1,8 +1,8 @@
 package io.baton.cli;
 
-import io.baton.cli.exit.ExitCode;
 import io.baton.cli.verb.Baton;
 import io.baton.cli.verb.Shell;
+import io.baton.operator.ExitCode;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;

@@ -1,6 +1,5 @@
 package io.baton.proxy;
 
-import io.baton.agent.internal.runtime.CoordinatorAddresses;
 import io.baton.agent.internal.runtime.KnownCluster;
 import io.baton.agent.internal.runtime.RunningGroupWatch;
 import io.baton.agent.internal.runtime.WatchSettings;
@@ -8,6 +7,7 @@ import io.baton.agent.runtime.AgentRuntime;
 import io.baton.agent.watch.GroupListener;
 import io.baton.agent.watch.GroupSnapshot;
 import io.baton.agent.watch.GroupWatch;
+import io.baton.tls.CoordinatorAddresses;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.baton.jepsen.trials;
 
-import io.baton.cli.cluster.ClusterClient;
-import io.baton.cli.cluster.Endpoint;
+import io.baton.operator.internal.ClusterClient;
+import io.baton.operator.internal.Endpoint;
 import io.baton.proto.v1.Actor;
 import io.baton.proto.v1.CreateGroupRequest;
 import io.baton.proto.v1.Event;

@@ -1,7 +1,5 @@
 package io.baton.jepsen.trials;
 
-import io.baton.cli.cluster.ClusterClient;
-import io.baton.cli.cluster.Endpoint;
 import io.baton.jepsen.checker.Life;
 import io.baton.jepsen.checker.RolePromises;
 import io.baton.jepsen.cluster.AgentArguments;
@@ -12,6 +10,8 @@ import io.baton.jepsen.cluster.ClusterPlan;
 import io.baton.jepsen.cluster.FencedRegister;
 import io.baton.jepsen.cluster.LocalCluster;
 import io.baton.jepsen.scene.GroupIsFilled;
+import io.baton.operator.internal.ClusterClient;
+import io.baton.operator.internal.Endpoint;
 import io.baton.proto.v1.CreateGroupRequest;
 import io.baton.proto.v1.GetStatusRequest;
 import io.baton.proto.v1.GetStatusResponse;

@@ -3,6 +3,7 @@ package io.baton.cli.cluster;
 import com.google.protobuf.ByteString;
 import io.baton.cli.doctor.CertificateFacts;
 import io.baton.cli.doctor.Contact;
+import io.baton.operator.internal.Endpoint;
 import io.baton.proto.v1.ExamineResponse;
 import io.baton.tls.Credentials;
 import io.baton.tls.Keys;

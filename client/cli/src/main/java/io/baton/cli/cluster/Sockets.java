@@ -1,6 +1,7 @@
 package io.baton.cli.cluster;
 
-import io.baton.cli.exit.Failure;
+import io.baton.operator.internal.Endpoint;
+import io.baton.operator.internal.Failure;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Proxy;

@@ -1,4 +1,4 @@
-/** The way to the cluster: which coordinator to ask, when to ask again, how to follow events. */
+/** Visits each coordinator and its ports, for the doctor. */
 @NullMarked
 package io.baton.cli.cluster;
 

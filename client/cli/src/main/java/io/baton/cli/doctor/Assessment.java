@@ -1,7 +1,7 @@
 package io.baton.cli.doctor;
 
-import io.baton.cli.exit.ExitCode;
 import io.baton.cli.text.Health;
+import io.baton.operator.ExitCode;
 import io.baton.proto.v1.GetStatusResponse;
 import java.time.Instant;
 import java.util.Comparator;

@@ -2,7 +2,7 @@ package io.baton.cli.doctor;
 
 import io.baton.cli.text.Display;
 import io.baton.cli.text.Table;
-import io.baton.cli.text.Words;
+import io.baton.operator.internal.Words;
 import java.util.Comparator;
 import java.util.List;
 

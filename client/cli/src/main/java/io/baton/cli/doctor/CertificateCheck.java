@@ -1,6 +1,6 @@
 package io.baton.cli.doctor;
 
-import io.baton.cli.text.Times;
+import io.baton.operator.internal.Times;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;

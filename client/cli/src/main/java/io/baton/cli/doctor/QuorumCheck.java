@@ -1,6 +1,6 @@
 package io.baton.cli.doctor;
 
-import io.baton.cli.text.Times;
+import io.baton.operator.internal.Times;
 import io.baton.proto.v1.Coordinator;
 import io.baton.proto.v1.GetStatusResponse;
 import java.util.ArrayList;

@@ -1,6 +1,6 @@
 package io.baton.cli.doctor;
 
-import io.baton.cli.text.Times;
+import io.baton.operator.internal.Times;
 import io.baton.proto.v1.ExamineResponse;
 import io.baton.proto.v1.GetStatusResponse;
 import io.baton.proto.v1.Group;

@@ -1,6 +1,6 @@
 package io.baton.cli.spec;
 
-import io.baton.cli.text.Times;
+import io.baton.operator.internal.Times;
 import io.baton.proto.v1.CoordinatorLoss;
 import io.baton.proto.v1.FailoverKind;
 import io.baton.proto.v1.GroupSpec;

@@ -1,5 +1,6 @@
 package io.baton.cli.text;
 
+import io.baton.operator.internal.Words;
 import io.baton.proto.v1.GetStatusResponse;
 import io.baton.proto.v1.Group;
 import java.util.List;

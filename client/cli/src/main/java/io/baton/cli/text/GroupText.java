@@ -2,6 +2,7 @@ package io.baton.cli.text;
 
 import io.baton.cli.spec.FailoverTime;
 import io.baton.cli.spec.SpecText;
+import io.baton.operator.internal.Words;
 import io.baton.proto.v1.Agreement;
 import io.baton.proto.v1.Group;
 import io.baton.proto.v1.Lease;

@@ -1,5 +1,7 @@
 package io.baton.cli.text;
 
+import io.baton.operator.internal.Times;
+import io.baton.operator.internal.Words;
 import io.baton.proto.v1.ActiveSlot;
 import io.baton.proto.v1.GroupOutline;
 import io.baton.proto.v1.PresentMember;

@@ -1,5 +1,6 @@
 package io.baton.cli.text;
 
+import io.baton.operator.internal.Words;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;

@@ -1,9 +1,12 @@
 package io.baton.cli.text;
 
+import io.baton.operator.internal.Times;
+import io.baton.operator.internal.Words;
 import io.baton.proto.v1.Coordinator;
 import io.baton.proto.v1.Event;
 import io.baton.proto.v1.Group;
 import io.baton.proto.v1.Lease;
+import io.baton.proto.v1.LockClaim;
 import io.baton.proto.v1.Member;
 import io.baton.proto.v1.Presence;
 import java.util.List;
@@ -123,6 +126,27 @@ public final class Tables {
         .number("LAST RENEWAL", l -> Times.span(l.getRenewedMillisAgo()) + " ago")
         .optional()
         .render(leases, display);
+  }
+
+  /** One row a claim. */
+  public static String locks(List<LockClaim> claims, Display display) {
+    return new Table<LockClaim>()
+        .text("GROUP", LockClaim::getGroup)
+        .text("LOCK", LockClaim::getName)
+        .text("MEMBER", LockClaim::getMember)
+        .text("STATE", LockClaim::getPhase)
+        .number("EPOCH", LockClaim::getEpoch)
+        .optional()
+        .number("PERMITS", Tables::permits)
+        .ifAny()
+        .render(claims, display);
+  }
+
+  private static String permits(LockClaim claim) {
+    if (claim.getPermits() == Integer.MAX_VALUE) {
+      return "shared";
+    }
+    return claim.getPermits() == 1 ? "" : Integer.toString(claim.getPermits());
   }
 
   /** What a lease is about to do, in one word and its cause. */

@@ -1,5 +1,7 @@
 package io.baton.cli.text;
 
+import io.baton.operator.internal.Times;
+import io.baton.operator.internal.Words;
 import io.baton.proto.v1.Actor;
 import io.baton.proto.v1.GetStatusResponse;
 import io.baton.proto.v1.Group;

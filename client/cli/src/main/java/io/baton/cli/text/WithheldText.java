@@ -1,5 +1,6 @@
 package io.baton.cli.text;
 
+import io.baton.operator.internal.Times;
 import io.baton.proto.v1.FailoverKind;
 import io.baton.proto.v1.Group;
 

@@ -3,7 +3,7 @@ package io.baton.cli.timeline;
 import io.baton.cli.text.ChangeTable;
 import io.baton.cli.text.Display;
 import io.baton.cli.text.Lines;
-import io.baton.cli.text.Times;
+import io.baton.operator.internal.Times;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -1,7 +1,7 @@
 package io.baton.cli.verb;
 
-import io.baton.cli.cluster.ClusterClient;
-import io.baton.cli.exit.ExitCode;
+import io.baton.operator.ExitCode;
+import io.baton.operator.internal.ClusterClient;
 import io.baton.proto.v1.AccessServiceGrpc;
 import io.baton.proto.v1.AdminServiceGrpc;
 import io.baton.proto.v1.ChangeAccessRequest;

@@ -2,9 +2,9 @@ package io.baton.cli.verb;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.baton.cli.cluster.ClusterClient;
-import io.baton.cli.exit.ExitCode;
-import io.baton.cli.exit.Failure;
+import io.baton.operator.ExitCode;
+import io.baton.operator.internal.ClusterClient;
+import io.baton.operator.internal.Failure;
 import io.baton.proto.v1.AccessRole;
 import io.baton.proto.v1.Account;
 import io.baton.proto.v1.ChangeAccessRequest;

@@ -1,10 +1,10 @@
 package io.baton.cli.verb;
 
-import io.baton.cli.cluster.ClusterClient;
-import io.baton.cli.cluster.GroupStore;
-import io.baton.cli.exit.ExitCode;
-import io.baton.cli.exit.Failure;
 import io.baton.cli.spec.GroupFile;
+import io.baton.operator.ExitCode;
+import io.baton.operator.internal.ClusterClient;
+import io.baton.operator.internal.Failure;
+import io.baton.operator.internal.GroupStore;
 import io.baton.proto.v1.ErrorDetail;
 import io.baton.proto.v1.GroupToApply;
 import java.util.ArrayList;
@@ -93,7 +93,7 @@ final class ApplyVerb extends Verb {
     addInOrder(planned, done, report);
     report.print();
     if (!refused.isEmpty()) {
-      throw new Failure(GroupChange.code(details.get(0)), refused);
+      throw new Failure(GroupStore.code(details.get(0)), refused);
     }
   }
 

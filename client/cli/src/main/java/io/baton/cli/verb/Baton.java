@@ -1,8 +1,8 @@
 package io.baton.cli.verb;
 
 import io.baton.cli.text.Moment;
-import io.baton.cli.text.Words;
 import io.baton.files.Quantities;
+import io.baton.operator.internal.Words;
 import io.baton.proto.v1.Cause;
 import java.time.Duration;
 import java.time.Instant;
@@ -41,6 +41,7 @@ public final class Baton implements Runnable {
           "group",
           "apply",
           "leases",
+          "locks",
           "watch",
           "history",
           "timeline",
@@ -149,6 +150,7 @@ public final class Baton implements Runnable {
       case "group" -> group(context);
       case "apply" -> new ApplyVerb(context);
       case "leases" -> new LeasesVerb(context);
+      case "locks" -> new LocksVerb(context);
       case "watch" -> new WatchVerb(context);
       case "history" -> new HistoryVerb(context);
       case "timeline" -> new TimelineVerb(context);

@@ -1,7 +1,7 @@
 package io.baton.cli.verb;
 
-import io.baton.cli.exit.ExitCode;
-import io.baton.cli.exit.Failure;
+import io.baton.operator.ExitCode;
+import io.baton.operator.internal.Failure;
 import io.baton.tls.authority.Authority;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;

@@ -2,14 +2,16 @@ package io.baton.cli.verb;
 
 import com.google.gson.JsonElement;
 import com.google.protobuf.Message;
-import io.baton.cli.cluster.ClusterClient;
-import io.baton.cli.cluster.Endpoint;
-import io.baton.cli.exit.ExitCode;
-import io.baton.cli.exit.Failure;
 import io.baton.cli.spec.SpecText;
 import io.baton.cli.text.Display;
 import io.baton.cli.text.Lines;
 import io.baton.files.Spelling;
+import io.baton.operator.ExitCode;
+import io.baton.operator.Operator;
+import io.baton.operator.internal.ClusterClient;
+import io.baton.operator.internal.ClusterOperator;
+import io.baton.operator.internal.Endpoint;
+import io.baton.operator.internal.Failure;
 import io.baton.proto.v1.Actor;
 import io.baton.proto.v1.Group;
 import io.baton.proto.v1.HelloResponse;
@@ -106,6 +108,11 @@ final class Context {
     return options.endpoints.isEmpty()
         ? shell.environment().getOrDefault(ENDPOINTS, Baton.DEFAULT_ENDPOINTS)
         : options.endpoints;
+  }
+
+  /** The calls that programs have as well. */
+  Operator operator(ClusterClient cluster) {
+    return ClusterOperator.over(cluster, shell.user());
   }
 
   Actor actor(String reason) {

@@ -1,9 +1,14 @@
 package io.baton.cli.verb;
 
-import io.baton.cli.cluster.ClusterClient;
-import io.baton.cli.exit.ExitCode;
-import io.baton.proto.v1.DrainRequest;
-import io.baton.proto.v1.DrainResponse;
+import io.baton.cli.text.Tables;
+import io.baton.operator.Drain;
+import io.baton.operator.ExitCode;
+import io.baton.operator.internal.ClusterClient;
+import io.baton.operator.internal.Deadline;
+import io.baton.operator.internal.Everything;
+import io.baton.proto.v1.Member;
+import java.time.Duration;
+import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -23,6 +28,8 @@ import picocli.CommandLine.Option;
           + "is named, the exit code is 7, and the drain goes on."
     })
 final class DrainVerb extends Verb {
+  private static final Duration PATIENCE = Duration.ofMinutes(1);
+
   @Mixin DrainTarget target = new DrainTarget();
 
   @Option(
@@ -37,18 +44,47 @@ final class DrainVerb extends Verb {
 
   @Override
   ExitCode run(ClusterClient cluster) {
-    Leaving leaving = new Leaving(cluster, context, target);
-    DrainRequest request = target.request(context).build();
-    DrainResponse reply =
-        cluster.command((stub, id) -> stub.drain(request.toBuilder().setId(id).build()));
-    leaving.warnOfAnEmptyHost();
+    Duration asked = context.timeoutOr(Duration.ZERO);
+    if (!asked.isZero()) {
+      cluster.endBy(Deadline.in(asked));
+    }
+    Drain drain = context.operator(cluster).drain(target.request(context).build());
+    if (target.isHost()) {
+      warnOfAnEmptyHost(new Everything(cluster, false).members(""));
+    }
     if (!wait) {
       context.print(
-          reply, () -> target.name() + " is being drained. What it still holds: baton leases");
+          drain.begun(),
+          () -> target.name() + " is being drained. What it still holds: baton leases");
       return ExitCode.OK;
     }
-    leaving.await();
-    context.print(reply, () -> target.name() + " is drained.");
+    if (asked.isZero()) {
+      drain.awaitWhileLeasesLeave(PATIENCE, context::notice);
+    } else {
+      drain.await(asked, context::notice);
+    }
+    context.print(drain.begun(), () -> target.name() + " is drained.");
     return ExitCode.OK;
+  }
+
+  /** It may be down, and it may be misspelt. */
+  private void warnOfAnEmptyHost(List<Member> members) {
+    List<String> hosts =
+        members.stream()
+            .filter(member -> !Tables.isGone(member))
+            .map(member -> member.getSite().getHost())
+            .filter(host -> !host.isEmpty())
+            .distinct()
+            .sorted()
+            .toList();
+    if (!hosts.contains(target.host)) {
+      context.notice(
+          "warning: no member says that it runs on "
+              + target.host
+              + " now; "
+              + (hosts.isEmpty()
+                  ? "none names its host"
+                  : "members run on: " + String.join(", ", hosts)));
+    }
   }
 }

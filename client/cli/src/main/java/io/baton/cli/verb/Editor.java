@@ -1,8 +1,8 @@
 package io.baton.cli.verb;
 
-import io.baton.cli.exit.ExitCode;
-import io.baton.cli.exit.Failure;
 import io.baton.files.SavedText;
+import io.baton.operator.ExitCode;
+import io.baton.operator.internal.Failure;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

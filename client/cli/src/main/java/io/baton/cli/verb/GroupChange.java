@@ -1,10 +1,9 @@
 package io.baton.cli.verb;
 
-import io.baton.cli.cluster.GroupStore;
-import io.baton.cli.exit.ExitCode;
-import io.baton.cli.exit.Failure;
 import io.baton.cli.spec.GroupFile;
 import io.baton.cli.spec.SpecDiff;
+import io.baton.operator.internal.Failure;
+import io.baton.operator.internal.GroupStore;
 import io.baton.proto.v1.AppliedGroup;
 import io.baton.proto.v1.ErrorDetail;
 import io.baton.proto.v1.GroupToApply;
@@ -39,7 +38,7 @@ record GroupChange(GroupFile file, AppliedGroup result) {
       throw failure.adding("nothing was changed");
     }
     if (!refused.isEmpty()) {
-      throw new Failure(code(details.get(0)), refused);
+      throw new Failure(GroupStore.code(details.get(0)), refused);
     }
     return planned;
   }
@@ -50,16 +49,6 @@ record GroupChange(GroupFile file, AppliedGroup result) {
         .setSpec(file.spec())
         .setIfRevision(revision)
         .build();
-  }
-
-  static ExitCode code(ErrorDetail refusal) {
-    return switch (refusal.getCode()) {
-      case ERROR_CODE_INVALID -> ExitCode.USAGE;
-      case ERROR_CODE_NOT_FOUND -> ExitCode.NOT_FOUND;
-      case ERROR_CODE_ALREADY_EXISTS, ERROR_CODE_CONFLICT, ERROR_CODE_PRECONDITION ->
-          ExitCode.PRECONDITION;
-      default -> ExitCode.FAILED;
-    };
   }
 
   /** As it is asked for, unless somebody has changed the group since that revision. */

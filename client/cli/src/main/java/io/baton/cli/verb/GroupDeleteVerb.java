@@ -1,9 +1,10 @@
 package io.baton.cli.verb;
 
-import io.baton.cli.cluster.ClusterClient;
-import io.baton.cli.exit.ExitCode;
-import io.baton.cli.exit.Failure;
 import io.baton.cli.text.Tables;
+import io.baton.operator.ExitCode;
+import io.baton.operator.internal.ClusterClient;
+import io.baton.operator.internal.Everything;
+import io.baton.operator.internal.Failure;
 import io.baton.proto.v1.DeleteGroupRequest;
 import io.baton.proto.v1.DeleteGroupResponse;
 import io.baton.proto.v1.Lease;

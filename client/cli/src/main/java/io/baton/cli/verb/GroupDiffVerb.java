@@ -1,9 +1,9 @@
 package io.baton.cli.verb;
 
-import io.baton.cli.cluster.ClusterClient;
-import io.baton.cli.cluster.GroupStore;
-import io.baton.cli.exit.ExitCode;
 import io.baton.cli.spec.GroupFile;
+import io.baton.operator.ExitCode;
+import io.baton.operator.internal.ClusterClient;
+import io.baton.operator.internal.GroupStore;
 import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;

@@ -1,11 +1,11 @@
 package io.baton.cli.verb;
 
-import io.baton.cli.cluster.ClusterClient;
-import io.baton.cli.cluster.GroupStore;
-import io.baton.cli.exit.ExitCode;
-import io.baton.cli.exit.Failure;
 import io.baton.cli.spec.GroupFile;
 import io.baton.cli.spec.SpecText;
+import io.baton.operator.ExitCode;
+import io.baton.operator.internal.ClusterClient;
+import io.baton.operator.internal.Failure;
+import io.baton.operator.internal.GroupStore;
 import io.baton.proto.v1.AppliedGroup;
 import io.baton.proto.v1.Group;
 import java.util.List;
@@ -91,7 +91,7 @@ final class GroupEditVerb extends Verb {
   private static GroupChange stored(GroupChange planned, AppliedGroup result) {
     if (result.hasRefusal()) {
       throw new Failure(
-          GroupChange.code(result.getRefusal()), planned.file().refused(result.getRefusal()));
+          GroupStore.code(result.getRefusal()), planned.file().refused(result.getRefusal()));
     }
     return planned.stored(result);
   }

@@ -1,10 +1,10 @@
 package io.baton.cli.verb;
 
-import io.baton.cli.cluster.ClusterClient;
-import io.baton.cli.exit.ExitCode;
-import io.baton.cli.exit.Failure;
 import io.baton.cli.text.GroupText;
-import io.baton.cli.text.Times;
+import io.baton.operator.ExitCode;
+import io.baton.operator.internal.ClusterClient;
+import io.baton.operator.internal.Failure;
+import io.baton.operator.internal.Times;
 import io.baton.proto.v1.GetGroupRequest;
 import io.baton.proto.v1.UpdateGroupRequest;
 import io.baton.proto.v1.UpdateGroupResponse;

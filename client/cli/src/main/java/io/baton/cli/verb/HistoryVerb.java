@@ -1,12 +1,12 @@
 package io.baton.cli.verb;
 
-import io.baton.cli.cluster.ClusterClient;
-import io.baton.cli.exit.ExitCode;
-import io.baton.cli.exit.Failure;
 import io.baton.cli.text.Display;
 import io.baton.cli.text.HandoverTable;
 import io.baton.cli.text.Tables;
-import io.baton.cli.text.Times;
+import io.baton.operator.ExitCode;
+import io.baton.operator.internal.ClusterClient;
+import io.baton.operator.internal.Failure;
+import io.baton.operator.internal.Times;
 import io.baton.proto.v1.Cause;
 import io.baton.proto.v1.Event;
 import io.baton.proto.v1.ListEventsRequest;

@@ -1,8 +1,8 @@
 package io.baton.cli.verb;
 
-import io.baton.cli.exit.ExitCode;
-import io.baton.cli.exit.Failure;
 import io.baton.kubernetes.Kubernetes;
+import io.baton.operator.ExitCode;
+import io.baton.operator.internal.Failure;
 import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;

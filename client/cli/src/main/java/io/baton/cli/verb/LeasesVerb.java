@@ -1,9 +1,9 @@
 package io.baton.cli.verb;
 
-import io.baton.cli.cluster.ClusterClient;
-import io.baton.cli.cluster.Pages;
-import io.baton.cli.exit.ExitCode;
 import io.baton.cli.text.Tables;
+import io.baton.operator.ExitCode;
+import io.baton.operator.internal.ClusterClient;
+import io.baton.operator.internal.Pages;
 import io.baton.proto.v1.ListLeasesRequest;
 import io.baton.proto.v1.ListLeasesResponse;
 import picocli.CommandLine.Command;

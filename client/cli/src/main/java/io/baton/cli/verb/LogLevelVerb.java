@@ -1,10 +1,10 @@
 package io.baton.cli.verb;
 
-import io.baton.cli.cluster.ClusterClient;
-import io.baton.cli.exit.ExitCode;
-import io.baton.cli.exit.Failure;
 import io.baton.cli.text.LogLevelText;
 import io.baton.files.Spelling;
+import io.baton.operator.ExitCode;
+import io.baton.operator.internal.ClusterClient;
+import io.baton.operator.internal.Failure;
 import io.baton.proto.v1.AdminServiceGrpc.AdminServiceBlockingStub;
 import io.baton.proto.v1.Coordinator;
 import io.baton.proto.v1.GetLogLevelsRequest;

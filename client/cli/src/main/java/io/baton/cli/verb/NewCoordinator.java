@@ -1,6 +1,6 @@
 package io.baton.cli.verb;
 
-import io.baton.cli.cluster.ClusterClient;
+import io.baton.operator.internal.ClusterClient;
 import io.baton.proto.v1.AddCoordinatorRequest;
 import io.baton.proto.v1.AddCoordinatorResponse;
 import picocli.CommandLine.Option;

@@ -1,8 +1,8 @@
 package io.baton.cli.verb;
 
-import io.baton.cli.cluster.Endpoint;
-import io.baton.cli.exit.ExitCode;
-import io.baton.cli.exit.Failure;
+import io.baton.operator.ExitCode;
+import io.baton.operator.internal.Endpoint;
+import io.baton.operator.internal.Failure;
 import io.baton.proxy.Proxy;
 import java.io.IOException;
 import java.net.InetSocketAddress;

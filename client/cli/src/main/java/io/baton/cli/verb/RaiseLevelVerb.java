@@ -1,8 +1,8 @@
 package io.baton.cli.verb;
 
-import io.baton.cli.cluster.ClusterClient;
-import io.baton.cli.exit.ExitCode;
 import io.baton.cli.text.Levels;
+import io.baton.operator.ExitCode;
+import io.baton.operator.internal.ClusterClient;
 import io.baton.proto.v1.RaiseLevelRequest;
 import io.baton.proto.v1.RaiseLevelResponse;
 import picocli.CommandLine.Command;

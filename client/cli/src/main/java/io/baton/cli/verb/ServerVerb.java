@@ -1,7 +1,7 @@
 package io.baton.cli.verb;
 
-import io.baton.cli.exit.ExitCode;
-import io.baton.cli.exit.Failure;
+import io.baton.operator.ExitCode;
+import io.baton.operator.internal.Failure;
 import picocli.CommandLine.Command;
 
 /** Stands in the list of verbs; the start script runs the server in a process of its own kind. */

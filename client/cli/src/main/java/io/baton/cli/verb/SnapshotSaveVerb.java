@@ -1,8 +1,8 @@
 package io.baton.cli.verb;
 
-import io.baton.cli.cluster.ClusterClient;
-import io.baton.cli.exit.ExitCode;
-import io.baton.cli.exit.Failure;
+import io.baton.operator.ExitCode;
+import io.baton.operator.internal.ClusterClient;
+import io.baton.operator.internal.Failure;
 import io.baton.proto.v1.AdminServiceGrpc;
 import io.baton.proto.v1.BackupServiceGrpc;
 import io.baton.proto.v1.HelloRequest;

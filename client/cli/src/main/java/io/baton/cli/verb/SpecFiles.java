@@ -1,11 +1,11 @@
 package io.baton.cli.verb;
 
-import io.baton.cli.exit.ExitCode;
-import io.baton.cli.exit.Failure;
 import io.baton.cli.spec.GroupFile;
 import io.baton.cli.spec.SpecFile;
 import io.baton.files.InvalidSettingsException;
 import io.baton.files.SavedText;
+import io.baton.operator.ExitCode;
+import io.baton.operator.internal.Failure;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.AccessDeniedException;

@@ -1,11 +1,12 @@
 package io.baton.cli.verb;
 
-import io.baton.cli.cluster.ClusterClient;
-import io.baton.cli.exit.ExitCode;
-import io.baton.cli.exit.Failure;
 import io.baton.cli.text.Diagnosis;
 import io.baton.cli.text.Health;
 import io.baton.cli.text.StatusText;
+import io.baton.operator.ExitCode;
+import io.baton.operator.Operator;
+import io.baton.operator.internal.ClusterClient;
+import io.baton.operator.internal.Failure;
 import io.baton.proto.v1.Coordinator;
 import io.baton.proto.v1.GetStatusRequest;
 import io.baton.proto.v1.GetStatusResponse;
@@ -46,7 +47,8 @@ final class StatusVerb extends Verb {
 
   @Override
   ExitCode run(ClusterClient cluster) {
-    GetStatusResponse whole = new Everything(cluster, read.local).status();
+    Operator operator = context.operator(cluster);
+    GetStatusResponse whole = read.local ? operator.localStatus() : operator.status();
     GetStatusResponse status = group.isEmpty() ? whole : only(whole);
     Set<String> answering = answering(cluster, whole);
     Diagnosis diagnosis =

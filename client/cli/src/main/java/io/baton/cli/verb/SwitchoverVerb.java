@@ -1,14 +1,13 @@
 package io.baton.cli.verb;
 
 import com.google.gson.JsonObject;
-import io.baton.cli.cluster.ClusterClient;
-import io.baton.cli.cluster.Deadline;
-import io.baton.cli.exit.ExitCode;
-import io.baton.cli.exit.Failure;
 import io.baton.cli.text.ExplanationText;
-import io.baton.cli.text.Handover;
-import io.baton.cli.text.Times;
-import io.baton.proto.v1.Event;
+import io.baton.operator.ExitCode;
+import io.baton.operator.Switchover;
+import io.baton.operator.internal.ClusterClient;
+import io.baton.operator.internal.Failure;
+import io.baton.operator.internal.Handover;
+import io.baton.operator.internal.Times;
 import io.baton.proto.v1.ExplainRequest;
 import io.baton.proto.v1.SwitchoverRequest;
 import io.baton.proto.v1.SwitchoverResponse;
@@ -67,7 +66,6 @@ final class SwitchoverVerb extends Verb {
   @Override
   ExitCode run(ClusterClient cluster) {
     requireSlot();
-    Deadline patience = Deadline.in(patience());
     SwitchoverRequest order =
         SwitchoverRequest.newBuilder()
             .setActor(context.actor(reason))
@@ -77,30 +75,32 @@ final class SwitchoverVerb extends Verb {
             .setTo(to)
             .setWaitMillis(deadline.toMillis())
             .build();
-    SwitchoverResponse begun =
-        cluster.command((stub, id) -> stub.switchover(order.toBuilder().setId(id).build()));
+    Switchover switchover = context.operator(cluster).switchover(order);
+    SwitchoverResponse begun = switchover.begun();
     if (!wait) {
-      context.print(begun, () -> announcement(begun));
+      context.print(begun, () -> announcement(order, begun));
       return ExitCode.OK;
     }
-    Handover handover = new Handover(order, begun.getEpoch());
-    follow(cluster, handover, begun, patience);
+    Duration patience = context.timeoutOr(patienceByDefault(deadline));
+    Switchover.Result result = switchover.await(patience, step -> tell(cluster, step));
     if (context.json()) {
-      context.print(begun, () -> done(begun, handover), display -> "");
+      context.print(begun, () -> done(begun, result), display -> "");
+    } else {
+      context.tell(Handover.summary(order, result));
     }
     return ExitCode.OK;
   }
 
   /** What programs ask for once it is over. */
-  private JsonObject done(SwitchoverResponse begun, Handover handover) {
+  private JsonObject done(SwitchoverResponse begun, Switchover.Result result) {
     JsonObject json = new JsonObject();
     json.addProperty("group", group);
     json.addProperty("slot", slot);
     json.addProperty("from", begun.getFrom());
-    json.addProperty("to", handover.active());
-    json.addProperty("epoch", handover.epoch());
-    json.addProperty("tookMillis", handover.tookMillis());
-    json.addProperty("withoutActiveMillis", handover.freeMillis());
+    json.addProperty("to", result.active());
+    json.addProperty("epoch", result.epoch());
+    json.addProperty("tookMillis", result.took().toMillis());
+    json.addProperty("withoutActiveMillis", result.withoutActive().toMillis());
     return json;
   }
 
@@ -110,65 +110,29 @@ final class SwitchoverVerb extends Verb {
     }
   }
 
-  private Duration patience() {
-    return context.timeoutOr(patienceByDefault(deadline));
-  }
-
   /** Once its target is there a handover needs as long as any. */
   static Duration patienceByDefault(Duration deadline) {
     return deadline.plus(HANDOVER);
   }
 
-  private String where() {
-    return slot == 0 ? group : "slot " + slot + " of " + group;
-  }
-
   /** Whether the order waits is not known yet: what is said fits either. */
-  private String announcement(SwitchoverResponse begun) {
+  private String announcement(SwitchoverRequest order, SwitchoverResponse begun) {
     String what =
         deadline.isZero()
-            ? " was told to step down" + (slot == 0 ? "" : " from " + where())
+            ? " was told to step down" + (slot == 0 ? "" : " from " + Handover.where(order))
             : " is to hand over "
-                + where()
+                + Handover.where(order)
                 + " once "
                 + (to.isEmpty() ? "somebody" : to)
                 + " is a candidate, within "
                 + Times.setting(deadline.toMillis());
-    return begun.getFrom() + what + ". Follow the handover: " + watch(begun);
+    return begun.getFrom() + what + ". Follow the handover: " + Handover.watch(order, begun);
   }
 
-  private String watch(SwitchoverResponse begun) {
-    return "baton watch " + group + " --from-revision " + begun.getRevision();
-  }
-
-  private void follow(
-      ClusterClient cluster, Handover handover, SwitchoverResponse begun, Deadline patience) {
-    boolean ended =
-        cluster
-            .events()
-            .follow(
-                begun.getRevision(), group, patience, event -> goesOn(cluster, handover, event));
-    if (!ended) {
-      boolean waits = handover.state() == Handover.State.WAITING;
-      throw new Failure(
-          ExitCode.OUTCOME_OPEN,
-          "the handover of "
-              + where()
-              + (waits ? " has not begun after " : " is not complete after ")
-              + Times.setting(patience().toMillis())
-              + (waits ? "; it may still begin: " : "; it may still complete: ")
-              + watch(begun));
+  private void tell(ClusterClient cluster, Switchover.Step step) {
+    if (!context.json()) {
+      context.tell(step.waits() ? step.text() + whyItWaits(cluster) : step.text());
     }
-    judge(handover, begun);
-  }
-
-  private boolean goesOn(ClusterClient cluster, Handover handover, Event event) {
-    String line = handover.on(event);
-    if (line != null && !context.json()) {
-      boolean waits = handover.state() == Handover.State.WAITING;
-      context.tell(waits ? line + whyItWaits(cluster) : line);
-    }
-    return handover.isOpen();
   }
 
   /** Good to know, and no reason to fail where nobody can say. */
@@ -179,38 +143,6 @@ final class SwitchoverVerb extends Verb {
       return why.isEmpty() ? "" : ": " + why;
     } catch (Failure unknown) {
       return "";
-    }
-  }
-
-  private void judge(Handover handover, SwitchoverResponse begun) {
-    if (handover.state() == Handover.State.GROUP_DELETED) {
-      throw new Failure(ExitCode.FAILED, "group " + group + " was deleted meanwhile");
-    }
-    if (handover.state() == Handover.State.NOT_BEGUN) {
-      throw new Failure(
-          ExitCode.FAILED,
-          "the switchover of "
-              + where()
-              + " did not begin: "
-              + handover.why()
-              + "; see what is there: baton explain "
-              + group
-              + (slot == 0 ? "" : " --slot " + slot));
-    }
-    boolean asAsked =
-        to.isEmpty() ? !handover.active().equals(begun.getFrom()) : handover.active().equals(to);
-    if (!asAsked) {
-      throw new Failure(
-          ExitCode.FAILED,
-          handover.active()
-              + " is active"
-              + (slot == 0 ? "" : " in slot " + slot)
-              + (to.isEmpty() ? " again" : ", not " + to)
-              + "; see why: baton history "
-              + group);
-    }
-    if (!context.json()) {
-      context.tell(handover.summary());
     }
   }
 }

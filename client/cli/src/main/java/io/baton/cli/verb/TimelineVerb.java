@@ -1,13 +1,13 @@
 package io.baton.cli.verb;
 
-import io.baton.cli.cluster.ClusterClient;
-import io.baton.cli.cluster.Pages;
-import io.baton.cli.exit.ExitCode;
-import io.baton.cli.exit.Failure;
 import io.baton.cli.text.Display;
 import io.baton.cli.timeline.Timeline;
 import io.baton.cli.timeline.Timeline.History;
 import io.baton.cli.timeline.TimelineText;
+import io.baton.operator.ExitCode;
+import io.baton.operator.internal.ClusterClient;
+import io.baton.operator.internal.Failure;
+import io.baton.operator.internal.Pages;
 import io.baton.proto.v1.Event;
 import io.baton.proto.v1.GetGroupRequest;
 import io.baton.proto.v1.GetStatusRequest;

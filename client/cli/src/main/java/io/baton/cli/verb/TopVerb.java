@@ -1,11 +1,11 @@
 package io.baton.cli.verb;
 
-import io.baton.cli.cluster.ClusterClient;
-import io.baton.cli.exit.ExitCode;
-import io.baton.cli.exit.Failure;
 import io.baton.cli.text.Display;
 import io.baton.cli.text.Lines;
 import io.baton.cli.text.TopText;
+import io.baton.operator.ExitCode;
+import io.baton.operator.internal.ClusterClient;
+import io.baton.operator.internal.Failure;
 import io.baton.proto.v1.GetStatusResponse;
 import java.time.Duration;
 import java.util.Set;

@@ -1,8 +1,9 @@
 package io.baton.cli.verb;
 
-import io.baton.cli.cluster.ClusterClient;
-import io.baton.cli.exit.ExitCode;
 import io.baton.cli.text.StillDrained;
+import io.baton.operator.ExitCode;
+import io.baton.operator.Operator;
+import io.baton.operator.internal.ClusterClient;
 import io.baton.proto.v1.DrainRequest;
 import io.baton.proto.v1.DrainResponse;
 import io.baton.proto.v1.GetStatusResponse;
@@ -26,10 +27,10 @@ final class UndrainVerb extends Verb {
 
   @Override
   ExitCode run(ClusterClient cluster) {
-    DrainRequest request = target.request(context).setUndrain(true).build();
-    GetStatusResponse before = new Everything(cluster, false).status();
-    DrainResponse reply =
-        cluster.command((stub, id) -> stub.drain(request.toBuilder().setId(id).build()));
+    DrainRequest request = target.request(context).build();
+    Operator operator = context.operator(cluster);
+    GetStatusResponse before = operator.status();
+    DrainResponse reply = operator.undrain(request);
     Optional<String> left =
         target.isHost()
             ? StillDrained.host(before, target.host)

@@ -1,10 +1,10 @@
 package io.baton.cli.verb;
 
-import io.baton.cli.cluster.ClusterClient;
-import io.baton.cli.exit.ExitCode;
-import io.baton.cli.exit.Failure;
 import io.baton.cli.text.EventLine;
 import io.baton.cli.text.PictureLines;
+import io.baton.operator.ExitCode;
+import io.baton.operator.internal.ClusterClient;
+import io.baton.operator.internal.Failure;
 import io.baton.proto.v1.Event;
 import io.baton.proto.v1.WatchGroupResponse;
 import picocli.CommandLine.Command;
@@ -52,7 +52,7 @@ final class WatchVerb extends Verb {
       cluster.picture().follow(0, group, this::print);
       return ExitCode.OK;
     }
-    cluster.events().follow(fromRevision, group, null, this::print);
+    context.operator(cluster).watch(group, fromRevision, this::print);
     return ExitCode.OK;
   }
 

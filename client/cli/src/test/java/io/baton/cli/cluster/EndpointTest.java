@@ -3,7 +3,9 @@ package io.baton.cli.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.baton.cli.exit.Failure;
+import io.baton.operator.internal.Channels;
+import io.baton.operator.internal.Endpoint;
+import io.baton.operator.internal.Failure;
 import io.baton.tls.Credentials;
 import io.grpc.ManagedChannel;
 import org.junit.jupiter.params.ParameterizedTest;

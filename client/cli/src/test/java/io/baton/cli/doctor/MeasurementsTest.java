@@ -2,7 +2,7 @@ package io.baton.cli.doctor;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.baton.cli.exit.ExitCode;
+import io.baton.operator.ExitCode;
 import io.baton.proto.v1.DiskExamination;
 import java.time.Duration;
 import java.util.List;

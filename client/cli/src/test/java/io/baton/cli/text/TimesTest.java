@@ -2,6 +2,7 @@ package io.baton.cli.text;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.baton.operator.internal.Times;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 

@@ -3,7 +3,7 @@ package io.baton.cli.timeline;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.baton.cli.text.Display;
-import io.baton.cli.text.Times;
+import io.baton.operator.internal.Times;
 import io.baton.proto.v1.Cause;
 import io.baton.proto.v1.Event;
 import java.io.IOException;

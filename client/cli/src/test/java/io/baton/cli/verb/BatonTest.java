@@ -18,8 +18,8 @@ class BatonTest {
 
   @Test
   void whoNamesNoVerbOrAsksForHelpIsOfferedAll() {
-    assertThat(verbs("stauts")).contains("status", "members", "group", "server").hasSize(32);
-    assertThat(verbs("--help", "status")).hasSize(32);
+    assertThat(verbs("stauts")).contains("status", "members", "group", "server").hasSize(33);
+    assertThat(verbs("--help", "status")).hasSize(33);
   }
 
   @Test

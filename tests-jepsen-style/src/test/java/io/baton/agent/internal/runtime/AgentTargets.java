@@ -6,6 +6,7 @@ import io.baton.proto.v1.CoordinatorMessage;
 import io.baton.proto.v1.ErrorDetail;
 import io.baton.proto.v1.GetAudienceResponse;
 import io.baton.proto.v1.WatchGroupResponse;
+import io.baton.tls.CoordinatorAddresses;
 import io.grpc.Metadata;
 import io.grpc.Status;
 import java.util.List;

@@ -4,6 +4,7 @@ import io.baton.agent.AsyncShardListener;
 import io.baton.agent.EmergencyHook;
 import io.baton.agent.Readiness;
 import io.baton.agent.internal.protocol.Site;
+import io.baton.tls.CoordinatorAddresses;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;

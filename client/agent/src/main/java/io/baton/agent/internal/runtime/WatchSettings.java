@@ -1,6 +1,7 @@
 package io.baton.agent.internal.runtime;
 
 import io.baton.agent.watch.GroupListener;
+import io.baton.tls.CoordinatorAddresses;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

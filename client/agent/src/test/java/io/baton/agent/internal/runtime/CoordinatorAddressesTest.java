@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 
 import io.baton.agent.Agent;
 import io.baton.agent.watch.GroupWatch;
+import io.baton.tls.CoordinatorAddresses;
 import io.grpc.ManagedChannel;
 import java.util.Arrays;
 import java.util.Collections;

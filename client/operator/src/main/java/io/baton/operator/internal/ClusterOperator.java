@@ -1,0 +1,154 @@
+package io.baton.operator.internal;
+
+import io.baton.operator.Drain;
+import io.baton.operator.Operator;
+import io.baton.operator.Switchover;
+import io.baton.proto.v1.Actor;
+import io.baton.proto.v1.AppliedGroup;
+import io.baton.proto.v1.DrainRequest;
+import io.baton.proto.v1.DrainResponse;
+import io.baton.proto.v1.Event;
+import io.baton.proto.v1.GetStatusResponse;
+import io.baton.proto.v1.GroupSpec;
+import io.baton.proto.v1.GroupToApply;
+import io.baton.proto.v1.LockClaim;
+import io.baton.proto.v1.SwitchoverRequest;
+import io.baton.proto.v1.SwitchoverResponse;
+import io.baton.tls.Credentials;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.function.ToLongFunction;
+
+/** An operator that asks by a {@link ClusterClient}, which is of one thread. */
+public final class ClusterOperator implements Operator {
+  private final Supplier<ClusterClient> clients;
+  private final String name;
+
+  private ClusterOperator(Supplier<ClusterClient> clients, String name) {
+    this.clients = clients;
+    this.name = name;
+  }
+
+  /** For the thread of that client. */
+  public static Operator over(ClusterClient cluster, String name) {
+    return new ClusterOperator(() -> cluster, name);
+  }
+
+  /** For any thread: each has a client of its own, over the same connections. */
+  public static Operator shared(
+      List<Endpoint> endpoints,
+      Credentials credentials,
+      Duration timeout,
+      Consumer<String> notices,
+      String name) {
+    Channels channels = new Channels(credentials);
+    ThreadLocal<ClusterClient> own =
+        ThreadLocal.withInitial(() -> new ClusterClient(endpoints, channels, timeout, notices));
+    return new ClusterOperator(own::get, name);
+  }
+
+  @Override
+  public GetStatusResponse status() {
+    return new Everything(clients.get(), false).status();
+  }
+
+  @Override
+  public GetStatusResponse localStatus() {
+    return new Everything(clients.get(), true).status();
+  }
+
+  @Override
+  public List<LockClaim> locks(String group) {
+    return new Everything(clients.get(), false).locks(group).getClaimsList();
+  }
+
+  @Override
+  public Switchover switchover(SwitchoverRequest order) {
+    Deadline sent = Deadline.in(Duration.ZERO);
+    SwitchoverRequest signed = order.toBuilder().setActor(signed(order.getActor())).build();
+    SwitchoverResponse begun =
+        clients.get().command((stub, id) -> stub.switchover(signed.toBuilder().setId(id).build()));
+    return new Switching(clients, order, sent, begun);
+  }
+
+  @Override
+  public Drain drain(DrainRequest order) {
+    Deadline sent = Deadline.in(Duration.ZERO);
+    return new Leaving(clients, order, sent, send(order.toBuilder().setUndrain(false).build()));
+  }
+
+  @Override
+  public DrainResponse undrain(DrainRequest order) {
+    return send(order.toBuilder().setUndrain(true).build());
+  }
+
+  private DrainResponse send(DrainRequest order) {
+    DrainRequest signed = order.toBuilder().setActor(signed(order.getActor())).build();
+    return clients.get().command((stub, id) -> stub.drain(signed.toBuilder().setId(id).build()));
+  }
+
+  @Override
+  public Map<String, AppliedGroup> apply(Map<String, GroupSpec> groups) {
+    Map<String, AppliedGroup> planned = apply(groups, GroupStore.Mode.TRY, group -> 0);
+    return apply(
+        groups,
+        GroupStore.Mode.STORE,
+        group -> planned.getOrDefault(group, AppliedGroup.getDefaultInstance()).getSpecRevision());
+  }
+
+  private Map<String, AppliedGroup> apply(
+      Map<String, GroupSpec> groups, GroupStore.Mode mode, ToLongFunction<String> revision) {
+    List<GroupToApply> wanted =
+        groups.entrySet().stream()
+            .map(
+                group ->
+                    GroupToApply.newBuilder()
+                        .setName(group.getKey())
+                        .setSpec(group.getValue())
+                        .setIfRevision(revision.applyAsLong(group.getKey()))
+                        .build())
+            .toList();
+    Map<String, AppliedGroup> results = new LinkedHashMap<>();
+    new GroupStore(clients.get(), signed(Actor.getDefaultInstance()))
+        .apply(wanted, mode, (group, result) -> results.put(group.getName(), result));
+    requireNoRefusal(
+        results, mode == GroupStore.Mode.TRY ? "nothing was changed" : "the others were applied");
+    return Collections.unmodifiableMap(results);
+  }
+
+  private static void requireNoRefusal(Map<String, AppliedGroup> results, String rest) {
+    List<Map.Entry<String, AppliedGroup>> refused =
+        results.entrySet().stream().filter(result -> result.getValue().hasRefusal()).toList();
+    if (!refused.isEmpty()) {
+      throw new Failure(
+              GroupStore.code(refused.get(0).getValue().getRefusal()),
+              refused.stream().map(each -> refusal(each.getKey(), each.getValue())).toList())
+          .adding(rest);
+    }
+  }
+
+  private static String refusal(String group, AppliedGroup result) {
+    String field = result.getRefusal().getField();
+    return group + ": " + (field.isEmpty() ? "" : field + ": ") + result.getRefusal().getMessage();
+  }
+
+  @Override
+  public void watch(String group, long fromRevision, Predicate<Event> wantsMore) {
+    clients.get().events().follow(fromRevision, group, null, wantsMore);
+  }
+
+  private Actor signed(Actor actor) {
+    return actor.getName().isEmpty() ? actor.toBuilder().setName(name).build() : actor;
+  }
+
+  @Override
+  public void close() {
+    clients.get().close();
+  }
+}

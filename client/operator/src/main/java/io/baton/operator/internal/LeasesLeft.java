@@ -1,0 +1,86 @@
+package io.baton.operator.internal;
+
+import io.baton.proto.v1.Lease;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/** Leases that a drain is to take yet, by their holders, each with what it waits for. Pure. */
+public final class LeasesLeft {
+  /** More lines than these are a number. */
+  private static final int NAMED = 20;
+
+  /** None. */
+  public static final LeasesLeft NONE = new LeasesLeft(new TreeMap<>());
+
+  private final SortedMap<String, List<Lease>> byHolder;
+
+  private LeasesLeft(SortedMap<String, List<Lease>> byHolder) {
+    this.byHolder = byHolder;
+  }
+
+  /** Those of members that are drained. */
+  public static LeasesLeft of(List<Lease> leases) {
+    return new LeasesLeft(
+        leases.stream()
+            .collect(
+                Collectors.groupingBy(
+                    lease -> holder(lease.getGroup(), lease.getMember()),
+                    TreeMap::new,
+                    Collectors.toList())));
+  }
+
+  /** A member by its full name, for people. */
+  public static String holder(String group, String member) {
+    return member + " of " + group;
+  }
+
+  /** Whether the drain is done. */
+  public boolean isEmpty() {
+    return byHolder.isEmpty();
+  }
+
+  /** How many leases. */
+  public int count() {
+    return byHolder.values().stream().mapToInt(List::size).sum();
+  }
+
+  /** What to say of progress; nothing where the holders are the same. */
+  public List<String> since(LeasesLeft before) {
+    if (byHolder.keySet().equals(before.byHolder.keySet())) {
+      return List.of();
+    }
+    return List.of("waits for " + String.join(", ", byHolder.keySet()));
+  }
+
+  /** One line a holder: what it waits for, and where to look. */
+  public List<String> lines() {
+    List<String> lines = new ArrayList<>();
+    byHolder.forEach((holder, leases) -> lines.add("  " + holder + slots(leases) + why(leases)));
+    if (lines.size() <= NAMED) {
+      return lines;
+    }
+    List<String> first = new ArrayList<>(lines.subList(0, NAMED));
+    first.add("  and " + (lines.size() - NAMED) + " more: baton leases");
+    return first;
+  }
+
+  private static String slots(List<Lease> leases) {
+    return leases.size() == 1 ? "" : ", " + leases.size() + " slots";
+  }
+
+  private static String why(List<Lease> leases) {
+    Lease first = leases.get(0);
+    if (!first.getDrainWaitsFor().isEmpty()) {
+      return ": its turn comes after group " + first.getDrainWaitsFor();
+    }
+    if (first.getRevokedAtRevision() != 0) {
+      return ": was told to stop, and has not yet";
+    }
+    return ": nobody can take over yet; see why: baton explain "
+        + first.getGroup()
+        + (first.getSlot() == 0 ? "" : " --slot " + first.getSlot());
+  }
+}
