@@ -27,6 +27,7 @@
     <module>balancers</module>
     <module>kubernetes</module>
     <module>grpc</module>
+    <module>testkit</module>
     <module>cli</module>
     <module>example</module>
   </modules>

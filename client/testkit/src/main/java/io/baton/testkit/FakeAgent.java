@@ -1,0 +1,272 @@
+package io.baton.testkit;
+
+import io.baton.agent.ActiveMember;
+import io.baton.agent.ActiveObserver;
+import io.baton.agent.ActiveTask;
+import io.baton.agent.Agent;
+import io.baton.agent.Cause;
+import io.baton.agent.Lease;
+import io.baton.agent.LeaseTask;
+import io.baton.agent.Readiness;
+import io.baton.agent.Role;
+import io.baton.agent.RoleListener;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The only member of one active-passive group, whose role a test sets. It has no threads: listeners
+ * and observers are called by whoever changes the role, and what they throw reaches the test. For
+ * handovers that wait, for slots and for locks there is {@link TestCluster}. Thread-safe.
+ */
+public final class FakeAgent implements Agent {
+  private static final Duration FOR_EVER = Duration.ofNanos(Long.MAX_VALUE);
+
+  private final String group;
+  private final String member;
+  private final List<RoleListener> listeners = new ArrayList<>();
+  private final List<ActiveObserver> observers = new ArrayList<>();
+  private @Nullable FakeLease lease;
+  private @Nullable Thread worker;
+  private long epoch;
+  private long position;
+  private Readiness readiness = Readiness.SYNCING;
+  private String why = "";
+  private boolean closed;
+
+  /** A passive one. */
+  public FakeAgent(String group, String member) {
+    this.group = group;
+    this.member = member;
+  }
+
+  // ------------------------------------------------------------------ the test's part
+
+  /** Adds somebody who is called when the role changes. */
+  public synchronized FakeAgent listener(RoleListener listener) {
+    listeners.add(listener);
+    return this;
+  }
+
+  /**
+   * Grants a lease under a new epoch, whatever the readiness.
+   *
+   * @throws IllegalStateException it is active or closed, or a listener has thrown
+   */
+  public synchronized FakeLease activate() {
+    if (lease != null || closed) {
+      throw new IllegalStateException(closed ? "it is closed" : "it is active already");
+    }
+    FakeLease granted = new FakeLease(group, 0, ++epoch);
+    listeners.forEach(listener -> call(() -> listener.onActive(granted)));
+    show(granted);
+    return granted;
+  }
+
+  /** Ends the lease, if there is one. A task of {@link #runWhileActive} is interrupted. */
+  public synchronized void passivate(Cause cause) {
+    FakeLease ended = lease;
+    if (ended != null) {
+      ended.end();
+      if (worker != null && !worker.equals(Thread.currentThread())) {
+        worker.interrupt();
+      }
+      show(null);
+      listeners.forEach(listener -> call(() -> listener.onPassive(ended, cause)));
+    }
+  }
+
+  /** What the service has said last. */
+  public synchronized Readiness readiness() {
+    return readiness;
+  }
+
+  /** What the service has said last. */
+  public synchronized long position() {
+    return position;
+  }
+
+  private void show(@Nullable FakeLease now) {
+    lease = now;
+    notifyAll();
+    observers.forEach(observer -> observer.changed(group, activeMembers(group)));
+  }
+
+  private interface Callback {
+    void run() throws Exception;
+  }
+
+  private static void call(Callback callback) {
+    try {
+      callback.run();
+    } catch (Exception e) {
+      throw new IllegalStateException("a listener has thrown", e);
+    }
+  }
+
+  private void requireOwn(String name) {
+    if (!name.equals(group)) {
+      throw new IllegalArgumentException("the agent does not belong to group " + name);
+    }
+  }
+
+  // ------------------------------------------------------------------ the service's part
+
+  @Override
+  public Set<String> groups() {
+    return Set.of(group);
+  }
+
+  @Override
+  public Role role(String name) {
+    return lease(name).isPresent() ? Role.ACTIVE : Role.PASSIVE;
+  }
+
+  @Override
+  public synchronized Optional<Lease> lease(String name) {
+    requireOwn(name);
+    return Optional.<Lease>ofNullable(lease).filter(Lease::isHeld);
+  }
+
+  @Override
+  public Optional<Lease> lease(String name, int slot) {
+    return lease(name).filter(held -> slot == 0 && held.isActive());
+  }
+
+  @Override
+  public List<Lease> leases(String name) {
+    return lease(name, 0).stream().toList();
+  }
+
+  @Override
+  public Optional<ActiveMember> ownerOf(String name, String key) {
+    return activeMember(name);
+  }
+
+  @Override
+  public synchronized Optional<Lease> awaitActive(String name, Duration timeout)
+      throws InterruptedException {
+    long begun = System.nanoTime();
+    long left = TimeUnit.NANOSECONDS.convert(timeout);
+    while (lease(name).isEmpty() && !closed && left > 0) {
+      TimeUnit.NANOSECONDS.timedWait(this, left);
+      left = TimeUnit.NANOSECONDS.convert(timeout) - (System.nanoTime() - begun);
+    }
+    return lease(name);
+  }
+
+  @Override
+  public void runWhileActive(String name, ActiveTask task) throws InterruptedException {
+    for (Optional<Lease> next = beginWork(name); next.isPresent(); next = beginWork(name)) {
+      Cause cause = Cause.RESIGNED;
+      try {
+        task.run(next.get());
+      } catch (InterruptedException e) {
+        Thread.currentThread().interrupt();
+      } catch (Exception e) {
+        cause = Cause.PROMOTION_FAILED;
+      } finally {
+        endWork(next.get(), cause);
+      }
+    }
+  }
+
+  private synchronized Optional<Lease> beginWork(String name) throws InterruptedException {
+    Optional<Lease> granted = awaitActive(name, FOR_EVER);
+    worker = granted.isPresent() ? Thread.currentThread() : null;
+    return granted;
+  }
+
+  /** An interrupt that is left is somebody else's, and ends the next wait. */
+  private synchronized void endWork(Lease worked, Cause cause) {
+    worker = null;
+    if (worked.equals(lease)) {
+      passivate(cause);
+    } else {
+      boolean unused = Thread.interrupted();
+    }
+  }
+
+  @Override
+  public <E extends Exception> boolean runIfActive(String name, LeaseTask<E> task) throws E {
+    return run(lease(name), task);
+  }
+
+  @Override
+  public <E extends Exception> boolean runIfActive(String name, int slot, LeaseTask<E> task)
+      throws E {
+    return run(lease(name, slot), task);
+  }
+
+  private static <E extends Exception> boolean run(Optional<Lease> held, LeaseTask<E> task)
+      throws E {
+    if (held.isPresent()) {
+      task.run(held.get());
+    }
+    return held.isPresent();
+  }
+
+  @Override
+  public void resign(String name, String reason) {
+    requireOwn(name);
+    passivate(Cause.RESIGNED);
+  }
+
+  @Override
+  public synchronized void setReadiness(String name, Readiness now, String reason) {
+    requireOwn(name);
+    readiness = now;
+    why = reason;
+  }
+
+  @Override
+  public synchronized void position(String name, long now) {
+    requireOwn(name);
+    position = now;
+  }
+
+  @Override
+  public void resyncing(String name, double done) {
+    requireOwn(name);
+  }
+
+  @Override
+  public void progress(String name, String loop) {
+    requireOwn(name);
+  }
+
+  @Override
+  public List<ActiveMember> activeMembers(String name) {
+    return lease(name).stream()
+        .map(held -> new ActiveMember(0, held.epoch(), member, "", Map.of(), true))
+        .toList();
+  }
+
+  @Override
+  public synchronized void observe(ActiveObserver observer) {
+    observers.add(observer);
+    observer.changed(group, activeMembers(group));
+  }
+
+  @Override
+  public synchronized boolean isConnected() {
+    return !closed;
+  }
+
+  @Override
+  public synchronized Optional<String> problem() {
+    return readiness == Readiness.UNHEALTHY ? Optional.of(why) : Optional.empty();
+  }
+
+  @Override
+  public synchronized void close() {
+    closed = true;
+    passivate(Cause.CLOSING);
+    notifyAll();
+  }
+}

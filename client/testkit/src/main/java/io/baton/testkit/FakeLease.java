@@ -1,0 +1,83 @@
+package io.baton.testkit;
+
+import io.baton.agent.Lease;
+import io.baton.agent.NotActiveException;
+import java.time.Duration;
+
+/** A lease that is valid until a test says otherwise. Thread-safe. */
+public final class FakeLease implements Lease {
+  private static final Duration REMAINING = Duration.ofSeconds(5);
+
+  private final String group;
+  private final int slot;
+  private final long epoch;
+  private volatile boolean confirmed = true;
+  private volatile boolean ended;
+
+  /** A valid one. */
+  public FakeLease(String group, int slot, long epoch) {
+    this.group = group;
+    this.slot = slot;
+    this.epoch = epoch;
+  }
+
+  /** It is never valid again. */
+  public void end() {
+    ended = true;
+  }
+
+  /** One that is not confirmed is held, and not active: as under {@code hold-if-fenced}. */
+  public void confirmed(boolean inTime) {
+    confirmed = inTime;
+  }
+
+  @Override
+  public String group() {
+    return group;
+  }
+
+  @Override
+  public int slot() {
+    return slot;
+  }
+
+  @Override
+  public long epoch() {
+    return epoch;
+  }
+
+  @Override
+  public void assertActive() {
+    assertHeld();
+    if (!confirmed) {
+      throw NotActiveException.unconfirmed(group, slot, epoch);
+    }
+  }
+
+  @Override
+  public void assertHeld() {
+    if (ended) {
+      throw new NotActiveException(group, slot, epoch);
+    }
+  }
+
+  @Override
+  public boolean isActive() {
+    return confirmed && !ended;
+  }
+
+  @Override
+  public boolean isHeld() {
+    return !ended;
+  }
+
+  @Override
+  public Duration remaining() {
+    return isActive() ? REMAINING : Duration.ZERO;
+  }
+
+  @Override
+  public String toString() {
+    return "group " + group + ", slot " + slot + ", epoch " + epoch;
+  }
+}

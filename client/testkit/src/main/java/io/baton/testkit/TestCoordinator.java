@@ -1,0 +1,130 @@
+package io.baton.testkit;
+
+import io.baton.coordinator.memory.MemoryCoordinator;
+import io.baton.coordinator.service.Node;
+import io.baton.coordinator.service.ReplyTo;
+import io.baton.coordinator.state.ClusterState;
+import io.baton.coordinator.state.Command;
+import io.baton.coordinator.state.FeatureLevel;
+import io.baton.coordinator.state.Outcome;
+import io.baton.coordinator.state.Request;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Predicate;
+
+/** The coordinator of a {@link TestCluster}, with its thread and its clock. Its methods block. */
+final class TestCoordinator implements AutoCloseable {
+  private static final Duration PATIENCE = Duration.ofSeconds(30);
+  private static final long TICK_MILLIS = 5;
+
+  /** A coordinator takes a longer gap for a pause of its own, and does not count it. */
+  private static final long STEP_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+
+  private final ScheduledExecutorService core =
+      Executors.newSingleThreadScheduledExecutor(TestCoordinator::thread);
+  private final TurnableClock clock = new TurnableClock();
+  private final Network network = new Network();
+  private final MemoryCoordinator coordinator;
+
+  TestCoordinator() {
+    try {
+      coordinator = new MemoryCoordinator(core, clock::nanos, FeatureLevel.LATEST, network::before);
+    } catch (IOException e) {
+      core.shutdownNow();
+      throw new UncheckedIOException(e);
+    }
+    var unused =
+        core.scheduleWithFixedDelay(this::tick, TICK_MILLIS, TICK_MILLIS, TimeUnit.MILLISECONDS);
+    await("the cluster to be founded", state -> !state.cluster().id().isEmpty());
+  }
+
+  private static Thread thread(Runnable work) {
+    Thread thread = new Thread(work, "baton-test-cluster");
+    thread.setDaemon(true);
+    return thread;
+  }
+
+  String endpoint() {
+    return coordinator.endpoint();
+  }
+
+  /** Lets that much time pass, and does what is due on the way. */
+  void turn(long nanos) {
+    for (long left = nanos; left > 0; left -= STEP_NANOS) {
+      tickAfter(Math.min(left, STEP_NANOS)).join();
+    }
+  }
+
+  private void tick() {
+    var unused = tickAfter(0);
+  }
+
+  private CompletableFuture<Node> tickAfter(long nanos) {
+    return coordinator.onNode(
+        node -> {
+          clock.turn(nanos);
+          node.tick();
+          return node;
+        });
+  }
+
+  void change(Consumer<Network> how) {
+    CompletableFuture.runAsync(() -> how.accept(network), core).join();
+  }
+
+  /** Only within what {@link #look} and {@link #await} are given. */
+  boolean isCut(String member) {
+    return network.isCut(member);
+  }
+
+  /** Throws {@link IllegalStateException} with the cluster's words where it is refused. */
+  void order(Command command) {
+    Outcome outcome = ask((node, reply) -> node.submit(Request.of(command), reply));
+    if (outcome instanceof Outcome.Rejected rejected) {
+      throw new IllegalStateException(rejected.message());
+    }
+  }
+
+  /** What leaves the query may not be a part of the state. */
+  <T> T look(Function<ClusterState, T> query) {
+    return ask((node, reply) -> node.read(false, view -> query.apply(view.state()), reply));
+  }
+
+  /** Throws {@link AssertionError} where that takes too long. */
+  void await(String what, Predicate<ClusterState> condition) {
+    long begun = System.nanoTime();
+    while (!look(condition::test)) {
+      if (System.nanoTime() - begun > PATIENCE.toNanos()) {
+        throw new AssertionError("waited " + PATIENCE.toSeconds() + " s in vain for " + what);
+      }
+      LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(1));
+    }
+  }
+
+  private <T> T ask(BiConsumer<Node, ReplyTo<T>> question) {
+    CompletableFuture<T> answer = new CompletableFuture<>();
+    coordinator
+        .onNode(
+            node -> {
+              question.accept(node, ReplyTo.into(answer));
+              return node;
+            })
+        .join();
+    return answer.join();
+  }
+
+  @Override
+  public void close() {
+    coordinator.close();
+    core.shutdownNow();
+  }
+}

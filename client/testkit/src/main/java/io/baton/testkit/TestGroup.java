@@ -1,0 +1,76 @@
+package io.baton.testkit;
+
+import io.baton.coordinator.state.FailoverPolicy;
+import io.baton.coordinator.state.GroupSpec;
+import io.baton.coordinator.state.Mode;
+import io.baton.coordinator.state.Setting;
+import java.time.Duration;
+import java.util.Map;
+
+/**
+ * What kind of group a test wants. It differs from a real one's defaults so that a test neither
+ * waits nor minds a slow machine: its TTL is a minute, it has no cool-down, and it does not wait
+ * for its first members.
+ */
+public final class TestGroup {
+  private static final Duration TTL = Duration.ofMinutes(1);
+
+  private final GroupSpec spec;
+
+  private TestGroup(GroupSpec spec) {
+    this.spec = spec;
+  }
+
+  /** One member is active. */
+  public static TestGroup activePassive() {
+    return of(Mode.ACTIVE_PASSIVE, 1);
+  }
+
+  /** So many members are active. */
+  public static TestGroup nActive(int count) {
+    return of(Mode.N_ACTIVE, count);
+  }
+
+  /** Every member that is ready is active. */
+  public static TestGroup allActive() {
+    return of(Mode.ALL_ACTIVE, 0);
+  }
+
+  /** So many slots are shared out. */
+  public static TestGroup sharded(int slots) {
+    return of(Mode.SHARDED, slots);
+  }
+
+  private static TestGroup of(Mode mode, int slots) {
+    FailoverPolicy usual = FailoverPolicy.DEFAULT;
+    FailoverPolicy atOnce =
+        new FailoverPolicy(
+            usual.kind(),
+            usual.disconnectGraceMillis(),
+            usual.lockDelayMillis(),
+            /* coolDownMillis= */ 0,
+            usual.flapBudget(),
+            usual.flapWindowMillis(),
+            usual.failback(),
+            usual.onCoordinatorLoss());
+    return new TestGroup(
+        GroupSpec.of(mode, slots)
+            .withTtlMillis(TTL.toMillis())
+            .withFailover(atOnce)
+            .withSettings(Setting.GATHER.isFor(mode) ? Map.of(Setting.GATHER, 0L) : Map.of()));
+  }
+
+  /** The same with another TTL, a minute at most. */
+  public TestGroup ttl(Duration ttl) {
+    return new TestGroup(spec.withTtlMillis(ttl.toMillis()));
+  }
+
+  /** The same with other times for onActive and onPassive. */
+  public TestGroup deadlines(Duration promote, Duration demote) {
+    return new TestGroup(spec.withTimes(spec.ttlMillis(), promote.toMillis(), demote.toMillis()));
+  }
+
+  GroupSpec spec() {
+    return spec;
+  }
+}

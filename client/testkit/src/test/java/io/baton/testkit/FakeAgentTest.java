@@ -1,0 +1,88 @@
+package io.baton.testkit;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.baton.agent.Cause;
+import io.baton.agent.Lease;
+import io.baton.agent.NotActiveException;
+import io.baton.agent.Role;
+import io.baton.agent.RoleListener;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.LinkedBlockingQueue;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+@Timeout(30)
+final class FakeAgentTest {
+  private final FakeAgent agent = new FakeAgent("reports", "a");
+
+  @Test
+  void callsComeInPairsUnderGrowingEpochs() {
+    List<String> calls = new ArrayList<>();
+    agent.listener(
+        new RoleListener() {
+          @Override
+          public void onActive(Lease lease) {
+            calls.add("active " + lease.epoch());
+          }
+
+          @Override
+          public void onPassive(Cause cause) {
+            calls.add("passive " + cause);
+          }
+        });
+
+    agent.activate();
+    agent.resign();
+    agent.resign();
+    agent.activate();
+    agent.close();
+
+    assertThat(calls)
+        .containsExactly("active 1", "passive RESIGNED", "active 2", "passive CLOSING");
+  }
+
+  @Test
+  void workRunsOnlyUnderALease() {
+    assertThat(agent.runIfActive(Lease::assertActive)).isFalse();
+    FakeLease lease = agent.activate();
+    assertThat(agent.runIfActive(Lease::assertActive)).isTrue();
+
+    lease.confirmed(false);
+    assertThat(agent.role()).isEqualTo(Role.ACTIVE);
+    assertThat(agent.leases()).isEmpty();
+
+    agent.passivate(Cause.DEADLINE);
+    assertThatThrownBy(lease::assertHeld).isInstanceOf(NotActiveException.class);
+  }
+
+  @Test
+  void aTaskIsInterruptedAndRunsAgain() throws Exception {
+    BlockingQueue<Long> epochs = new LinkedBlockingQueue<>();
+    FutureTask<Void> loop =
+        new FutureTask<>(
+            () -> {
+              agent.runWhileActive(
+                  lease -> {
+                    epochs.add(lease.epoch());
+                    new CountDownLatch(1).await();
+                  });
+              return null;
+            });
+    new Thread(loop).start();
+
+    agent.activate();
+    assertThat(epochs.take()).isEqualTo(1);
+    agent.passivate(Cause.SWITCHOVER);
+    agent.activate();
+    assertThat(epochs.take()).isEqualTo(2);
+    agent.close();
+
+    loop.get();
+  }
+}

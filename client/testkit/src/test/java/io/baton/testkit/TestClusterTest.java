@@ -1,0 +1,126 @@
+package io.baton.testkit;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import io.baton.agent.Agent;
+import io.baton.agent.Cause;
+import io.baton.agent.Lease;
+import io.baton.agent.Role;
+import io.baton.agent.ShardListener;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+@ExtendWith(BatonExtension.class)
+final class TestClusterTest {
+  private static final Duration PATIENCE = Duration.ofSeconds(30);
+  private static final Duration OVER_THE_TTL = Duration.ofSeconds(65);
+
+  private static final ShardListener IDLE =
+      new ShardListener() {
+        @Override
+        public void onAssigned(List<Lease> leases) {}
+
+        @Override
+        public void onRevoked(List<Lease> leases, Cause cause) {}
+      };
+
+  private Agent a;
+  private Agent b;
+  private Lease first;
+
+  @BeforeEach
+  void oneIsActiveAndOneStandsBy(TestCluster cluster) {
+    cluster.createGroup("reports");
+    a = cluster.agent("reports", "a").start();
+    cluster.awaitActive("reports", "a");
+    b = cluster.agent("reports", "b").start();
+    cluster.awaitReady("reports", "b");
+    first = a.lease().orElseThrow();
+  }
+
+  @Test
+  void whoExpiresIsSucceededAndJoinsAgain(TestCluster cluster) {
+    cluster.expire("a");
+
+    assertThat(first.isActive()).isFalse();
+    cluster.awaitActive("reports", "b");
+    assertThat(b.lease().orElseThrow().epoch()).isGreaterThan(first.epoch());
+    cluster.awaitReady("reports", "a");
+    assertThat(a.role()).isEqualTo(Role.PASSIVE);
+  }
+
+  @Test
+  void timeAloneChangesNoRole(TestCluster cluster) {
+    cluster.turn(Duration.ofMinutes(5));
+    for (int i = 0; i < 20; i++) {
+      cluster.turn(Duration.ofSeconds(7));
+    }
+
+    assertThat(first.isActive()).isTrue();
+    assertThat(cluster.active("reports")).containsExactly("a");
+  }
+
+  @Test
+  void aShortPartitionCostsNothing(TestCluster cluster) {
+    cluster.partition("a");
+    cluster.turn(Duration.ofSeconds(5));
+    cluster.heal("a");
+    cluster.turn(OVER_THE_TTL);
+
+    assertThat(first.isActive()).isTrue();
+  }
+
+  @Test
+  void whoIsCutOffStopsByItsOwnClock(TestCluster cluster) {
+    cluster.partition("a");
+    cluster.turn(OVER_THE_TTL);
+
+    assertThat(a.role()).isEqualTo(Role.PASSIVE);
+    cluster.awaitActive("reports", "b");
+  }
+
+  @Test
+  void whoIsFrozenBelievesInItsLeaseUntilItThaws(TestCluster cluster) {
+    cluster.freeze("a");
+    cluster.turn(OVER_THE_TTL);
+    cluster.awaitActive("reports", "b");
+
+    assertThat(first.isActive()).isTrue();
+    cluster.heal("a");
+    assertThat(first.isActive()).isFalse();
+  }
+
+  @Test
+  void aSwitchoverMovesTheLease(TestCluster cluster) throws InterruptedException {
+    cluster.switchover("reports", "b");
+
+    assertThat(b.awaitActive(PATIENCE)).isPresent();
+    assertThat(first.isActive()).isFalse();
+  }
+
+  @Test
+  void slotsAreSharedOut(TestCluster cluster) {
+    cluster.createGroup("mail", TestGroup.sharded(4));
+    Agent c = cluster.agent("mail", "c").shards(IDLE).start();
+    Agent d = cluster.agent("mail", "d").shards(IDLE).start();
+    await().atMost(PATIENCE).until(() -> c.leases().size() == 2 && d.leases().size() == 2);
+
+    cluster.expire("c");
+
+    assertThat(cluster.active("reports")).containsExactly("a");
+    await().atMost(PATIENCE).until(() -> c.leases().size() + d.leases().size() == 4);
+  }
+
+  @Test
+  void mistakesAreNamed(TestCluster cluster) {
+    assertThatThrownBy(() -> cluster.switchover("reports", "nobody"))
+        .hasMessageContaining("nobody");
+    assertThatThrownBy(() -> cluster.expire("nobody")).hasMessageContaining("no member");
+    assertThatThrownBy(() -> cluster.freeze("nobody")).hasMessageContaining("no clock");
+  }
+}
