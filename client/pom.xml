@@ -28,6 +28,8 @@
     <module>kubernetes</module>
     <module>grpc</module>
     <module>testkit</module>
+    <module>shedlock</module>
+    <module>db-scheduler</module>
     <module>cli</module>
     <module>example</module>
   </modules>

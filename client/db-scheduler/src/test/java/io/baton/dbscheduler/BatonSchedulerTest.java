@@ -1,0 +1,158 @@
+package io.baton.dbscheduler;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import com.github.kagkarlsson.scheduler.Scheduler;
+import com.github.kagkarlsson.scheduler.task.TaskInstanceId;
+import com.github.kagkarlsson.scheduler.task.helper.Tasks;
+import io.baton.agent.Agent;
+import io.baton.agent.lock.HeldLock;
+import io.baton.agent.lock.Locks;
+import io.baton.testkit.BatonExtension;
+import io.baton.testkit.TestCluster;
+import io.baton.testkit.TestGroup;
+import java.lang.reflect.Proxy;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.h2.jdbcx.JdbcDataSource;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+/** Heartbeats are as db-scheduler has them: by these a node is dead after half an hour. */
+@ExtendWith(BatonExtension.class)
+final class BatonSchedulerTest {
+  private static final Duration PATIENCE = Duration.ofSeconds(30);
+  private static final TaskInstanceId JOB = TaskInstanceId.of("job", "1");
+
+  private final JdbcDataSource database = new JdbcDataSource();
+  private final List<String> begun = new CopyOnWriteArrayList<>();
+  private final CompletableFuture<Boolean> mayEnd = new CompletableFuture<>();
+  private final List<Scheduler> schedulers = new ArrayList<>();
+  private final List<Agent> agents = new ArrayList<>();
+  private final AtomicInteger refusals = new AtomicInteger();
+  private TestCluster cluster;
+
+  @BeforeEach
+  void prepare(TestCluster given) throws SQLException {
+    cluster = given;
+    cluster.createGroup("jobs", TestGroup.allActive());
+    database.setURL("jdbc:h2:mem:" + UUID.randomUUID() + ";DB_CLOSE_DELAY=-1");
+    try (Connection connection = database.getConnection();
+        Statement statement = connection.createStatement()) {
+      statement.execute(
+          """
+          create table jobs (task_name varchar(100), task_instance varchar(100), task_data blob,
+            execution_time timestamp with time zone, picked boolean, picked_by varchar(50),
+            last_success timestamp with time zone, last_failure timestamp with time zone,
+            consecutive_failures int, last_heartbeat timestamp with time zone, version bigint,
+            primary key (task_name, task_instance))
+          """);
+    }
+  }
+
+  @AfterEach
+  void stop() {
+    mayEnd.complete(true);
+    schedulers.forEach(Scheduler::stop);
+  }
+
+  private Scheduler node(String member, JdbcDataSource way) {
+    Agent agent = cluster.agent("jobs", member).closeTimeout(PATIENCE).start();
+    agents.add(agent);
+    Locks locks = counted(member, agent.locks());
+    cluster.awaitActive("jobs", member);
+    var task =
+        Tasks.oneTime("job")
+            .execute(
+                (instance, context) -> {
+                  begun.add(member);
+                  mayEnd.join();
+                });
+    Scheduler scheduler =
+        BatonScheduler.create(locks, way, task)
+            .tableName("jobs")
+            .schedulerName(() -> member + "-with-a-name-that-is-longer-than-the-table-takes")
+            .pollingInterval(Duration.ofHours(1))
+            .build();
+    schedulers.add(scheduler);
+    scheduler.scheduleIfNotExists(task.instance(JOB.getId()), Instant.now().minusSeconds(1));
+    scheduler.start();
+    return scheduler;
+  }
+
+  private String owner(Scheduler by) {
+    return by.getScheduledExecution(JOB).orElseThrow().getPickedBy();
+  }
+
+  /** Counts how often b finds that a lives. */
+  private Locks counted(String member, Locks locks) {
+    return (Locks)
+        Proxy.newProxyInstance(
+            getClass().getClassLoader(),
+            new Class<?>[] {Locks.class},
+            (any, method, arguments) -> {
+              Optional<HeldLock> result = locks.tryLock((String) arguments[0]);
+              if (result.isEmpty() && !arguments[0].toString().startsWith(member)) {
+                refusals.incrementAndGet();
+              }
+              return result;
+            });
+  }
+
+  @Test
+  void theJobOfADeadNodeGoesOnElsewhereAndThatOfALivingOneDoesNot() {
+    JdbcDataSource ofA = new JdbcDataSource();
+    ofA.setURL(database.getURL());
+    node("a", ofA);
+    await().atMost(PATIENCE).until(() -> !begun.isEmpty());
+    Scheduler b = node("b", database);
+    await().atMost(PATIENCE).until(() -> refusals.get() > 1);
+    assertThat(begun).containsExactly("a");
+
+    ofA.setURL("jdbc:h2:mem:gone;IFEXISTS=TRUE");
+    cluster.partition("a");
+    cluster.turn(Duration.ofSeconds(70));
+
+    await().atMost(PATIENCE).until(() -> begun.size() > 1);
+    assertThat(begun).containsExactly("a", "b");
+    assertThat(owner(b)).matches("b-.*@baton-.{16}");
+  }
+
+  @Test
+  void aNodeWhoseAgentClosesKeepsItsJobUntilItIsDone() {
+    Scheduler a = node("a", database);
+    await().atMost(PATIENCE).until(() -> !begun.isEmpty());
+
+    agents.get(0).close();
+
+    assertThat(owner(a)).startsWith("a-").doesNotContain("@baton");
+    mayEnd.complete(true);
+    await().atMost(PATIENCE).until(() -> a.getScheduledExecution(JOB).isEmpty());
+  }
+
+  @Test
+  void aNodeThatStopsLeavesItsJobToTheHeartbeats() {
+    Scheduler a = node("a", database);
+    await().atMost(PATIENCE).until(() -> !begun.isEmpty());
+
+    CompletableFuture<Void> stopped = CompletableFuture.runAsync(a::stop);
+
+    await().atMost(PATIENCE).until(() -> !owner(a).contains("@baton"));
+    mayEnd.complete(true);
+    stopped.join();
+    assertThat(a.getScheduledExecution(JOB)).isEmpty();
+  }
+}
