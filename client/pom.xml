@@ -30,6 +30,10 @@
     <module>testkit</module>
     <module>shedlock</module>
     <module>db-scheduler</module>
+    <module>spring</module>
+    <module>spring-boot-3</module>
+    <module>spring-boot-4</module>
+    <module>glue</module>
     <module>cli</module>
     <module>example</module>
   </modules>

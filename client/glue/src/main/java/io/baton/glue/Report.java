@@ -1,0 +1,6 @@
+package io.baton.glue;
+
+/** The work. */
+interface Report {
+  void send();
+}

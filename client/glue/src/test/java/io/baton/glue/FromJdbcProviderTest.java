@@ -1,0 +1,105 @@
+package io.baton.glue;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.baton.agent.lock.Locks;
+import io.baton.shedlock.BatonLockProvider;
+import io.baton.spring.BatonAutoConfiguration;
+import io.baton.testkit.BatonExtension;
+import io.baton.testkit.TestCluster;
+import io.baton.testkit.TestGroup;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import javax.sql.DataSource;
+import net.javacrumbs.shedlock.core.LockProvider;
+import net.javacrumbs.shedlock.provider.jdbctemplate.JdbcTemplateLockProvider;
+import net.javacrumbs.shedlock.spring.annotation.EnableSchedulerLock;
+import net.javacrumbs.shedlock.spring.annotation.SchedulerLock;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.springframework.context.annotation.AnnotationConfigApplicationContext;
+import org.springframework.context.annotation.Bean;
+import org.springframework.core.env.MapPropertySource;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.datasource.DriverManagerDataSource;
+
+/** Two instances of a service do the same before and after its one bean is changed. */
+@ExtendWith(BatonExtension.class)
+final class FromJdbcProviderTest {
+  private final DataSource database =
+      new DriverManagerDataSource("jdbc:h2:mem:" + UUID.randomUUID() + ";DB_CLOSE_DELAY=-1");
+  private final List<String> senders = new ArrayList<>();
+
+  @EnableSchedulerLock(defaultLockAtMostFor = "2h")
+  static class Service {
+    private final Report report;
+
+    Service(Report report) {
+      this.report = report;
+    }
+
+    @SchedulerLock(name = "TaskScheduler_dailyReport", lockAtLeastFor = "1h")
+    public void send() {
+      report.send();
+    }
+  }
+
+  static final class Before {
+    @Bean
+    LockProvider lockProvider(DataSource database) {
+      return new JdbcTemplateLockProvider(database);
+    }
+  }
+
+  static final class After {
+    @Bean
+    LockProvider lockProvider(Locks locks) {
+      return new BatonLockProvider(locks);
+    }
+  }
+
+  @Test
+  void oneOfTwoSendsByTheTable(TestCluster cluster) {
+    new JdbcTemplate(database)
+        .execute(
+            "create table shedlock (name varchar(64) primary key, lock_until timestamp(3),"
+                + " locked_at timestamp(3), locked_by varchar(255))");
+
+    requireOneOfTwo(cluster, Before.class);
+  }
+
+  @Test
+  void oneOfTwoSendsByBaton(TestCluster cluster) {
+    requireOneOfTwo(cluster, After.class);
+  }
+
+  private void requireOneOfTwo(TestCluster cluster, Class<?> provider) {
+    cluster.createGroup("jobs", TestGroup.allActive());
+    try (var a = instance(cluster, "a", provider);
+        var b = instance(cluster, "b", provider)) {
+      a.getBean(Service.class).send();
+      b.getBean(Service.class).send();
+    }
+
+    assertThat(senders).containsExactly("a");
+  }
+
+  private AnnotationConfigApplicationContext instance(
+      TestCluster cluster, String member, Class<?> provider) {
+    var context = new AnnotationConfigApplicationContext();
+    Map<String, Object> properties =
+        Map.of(
+            "baton.endpoints", cluster.endpoint(), "baton.group", "jobs", "baton.member", member);
+    context
+        .getEnvironment()
+        .getPropertySources()
+        .addFirst(new MapPropertySource("own", properties));
+    context.registerBean(DataSource.class, () -> database);
+    context.registerBean(Report.class, () -> () -> senders.add(member));
+    context.register(Service.class, provider, BatonAutoConfiguration.class);
+    context.refresh();
+    return context;
+  }
+}

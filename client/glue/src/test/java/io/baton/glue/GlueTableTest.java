@@ -1,0 +1,27 @@
+package io.baton.glue;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The manual's table says what these programs have. */
+final class GlueTableTest {
+  @ParameterizedTest
+  @ValueSource(strings = {"WithBaton", "WithShedLock", "WithCurator", "WithSpringIntegration"})
+  void hasItsLines(String program) throws IOException {
+    long glue = lines(program) - lines("WithNothing");
+
+    assertThat(Files.readString(Path.of("../../docs/spring.md")))
+        .contains(program + ".java) | " + glue + " |");
+  }
+
+  private static long lines(String program) throws IOException {
+    return Files.readAllLines(Path.of("src/main/java/io/baton/glue", program + ".java")).stream()
+        .filter(line -> !line.matches("|import .*|/\\*\\*.*"))
+        .count();
+  }
+}

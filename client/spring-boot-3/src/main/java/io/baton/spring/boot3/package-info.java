@@ -1,0 +1,5 @@
+/** Health, by the types of Spring Boot 3.5. */
+@NullMarked
+package io.baton.spring.boot3;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,35 @@
+package io.baton.spring.boot4;
+
+import io.baton.spring.AgentReport;
+import io.baton.spring.ApplicationHealth;
+import io.baton.spring.BatonAutoConfiguration;
+import java.util.Optional;
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.boot.autoconfigure.AutoConfiguration;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
+import org.springframework.boot.health.actuate.endpoint.HealthEndpoint;
+import org.springframework.boot.health.contributor.Health;
+import org.springframework.boot.health.contributor.HealthIndicator;
+import org.springframework.context.annotation.Bean;
+
+/** Joins the agent and the actuator's health, both ways. */
+@AutoConfiguration(after = BatonAutoConfiguration.class)
+@ConditionalOnClass({HealthIndicator.class, HealthEndpoint.class})
+@ConditionalOnBean(AgentReport.class)
+public final class BatonHealthAutoConfiguration {
+  BatonHealthAutoConfiguration() {}
+
+  /** Always UP: no restart helps against being passive, or against coordinators that are away. */
+  @Bean
+  HealthIndicator batonHealthIndicator(AgentReport report) {
+    return () -> Health.up().withDetails(report.details()).build();
+  }
+
+  @Bean
+  ApplicationHealth batonApplicationHealth(ObjectProvider<HealthEndpoint> endpoint) {
+    return path ->
+        Optional.ofNullable(endpoint.getObject().healthForPath(path))
+            .map(health -> health.getStatus().getCode());
+  }
+}

@@ -1,0 +1,5 @@
+/** Health, by the types of Spring Boot 4. */
+@NullMarked
+package io.baton.spring.boot4;
+
+import org.jspecify.annotations.NullMarked;

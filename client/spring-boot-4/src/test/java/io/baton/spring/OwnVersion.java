@@ -1,0 +1,16 @@
+package io.baton.spring;
+
+import java.util.function.BooleanSupplier;
+import org.springframework.boot.health.contributor.Health;
+import org.springframework.boot.health.contributor.HealthIndicator;
+
+/** What the shared tests need of this version of Boot. */
+final class OwnVersion {
+  static final String BEGINS = "4.";
+
+  private OwnVersion() {}
+
+  static HealthIndicator indicator(BooleanSupplier up) {
+    return () -> (up.getAsBoolean() ? Health.up() : Health.down()).build();
+  }
+}

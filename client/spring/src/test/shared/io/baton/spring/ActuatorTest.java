@@ -1,0 +1,80 @@
+package io.baton.spring;
+
+import static io.baton.spring.Instances.GROUP;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.micrometer.core.instrument.MeterRegistry;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.beans.factory.support.DefaultListableBeanFactory;
+import org.springframework.context.ConfigurableApplicationContext;
+
+/** What the application says of the agent, and the agent of the application. */
+final class ActuatorTest {
+  private final Instances instances = new Instances();
+
+  @AfterEach
+  void stop() {
+    instances.close();
+  }
+
+  @Test
+  void theApplicationStaysUpWithoutCoordinators() {
+    ConfigurableApplicationContext a =
+        instances.start("a", beans -> {}, "management.endpoints.web.exposure.include=health,baton");
+    instances.cluster.awaitActive(GROUP, "a");
+    BatonEndpoint endpoint = a.getBean(BatonEndpoint.class);
+    assertThat(endpoint.baton())
+        .containsEntry("role", "ACTIVE")
+        .containsEntry("active", List.of("a"))
+        .containsKey("epoch");
+    assertThat(a.getBean(MeterRegistry.class).getMeters())
+        .anyMatch(meter -> meter.getId().getName().startsWith("baton."));
+
+    instances.cluster.partition("a");
+    instances.cluster.turn(Duration.ofSeconds(65));
+
+    assertThat(endpoint.baton()).containsEntry("role", "PASSIVE").doesNotContainKey("epoch");
+    assertThat(a.getBean(ApplicationHealth.class).status("baton")).contains("UP");
+    instances.cluster.heal("a");
+  }
+
+  @Test
+  void theRoleFollowsTheHealthThatIsNamed() {
+    AtomicBoolean up = new AtomicBoolean(true);
+    instances.start(
+        "a",
+        beans -> beans.getBeanFactory().registerSingleton("db", OwnVersion.indicator(up::get)),
+        "baton.follow-health=db");
+    instances.cluster.awaitActive(GROUP, "a");
+    instances.start("b", beans -> {});
+    instances.cluster.awaitReady(GROUP, "b");
+
+    up.set(false);
+
+    instances.cluster.awaitActive(GROUP, "b");
+  }
+
+  @Test
+  void aPropertyThatIsMissingIsNamed() {
+    assertThatThrownBy(() -> instances.start("a", beans -> {}, "baton.member="))
+        .hasStackTraceContaining("baton.member is needed");
+  }
+
+  @Test
+  void illnessMakesNoCandidateOfAnApplicationThatStarts() {
+    new FollowedHealth("db", () -> false, noActuator()).run();
+
+    assertThatThrownBy(new FollowedHealth("db", () -> true, noActuator())::run)
+        .hasMessage("the application has no actuator");
+  }
+
+  private static ObjectProvider<ApplicationHealth> noActuator() {
+    return new DefaultListableBeanFactory().getBeanProvider(ApplicationHealth.class);
+  }
+}

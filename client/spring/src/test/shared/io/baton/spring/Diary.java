@@ -1,0 +1,26 @@
+package io.baton.spring;
+
+import static org.awaitility.Awaitility.await;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+
+/** What the applications of a test did, in order. Thread-safe. */
+final class Diary {
+  static final Duration PATIENCE = Duration.ofSeconds(30);
+
+  private final List<String> lines = new CopyOnWriteArrayList<>();
+
+  void add(String line) {
+    lines.add(line);
+  }
+
+  List<String> lines() {
+    return List.copyOf(lines);
+  }
+
+  void awaitLine(String line) {
+    await(line).atMost(PATIENCE).until(() -> lines.contains(line));
+  }
+}

@@ -1,0 +1,59 @@
+package io.baton.spring;
+
+import io.baton.agent.runtime.AgentRuntime;
+import io.baton.testkit.TestCluster;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+import org.springframework.boot.Banner;
+import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.boot.builder.SpringApplicationBuilder;
+import org.springframework.context.ApplicationContextInitializer;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.support.GenericApplicationContext;
+import org.springframework.scheduling.annotation.EnableScheduling;
+
+/** Applications that are members of one group of a cluster. */
+final class Instances implements AutoCloseable {
+  static final String GROUP = "reports";
+
+  final TestCluster cluster = TestCluster.start();
+  private final List<ConfigurableApplicationContext> running = new ArrayList<>();
+
+  @EnableAutoConfiguration
+  @EnableScheduling
+  static class Application {}
+
+  Instances() {
+    cluster.createGroup(GROUP);
+  }
+
+  ConfigurableApplicationContext start(
+      String member, Consumer<GenericApplicationContext> beans, String... properties) {
+    ApplicationContextInitializer<GenericApplicationContext> initializer =
+        context -> {
+          context.registerBean(AgentRuntime.class, () -> cluster.runtimeOf(member));
+          beans.accept(context);
+        };
+    ConfigurableApplicationContext context =
+        new SpringApplicationBuilder(Application.class)
+            .bannerMode(Banner.Mode.OFF)
+            .registerShutdownHook(false)
+            .initializers(initializer)
+            .properties(
+                "logging.level.root=warn",
+                "baton.endpoints=" + cluster.endpoint(),
+                "baton.group=" + GROUP,
+                "baton.member=" + member)
+            .properties(properties)
+            .run();
+    running.add(context);
+    return context;
+  }
+
+  @Override
+  public void close() {
+    running.forEach(ConfigurableApplicationContext::close);
+    cluster.close();
+  }
+}

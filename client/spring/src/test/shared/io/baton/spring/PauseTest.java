@@ -1,0 +1,263 @@
+package io.baton.spring;
+
+import static io.baton.spring.Instances.GROUP;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.baton.agent.Agent;
+import io.baton.agent.NotActiveException;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.springframework.context.support.GenericApplicationContext;
+import org.springframework.jms.config.JmsListenerEndpointRegistry;
+import org.springframework.jms.config.SimpleJmsListenerEndpoint;
+import org.springframework.jms.listener.MessageListenerContainer;
+import org.springframework.jms.support.QosSettings;
+import org.springframework.jms.support.converter.MessageConverter;
+import org.springframework.jms.support.destination.DestinationResolver;
+import org.springframework.scheduling.annotation.Scheduled;
+
+/** What pauses with the role without an annotation of ours. */
+final class PauseTest {
+  private final Instances instances = new Instances();
+  private final Diary diary = new Diary();
+
+  @AfterEach
+  void stop() {
+    instances.close();
+  }
+
+  /** A container without a broker. */
+  public static final class Consuming implements MessageListenerContainer {
+    private final String member;
+    private final Diary diary;
+    private volatile boolean autoStartup = true;
+    private volatile boolean running;
+
+    Consuming(String member, Diary diary) {
+      this.member = member;
+      this.diary = diary;
+    }
+
+    public void setAutoStartup(boolean auto) {
+      autoStartup = auto;
+    }
+
+    @Override
+    public boolean isAutoStartup() {
+      return autoStartup;
+    }
+
+    @Override
+    public void start() {
+      running = true;
+      diary.add(member + " listens");
+    }
+
+    @Override
+    public void stop() {
+      running = false;
+      diary.add(member + " stops");
+    }
+
+    @Override
+    public boolean isRunning() {
+      return running;
+    }
+
+    @Override
+    public void setupMessageListener(Object listener) {}
+
+    @Override
+    public @Nullable MessageConverter getMessageConverter() {
+      return null;
+    }
+
+    @Override
+    public @Nullable DestinationResolver getDestinationResolver() {
+      return null;
+    }
+
+    @Override
+    public boolean isPubSubDomain() {
+      return false;
+    }
+
+    @Override
+    public boolean isReplyPubSubDomain() {
+      return false;
+    }
+
+    @Override
+    public @Nullable QosSettings getReplyQosSettings() {
+      return null;
+    }
+  }
+
+  private void addListener(String member, GenericApplicationContext beans) {
+    JmsListenerEndpointRegistry registry = new JmsListenerEndpointRegistry();
+    SimpleJmsListenerEndpoint endpoint = new SimpleJmsListenerEndpoint();
+    endpoint.setId("orders");
+    registry.registerListenerContainer(endpoint, any -> new Consuming(member, diary));
+    beans.registerBean(JmsListenerEndpointRegistry.class, () -> registry);
+  }
+
+  @Test
+  void onlyTheActiveListens() {
+    instances.start("a", beans -> addListener("a", beans), "baton.while-active.listeners=orders");
+    instances.cluster.awaitActive(GROUP, "a");
+    instances.start("b", beans -> addListener("b", beans), "baton.while-active.listeners=*");
+    instances.cluster.awaitReady(GROUP, "b");
+
+    instances.cluster.switchover(GROUP, "b");
+
+    instances.cluster.awaitActive(GROUP, "b");
+    assertThat(diary.lines()).containsExactly("a listens", "a stops", "b listens");
+  }
+
+  @Test
+  void aListenerThatIsNotThereEndsTheStart() {
+    assertThatThrownBy(
+            () ->
+                instances.start(
+                    "a", beans -> addListener("a", beans), "baton.while-active.listeners=order"))
+        .hasStackTraceContaining("baton.while-active.listeners: order: there is no such");
+    assertThat(diary.lines()).isEmpty();
+  }
+
+  static class Cleaning {
+    private final Runnable work;
+
+    Cleaning(Runnable work) {
+      this.work = work;
+    }
+
+    @Scheduled(fixedDelay = 3_600_000, initialDelay = 3_600_000)
+    void clean() {
+      work.run();
+    }
+  }
+
+  private Cleaning cleaning(String member) {
+    return instances
+        .start(
+            member,
+            beans ->
+                beans.registerBean(Cleaning.class, () -> new Cleaning(() -> diary.add(member))),
+            "baton.while-active.scheduled=true")
+        .getBean(Cleaning.class);
+  }
+
+  @Test
+  void allScheduledMethodsCanBeLeftToTheActive() {
+    Cleaning a = cleaning("a");
+    instances.cluster.awaitActive(GROUP, "a");
+
+    cleaning("b").clean();
+    a.clean();
+
+    assertThat(diary.lines()).containsExactly("a");
+  }
+
+  static class Hidden {
+    @OnlyWhileActive
+    final void pay() {}
+  }
+
+  @Test
+  void aMethodThatCannotBeGuardedEndsTheStart() {
+    assertThatThrownBy(() -> instances.start("a", beans -> beans.registerBean(Hidden.class)))
+        .hasStackTraceContaining("pay() is only for the active, so it can't be private, final");
+  }
+
+  static class Hanging {
+    @OnlyWhileActive
+    void run(Runnable work) {
+      work.run();
+    }
+
+    @OnlyWhileActive(orThrow = true)
+    void insist() {}
+  }
+
+  @Test
+  void listenersStopThoughAMethodHangs() {
+    Hanging job =
+        instances
+            .start(
+                "a",
+                beans -> {
+                  addListener("a", beans);
+                  beans.registerBean(Hanging.class);
+                },
+                "baton.while-active.listeners=*")
+            .getBean(Hanging.class);
+    instances.cluster.awaitActive(GROUP, "a");
+    instances.start("b", beans -> {});
+    instances.cluster.awaitReady(GROUP, "b");
+
+    job.run(
+        () -> {
+          instances.cluster.switchover(GROUP, "b");
+          diary.awaitLine("a stops");
+          job.run(() -> diary.add("a takes its next step"));
+          assertThatThrownBy(job::insist).isInstanceOf(NotActiveException.class);
+        });
+
+    assertThat(diary.lines()).containsExactly("a listens", "a stops", "a takes its next step");
+  }
+
+  @Test
+  void aContextThatIsStoppedHandsOverAndComesBackPassive() {
+    var a =
+        instances.start("a", beans -> addListener("a", beans), "baton.while-active.listeners=*");
+    instances.cluster.awaitActive(GROUP, "a");
+    instances.start("b", beans -> {});
+    instances.cluster.awaitReady(GROUP, "b");
+
+    a.stop();
+    instances.cluster.awaitActive(GROUP, "b");
+    a.start();
+
+    instances.cluster.awaitReady(GROUP, "a");
+    assertThat(diary.lines()).endsWith("a stops");
+  }
+
+  @Test
+  void anAgentThatWouldStartNoListenerEndsTheStart() {
+    assertThatThrownBy(
+            () ->
+                instances.start(
+                    "a",
+                    beans -> {
+                      addListener("a", beans);
+                      beans.registerBean(
+                          Agent.class, () -> instances.cluster.agent(GROUP, "a").start());
+                    },
+                    "baton.while-active.listeners=*"))
+        .hasStackTraceContaining("declare an AgentStarter instead");
+  }
+
+  static class Secretive {
+    @OnPassive
+    final void flush() {}
+  }
+
+  static class Impatient {
+    @OnlyWhileActive
+    Future<String> pay() {
+      return new CompletableFuture<>();
+    }
+  }
+
+  @Test
+  void whatAHandoverCouldNotWaitForEndsTheStart() {
+    assertThatThrownBy(() -> instances.start("a", beans -> beans.registerBean(Secretive.class)))
+        .hasStackTraceContaining("flush() is called by way of the bean's proxy");
+    assertThatThrownBy(() -> instances.start("b", beans -> beans.registerBean(Impatient.class)))
+        .hasStackTraceContaining("its work has to be done when it returns");
+  }
+}
