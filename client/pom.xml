@@ -30,6 +30,7 @@
     <module>testkit</module>
     <module>shedlock</module>
     <module>db-scheduler</module>
+    <module>bridge</module>
     <module>spring</module>
     <module>spring-boot-3</module>
     <module>spring-boot-4</module>

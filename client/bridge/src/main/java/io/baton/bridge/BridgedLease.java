@@ -1,0 +1,73 @@
+package io.baton.bridge;
+
+import io.baton.agent.Lease;
+import io.baton.agent.NotActiveException;
+import io.baton.bridge.OldElection.Candidacy;
+import java.time.Duration;
+
+/** A lease that ends, too, when the old election is first seen to be lost. Thread-safe. */
+final class BridgedLease implements Lease {
+  private final Lease lease;
+  private final Candidacy candidacy;
+  private volatile boolean lost;
+
+  BridgedLease(Lease lease, Candidacy candidacy) {
+    this.lease = lease;
+    this.candidacy = candidacy;
+  }
+
+  boolean leads() {
+    if (!candidacy.leads()) {
+      lost = true;
+    }
+    return !lost;
+  }
+
+  private void assertLeads() {
+    if (!leads()) {
+      throw new NotActiveException(group(), slot(), epoch());
+    }
+  }
+
+  @Override
+  public String group() {
+    return lease.group();
+  }
+
+  @Override
+  public int slot() {
+    return lease.slot();
+  }
+
+  @Override
+  public long epoch() {
+    return lease.epoch();
+  }
+
+  @Override
+  public void assertActive() {
+    assertLeads();
+    lease.assertActive();
+  }
+
+  @Override
+  public void assertHeld() {
+    assertLeads();
+    lease.assertHeld();
+  }
+
+  @Override
+  public boolean isActive() {
+    return leads() && lease.isActive();
+  }
+
+  @Override
+  public boolean isHeld() {
+    return leads() && lease.isHeld();
+  }
+
+  @Override
+  public Duration remaining() {
+    return leads() ? lease.remaining() : Duration.ZERO;
+  }
+}

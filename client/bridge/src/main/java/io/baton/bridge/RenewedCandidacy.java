@@ -1,0 +1,76 @@
+package io.baton.bridge;
+
+import io.baton.bridge.OldElection.Candidacy;
+import java.time.Duration;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * A part in an election whose leader holds a record for a time, and renews it. It leads for two
+ * thirds of that time from when it asked, whenever the answer came.
+ */
+final class RenewedCandidacy implements Candidacy {
+  private static final Logger LOG = LoggerFactory.getLogger(RenewedCandidacy.class);
+  private static final int TRIES_A_TERM = 6;
+
+  /** The record, used by one thread at a time. */
+  interface Seat {
+    /** Takes or renews it; false: it is somebody else's. */
+    boolean hold();
+
+    /** Gives it up, if it is held. */
+    void leave();
+  }
+
+  private final Seat seat;
+  private final long leadNanos;
+  private final ScheduledExecutorService renewals =
+      Executors.newSingleThreadScheduledExecutor(RenewedCandidacy::thread);
+  private volatile long untilNanos = System.nanoTime();
+  private volatile boolean withdrawn;
+
+  private RenewedCandidacy(Seat seat, Duration term) {
+    this.seat = seat;
+    this.leadNanos = term.toNanos() / 3 * 2;
+  }
+
+  static Candidacy start(Seat seat, Duration term) {
+    RenewedCandidacy candidacy = new RenewedCandidacy(seat, term);
+    var unused =
+        candidacy.renewals.scheduleWithFixedDelay(
+            candidacy::renew, 0, term.toNanos() / TRIES_A_TERM, TimeUnit.NANOSECONDS);
+    return candidacy;
+  }
+
+  private static Thread thread(Runnable work) {
+    Thread thread = new Thread(work, "baton-old-election");
+    thread.setDaemon(true);
+    return thread;
+  }
+
+  private synchronized void renew() {
+    long asked = System.nanoTime();
+    try {
+      untilNanos = !withdrawn && seat.hold() ? asked + leadNanos : asked;
+    } catch (RuntimeException e) {
+      LOG.warn("the old election can't be asked, and is asked again: {}", e.toString());
+    }
+  }
+
+  @Override
+  public boolean leads() {
+    return !withdrawn && untilNanos - System.nanoTime() > 0;
+  }
+
+  @Override
+  public void withdraw() {
+    withdrawn = true;
+    renewals.shutdown();
+    synchronized (this) {
+      seat.leave();
+    }
+  }
+}

@@ -1,0 +1,81 @@
+package io.baton.bridge;
+
+import static io.baton.bridge.Work.PATIENCE;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.baton.agent.Agent;
+import io.baton.agent.Cause;
+import io.baton.agent.Lease;
+import io.baton.agent.Role;
+import io.baton.agent.RoleListener;
+import io.baton.testkit.BatonExtension;
+import io.baton.testkit.TestCluster;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+@ExtendWith(BatonExtension.class)
+@Timeout(60)
+final class BridgeTest implements OldElection.Candidacy, RoleListener {
+  private final List<String> steps = new CopyOnWriteArrayList<>();
+  private final CompletableFuture<Lease> given = new CompletableFuture<>();
+  private volatile boolean leads;
+
+  private Agent waiting(TestCluster cluster) {
+    cluster.createGroup("reports");
+    OldElection election =
+        () -> {
+          steps.add("enters");
+          return this;
+        };
+    Agent agent = new Bridge(election).start(cluster.agent("reports", "a"), this);
+    await().atMost(PATIENCE).until(() -> steps.contains("enters"));
+    return agent;
+  }
+
+  @Test
+  void itIsActiveOnlyWhileItLeadsThereToo(TestCluster cluster) throws Exception {
+    Agent agent = waiting(cluster);
+    assertThat(agent.role()).isEqualTo(Role.PASSIVE);
+
+    leads = true;
+    cluster.awaitActive("reports", "a");
+    leads = false;
+
+    assertThat(given.get().isActive()).isFalse();
+    await().atMost(PATIENCE).until(() -> steps.contains("withdraws"));
+    assertThat(steps).startsWith("enters", "active", "passive", "withdraws");
+  }
+
+  @Test
+  void whoNeverLedIsNotCalledAndWithdraws(TestCluster cluster) {
+    waiting(cluster).close();
+
+    assertThat(steps).containsExactly("enters", "withdraws");
+  }
+
+  @Override
+  public boolean leads() {
+    return leads;
+  }
+
+  @Override
+  public void withdraw() {
+    steps.add("withdraws");
+  }
+
+  @Override
+  public void onActive(Lease lease) {
+    steps.add("active");
+    given.complete(lease);
+  }
+
+  @Override
+  public void onPassive(Cause cause) {
+    steps.add("passive");
+  }
+}

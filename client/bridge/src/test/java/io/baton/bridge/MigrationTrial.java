@@ -1,0 +1,95 @@
+package io.baton.bridge;
+
+import static java.util.Objects.requireNonNull;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.baton.agent.Agent;
+import io.baton.agent.Cause;
+import io.baton.agent.Lease;
+import io.baton.agent.RoleListener;
+import io.baton.testkit.BatonExtension;
+import io.baton.testkit.TestCluster;
+import io.baton.testkit.TestGroup;
+import java.time.Duration;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.CountDownLatch;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+/** Three old instances become bridged ones, and these plain ones, one at a time. */
+@ExtendWith(BatonExtension.class)
+@Timeout(180)
+abstract class MigrationTrial {
+  private static final String GROUP = "reports";
+
+  final Work work = new Work();
+  private final CountDownLatch entered = new CountDownLatch(1);
+
+  /** One that uses the old election as its makers say, and tells {@link #work}. */
+  abstract AutoCloseable startOld(String id) throws Exception;
+
+  abstract OldElection election(String id);
+
+  @Test
+  void twoAreNeverActive(TestCluster cluster) throws Exception {
+    Duration hour = Duration.ofHours(1);
+    cluster.createGroup(GROUP, TestGroup.activePassive().deadlines(hour, Duration.ofSeconds(30)));
+    Map<String, AutoCloseable> instances = new TreeMap<>();
+    try {
+      for (int i = 1; i <= 3; i++) {
+        instances.put("old-" + i, startOld("old-" + i));
+        work.awaitAtWork(id -> true);
+      }
+      // The first is the oldest, and mostly at work: the last standby goes before it.
+      for (int i : new int[] {3, 1, 2}) {
+        String id = "bridged-" + i;
+        requireNonNull(instances.remove("old-" + i)).close();
+        instances.put(
+            id, new Bridge(noted(election(id))).start(cluster.agent(GROUP, id), working(id)));
+        cluster.awaitReady(GROUP, id);
+        entered.await();
+        work.awaitAtWork(instances::containsKey);
+      }
+      work.awaitAtWork(id -> id.startsWith("bridged"));
+      for (int i : new int[] {3, 1, 2}) {
+        String id = "new-" + i;
+        requireNonNull(instances.remove("bridged-" + i)).close();
+        Agent agent = cluster.agent(GROUP, id).listener(working(id)).start();
+        instances.put(id, agent);
+        cluster.awaitReady(GROUP, id);
+        work.awaitAtWork(instances::containsKey);
+      }
+    } finally {
+      for (AutoCloseable instance : instances.values()) {
+        instance.close();
+      }
+    }
+
+    assertThat(work.overlaps()).isEmpty();
+  }
+
+  /** The first bridge contends while an old instance is at work. */
+  private OldElection noted(OldElection election) {
+    return () -> {
+      OldElection.Candidacy candidacy = election.enter();
+      entered.countDown();
+      return candidacy;
+    };
+  }
+
+  private RoleListener working(String id) {
+    return new RoleListener() {
+      @Override
+      public void onActive(Lease lease) {
+        work.begin(id);
+      }
+
+      @Override
+      public void onPassive(Cause cause) {
+        work.end(id);
+      }
+    };
+  }
+}
