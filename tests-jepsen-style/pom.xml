@@ -108,6 +108,11 @@
         </exclusion>
       </exclusions>
     </dependency>
+    <dependency>
+      <groupId>net.javacrumbs.shedlock</groupId>
+      <artifactId>shedlock-provider-jdbc-template</artifactId>
+      <version>${shedlock.version}</version>
+    </dependency>
     <!-- ZooKeeper's classes name its annotations, and javac misses them. -->
     <dependency>
       <groupId>com.github.spotbugs</groupId>

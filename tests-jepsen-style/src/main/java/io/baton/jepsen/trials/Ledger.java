@@ -1,6 +1,6 @@
 package io.baton.jepsen.trials;
 
-import io.baton.cli.exit.Failure;
+import io.baton.operator.internal.Failure;
 import io.baton.proto.v1.Event;
 import io.baton.proto.v1.Group;
 import java.util.ArrayList;

@@ -2,9 +2,9 @@ package io.baton.jepsen.trials;
 
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
-import io.baton.cli.exit.Failure;
 import io.baton.jepsen.cluster.Await;
 import io.baton.jepsen.cluster.LocalCluster;
+import io.baton.operator.internal.Failure;
 import io.baton.proto.v1.AddCoordinatorRequest;
 import java.util.List;
 import java.util.Optional;

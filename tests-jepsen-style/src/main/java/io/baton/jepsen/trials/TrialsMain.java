@@ -21,6 +21,7 @@ public final class TrialsMain {
               entry("deposed", Deposed::experiment),
               entry("deposed-selfcheck", Deposed::selfCheck),
               entry("many", Many::experiment),
+              entry("locks", ManyLocks::experiment),
               entry("killall", KillAll::experiment),
               entry("wipe", Wipe::experiment),
               entry("full", Full::experiment),

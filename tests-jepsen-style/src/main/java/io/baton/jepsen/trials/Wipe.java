@@ -1,11 +1,11 @@
 package io.baton.jepsen.trials;
 
-import io.baton.cli.exit.ExitCode;
-import io.baton.cli.exit.Failure;
 import io.baton.jepsen.cluster.Await;
 import io.baton.jepsen.cluster.ClusterPlan;
 import io.baton.jepsen.cluster.Directories;
 import io.baton.jepsen.cluster.LocalCluster;
+import io.baton.operator.ExitCode;
+import io.baton.operator.internal.Failure;
 import io.baton.proto.v1.AddCoordinatorRequest;
 import io.baton.proto.v1.RemoveCoordinatorRequest;
 import java.time.Duration;

@@ -1,7 +1,7 @@
 package io.baton.jepsen.trials;
 
 import com.google.common.util.concurrent.Uninterruptibles;
-import io.baton.cli.exit.Failure;
+import io.baton.operator.internal.Failure;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;

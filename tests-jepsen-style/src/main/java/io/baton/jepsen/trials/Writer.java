@@ -1,6 +1,6 @@
 package io.baton.jepsen.trials;
 
-import io.baton.cli.exit.Failure;
+import io.baton.operator.internal.Failure;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;

@@ -53,6 +53,7 @@ final class ProveTest {
             "monitoring",
             "browser-test",
             "installation",
+            "python-member",
             "fuzz",
             "transcript")) {
       write("scripts/" + check, CHECK);
