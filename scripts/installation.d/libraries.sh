@@ -3,6 +3,8 @@
 # Another project builds against the libraries, and runs a failover beside coordinators of the release.
 
 published=(baton-agent baton-fence-jdbc baton-grpc)
+further=(baton-bridge baton-db-scheduler baton-operator baton-shedlock baton-spring-boot-4-starter
+  baton-spring-boot-starter baton-testkit)
 
 # A local repository without Baton, which borrows everything else from the user's.
 make_local_repository() {
@@ -40,6 +42,24 @@ build_service() {
   maven -f "$dir/service/pom.xml" "-Dbaton.version=$version" package
   [[ $(cd "$dir/service/target/lib" && echo baton-*) == "$(printf "%s-$version.jar\n" "${published[@]}" | paste -sd ' ')" ]] ||
     fail "the service has other jars of Baton than those that are published."
+}
+
+# run_tools [XML]: another project gets the further libraries with all that they need, and uses two of them.
+run_tools() {
+  local library more=""
+  for library in "${further[@]}"; do
+    more+="<dependency><groupId>io.baton</groupId><artifactId>$library</artifactId><version>$version</version></dependency>"
+  done
+  mkdir -p "$dir/tools/src/main/java/service"
+  cp "$root/scripts/installation.d/Tools.java" "$dir/tools/src/main/java/service/"
+  {
+    sed "/^  <\/dependencies>/i $more" "$root/scripts/compat.d/pom.xml" | grep -v '^</project>'
+    echo "${1:-}</project>"
+  } >"$dir/tools/pom.xml"
+  maven -f "$dir/tools/pom.xml" "-Dbaton.version=$version" package
+  [[ $("$java" -cp "$dir/tools/target/service.jar:$dir/tools/target/lib/*" service.Tools 2>"$dir/tools.log") == *"a is active" ]] ||
+    fail "the test kit and the operators' client do not work together."
+  ok "another is built against ${further[*]}"
 }
 
 start_member() {
@@ -97,6 +117,7 @@ check_repository() {
   requires_attached sources 'io/baton/*.java'
   requires_attached javadoc '*io/baton/*.html'
   ok "the service is built against ${published[*]}, which have sources and Javadoc"
+  run_tools "$(block operations "The libraries" | sed "s,/srv/baton,$release,")"
   run_failover
 }
 
@@ -114,5 +135,6 @@ check_clone() {
   (cd "$dir/clone" && maven "${words[@]:1}")
   build_service
   ok "the service is built against what \"mvn install\" has left"
+  run_tools
   run_failover
 }
