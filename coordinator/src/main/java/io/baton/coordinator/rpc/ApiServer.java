@@ -86,6 +86,7 @@ public final class ApiServer implements AutoCloseable {
             .addTransportFilter(access)
             .intercept(access)
             .directExecutor()
+            .intercept(new ShortRefusals())
             .callExecutor(new Blocking(threads))
             .maxInboundMessageSize(MAX_MESSAGE_BYTES)
             .handshakeTimeout(5, TimeUnit.SECONDS)

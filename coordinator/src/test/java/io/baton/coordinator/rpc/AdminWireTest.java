@@ -329,6 +329,13 @@ class AdminWireTest extends AdminTest {
   }
 
   @Test
+  void aRefusalThatRepeatsALongRequestStillArrives() {
+    assertThatThrownBy(() -> health("€".repeat(20_000)))
+        .extracting(refusal -> Status.fromThrowable(refusal).getCode())
+        .isEqualTo(Status.Code.NOT_FOUND);
+  }
+
+  @Test
   void healthOfAServiceSaysWhetherThisCoordinatorIsReady() {
     for (String service : List.of("Admin", "Session", "Watch")) {
       String name = "baton.v1." + service + "Service";
