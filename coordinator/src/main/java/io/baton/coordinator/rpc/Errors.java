@@ -20,6 +20,11 @@ final class Errors {
           "baton-error" + Metadata.BINARY_HEADER_SUFFIX,
           ProtoUtils.metadataMarshaller(ErrorDetail.getDefaultInstance()));
 
+  /** With the description, and in Base64, they fit into the 8 KB of headers that a client takes. */
+  private static final int MOST_MESSAGE_BYTES = 3_600;
+
+  private static final int MOST_FIELD_BYTES = 300;
+
   private Errors() {}
 
   /** The gRPC status of a code (types.proto names each). */
@@ -41,7 +46,12 @@ final class Errors {
     };
   }
 
-  static StatusRuntimeException of(ErrorDetail detail) {
+  static StatusRuntimeException of(ErrorDetail whole) {
+    ErrorDetail detail =
+        whole.toBuilder()
+            .setField(ShortRefusals.cut(whole.getField(), MOST_FIELD_BYTES))
+            .setMessage(ShortRefusals.cut(whole.getMessage(), MOST_MESSAGE_BYTES))
+            .build();
     Metadata trailers = new Metadata();
     trailers.put(DETAIL, detail);
     String where = detail.getField().isEmpty() ? "" : detail.getField() + ": ";

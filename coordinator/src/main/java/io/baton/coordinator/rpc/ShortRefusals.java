@@ -6,14 +6,19 @@ import io.grpc.ServerCall;
 import io.grpc.ServerCallHandler;
 import io.grpc.ServerInterceptor;
 import io.grpc.Status;
+import java.nio.ByteBuffer;
+import java.nio.CharBuffer;
+import java.nio.charset.CoderResult;
+import java.nio.charset.CodingErrorAction;
+import java.nio.charset.StandardCharsets;
 
 /**
  * Cuts the description of a status. One that repeats a long request, as gRPC's health service does,
  * is more than a client takes in a header: that ends its connection, with every call on it.
  */
 final class ShortRefusals implements ServerInterceptor {
-  /** A character may take nine bytes on the wire, and a client takes 8 KB. */
-  private static final int MOST_CHARS = 600;
+  /** A client takes 8 KB. A byte of this may take three there; the rest is for {@link Errors}. */
+  private static final int MOST_BYTES = 600;
 
   @Override
   public <Q, R> ServerCall.Listener<Q> interceptCall(
@@ -30,8 +35,17 @@ final class ShortRefusals implements ServerInterceptor {
 
   private static Status cut(Status status) {
     String text = status.getDescription();
-    return text == null || text.length() <= MOST_CHARS
-        ? status
-        : status.withDescription(text.substring(0, MOST_CHARS) + "...");
+    return text == null ? status : status.withDescription(cut(text, MOST_BYTES));
+  }
+
+  /** The whole characters that fit into so many bytes of UTF-8, and a mark if there were more. */
+  static String cut(String text, int mostBytes) {
+    CharBuffer rest = CharBuffer.wrap(text);
+    CoderResult result =
+        StandardCharsets.UTF_8
+            .newEncoder()
+            .onMalformedInput(CodingErrorAction.REPLACE)
+            .encode(rest, ByteBuffer.allocate(mostBytes), true);
+    return result.isOverflow() ? text.substring(0, rest.position()) + "..." : text;
   }
 }

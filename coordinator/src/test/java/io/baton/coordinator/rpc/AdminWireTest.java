@@ -12,6 +12,8 @@ import io.baton.coordinator.state.GroupCommand;
 import io.baton.coordinator.state.Outcome;
 import io.baton.coordinator.state.Request;
 import io.baton.proto.v1.AddCoordinatorRequest;
+import io.baton.proto.v1.Check;
+import io.baton.proto.v1.CheckList;
 import io.baton.proto.v1.CoordinatorLoss;
 import io.baton.proto.v1.CreateGroupRequest;
 import io.baton.proto.v1.DeleteGroupRequest;
@@ -23,6 +25,7 @@ import io.baton.proto.v1.Group;
 import io.baton.proto.v1.GroupSpec;
 import io.baton.proto.v1.HelloRequest;
 import io.baton.proto.v1.HelloResponse;
+import io.baton.proto.v1.HttpCheck;
 import io.baton.proto.v1.ListCoordinatorsRequest;
 import io.baton.proto.v1.ListMembersRequest;
 import io.baton.proto.v1.Member;
@@ -333,6 +336,23 @@ class AdminWireTest extends AdminTest {
     assertThatThrownBy(() -> health("€".repeat(20_000)))
         .extracting(refusal -> Status.fromThrowable(refusal).getCode())
         .isEqualTo(Status.Code.NOT_FOUND);
+  }
+
+  @Test
+  void soDoesOneWhoseDetailRepeatsIt() {
+    String text = "€".repeat(10_000);
+    for (Check.Builder check :
+        List.of(
+            Check.newBuilder().setName("web").setHttp(HttpCheck.newBuilder().setUrl(text)),
+            Check.newBuilder().setName(text))) {
+      GroupSpec spec =
+          GroupSpec.newBuilder().setChecks(CheckList.newBuilder().addChecks(check)).build();
+
+      Failure failure = failure(() -> admin.createGroup(create("g").setSpec(spec).build()));
+
+      assertThat(failure.status()).isEqualTo(Status.Code.INVALID_ARGUMENT);
+      assertThat(failure.detail().getField() + failure.detail().getMessage()).contains("€...");
+    }
   }
 
   @Test
