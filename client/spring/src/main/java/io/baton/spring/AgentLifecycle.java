@@ -43,7 +43,7 @@ final class AgentLifecycle
       closed = true;
       agent.close();
     } else if (event instanceof ContextStartedEvent) {
-      stopStrayListeners();
+      role.stopListenersUnlessActive();
     } else if (event instanceof AvailabilityChangeEvent<?> change && !isOfAChild(change)) {
       follow(change);
     }
@@ -67,17 +67,9 @@ final class AgentLifecycle
     }
   }
 
-  private void stopStrayListeners() {
-    try {
-      role.stopListenersUnlessActive();
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-    }
-  }
-
   @Override
   public void start() {
-    stopStrayListeners();
+    role.stopListenersUnlessActive();
     running = true;
     if (accepting) {
       agent.setReadiness(group, Readiness.READY);

@@ -1,9 +1,11 @@
 package io.baton.spring;
 
+import io.baton.agent.Agent;
 import io.baton.agent.Cause;
 import io.baton.agent.Lease;
 import io.baton.agent.RoleListener;
 import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -14,8 +16,8 @@ import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.context.SmartLifecycle;
 
 /**
- * Tells the application of its role: methods, then message listeners, then the event; and back. As
- * the first to be started it finds all of them, before a listener has had a message.
+ * Tells the application of its role: methods, then the event, then message listeners. As the first
+ * to be started it finds all of them, before a listener has had a message.
  */
 final class ApplicationRole implements RoleListener, SmartLifecycle, DisposableBean {
   private static final Logger LOG = LoggerFactory.getLogger(ApplicationRole.class);
@@ -34,7 +36,7 @@ final class ApplicationRole implements RoleListener, SmartLifecycle, DisposableB
   private final List<String> listenerNames;
   private final CountDownLatch destroyed = new CountDownLatch(1);
   private volatile @Nullable Parts parts;
-  private volatile @Nullable Shift shift;
+  private final List<Shift> shifts = new CopyOnWriteArrayList<>();
   private volatile boolean attached;
 
   ApplicationRole(
@@ -60,51 +62,41 @@ final class ApplicationRole implements RoleListener, SmartLifecycle, DisposableB
     }
     Lease outer = CurrentLease.replace(lease);
     try {
-      all.onActive().forEach(method -> method.call(lease));
-      listen(all.listeners(), lease);
+      for (RoleMethods.Found method : all.onActive()) {
+        lease.assertHeld();
+        method.call(lease);
+      }
+      lease.assertHeld();
       events.publishEvent(new BecameActive(lease));
     } finally {
       CurrentLease.replace(outer);
     }
-  }
-
-  private void listen(PausedListeners listeners, Lease lease) {
-    if (!listeners.isEmpty()) {
-      try {
-        listeners.start();
-      } finally {
-        shift = Shift.under(lease, listeners);
-      }
+    for (SmartLifecycle listener : all.listeners().all()) {
+      shifts.add(Shift.begin(beans.getBean(Agent.class), lease, listener));
     }
   }
 
   /** A registry that is started again starts all of its listeners, whatever they say. */
-  void stopListenersUnlessActive() throws InterruptedException {
+  void stopListenersUnlessActive() {
     Parts all = parts;
-    if (all != null && shift == null) {
-      all.listeners().stop();
+    if (all != null && shifts.isEmpty()) {
+      all.listeners().all().forEach(PausedListeners::stop);
     }
   }
 
   @Override
-  public void onPassive(Cause cause) throws InterruptedException {
+  public void onPassive(Cause cause) {
     Parts all = parts;
     if (all == null) {
       return;
     }
-    Shift ending = shift;
-    try {
-      if (ending != null) {
-        ending.end();
-      }
-    } finally {
-      shift = null;
-      for (int i = all.onPassive().size() - 1; i >= 0; i--) {
-        RoleMethods.Found method = all.onPassive().get(i);
-        goOnAfter(() -> method.call(cause));
-      }
-      events.publishEvent(new BecamePassive(cause));
+    shifts.forEach(Shift::end);
+    shifts.clear();
+    for (int i = all.onPassive().size() - 1; i >= 0; i--) {
+      RoleMethods.Found method = all.onPassive().get(i);
+      goOnAfter(() -> method.call(cause));
     }
+    events.publishEvent(new BecamePassive(cause));
   }
 
   /** What has failed to stop is no reason to leave the rest at work. */

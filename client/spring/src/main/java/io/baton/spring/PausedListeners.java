@@ -7,7 +7,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
-import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.BeanWrapper;
@@ -94,25 +94,19 @@ final class PausedListeners {
     return listeners.isEmpty();
   }
 
-  void start() {
-    listeners.forEach(SmartLifecycle::start);
+  List<SmartLifecycle> all() {
+    return listeners;
   }
 
-  /** Tells all of them, and waits until each has finished the message that it has. */
-  void stop() throws InterruptedException {
-    List<CountDownLatch> ends = new ArrayList<>();
-    for (SmartLifecycle listener : listeners) {
-      ApplicationRole.goOnAfter(
-          () -> {
-            if (listener.isRunning()) {
-              CountDownLatch end = new CountDownLatch(1);
-              listener.stop(end::countDown);
-              ends.add(end);
-            }
-          });
-    }
-    for (CountDownLatch end : ends) {
-      end.await();
-    }
+  /** Waits until it has finished the message that it has. */
+  static void stop(SmartLifecycle listener) {
+    ApplicationRole.goOnAfter(
+        () -> {
+          if (listener.isRunning()) {
+            CompletableFuture<Boolean> end = new CompletableFuture<>();
+            listener.stop(() -> end.complete(true));
+            end.join();
+          }
+        });
   }
 }

@@ -108,13 +108,13 @@ final class PauseTest {
   @Test
   void onlyTheActiveListens() {
     instances.start("a", beans -> addListener("a", beans), "baton.while-active.listeners=orders");
-    instances.cluster.awaitActive(GROUP, "a");
+    diary.awaitLine("a listens");
     instances.start("b", beans -> addListener("b", beans), "baton.while-active.listeners=*");
     instances.cluster.awaitReady(GROUP, "b");
 
     instances.cluster.switchover(GROUP, "b");
 
-    instances.cluster.awaitActive(GROUP, "b");
+    diary.awaitLine("b listens");
     assertThat(diary.lines()).containsExactly("a listens", "a stops", "b listens");
   }
 
@@ -195,7 +195,7 @@ final class PauseTest {
                 },
                 "baton.while-active.listeners=*")
             .getBean(Hanging.class);
-    instances.cluster.awaitActive(GROUP, "a");
+    diary.awaitLine("a listens");
     instances.start("b", beans -> {});
     instances.cluster.awaitReady(GROUP, "b");
 
@@ -214,7 +214,7 @@ final class PauseTest {
   void aContextThatIsStoppedHandsOverAndComesBackPassive() {
     var a =
         instances.start("a", beans -> addListener("a", beans), "baton.while-active.listeners=*");
-    instances.cluster.awaitActive(GROUP, "a");
+    diary.awaitLine("a listens");
     instances.start("b", beans -> {});
     instances.cluster.awaitReady(GROUP, "b");
 
