@@ -3,42 +3,46 @@ package io.baton.dbscheduler;
 import com.github.kagkarlsson.scheduler.Scheduler;
 import io.baton.agent.lock.HeldLock;
 import io.baton.agent.lock.Locks;
-import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Tries the lock of every other node that is at work, once a second, while its scheduler runs. */
+/**
+ * Keeps this node's name and looks for dead nodes, once a second, while its scheduler runs. That
+ * waits for coordinators, so a second thread watches for the end of the name's lock.
+ */
 final class Lookout {
   private static final Logger LOG = LoggerFactory.getLogger(Lookout.class);
-
-  /** After so long a row that its handler has left is handed to it again. */
-  private static final Duration AGAIN = Duration.ofMinutes(5);
+  private static final long QUIET_NANOS = TimeUnit.MINUTES.toNanos(5);
+  private static final long WATCH_MILLIS = 50;
+  private static final long REPEAT_MILLIS = 200;
 
   private final Scheduler scheduler;
   private final NodeName name;
-  private final Locks locks;
   private final PickedExecutions picked;
+  private final DeadNodes dead;
   private final List<HeldLock> former = new ArrayList<>();
-  private final Map<String, Long> buriedAtNanos = new HashMap<>();
-  private long quietUntilNanos = System.nanoTime();
+  private volatile long quietUntilNanos = System.nanoTime();
+  private volatile boolean ended;
 
   Lookout(Scheduler scheduler, NodeName name, Locks locks, PickedExecutions picked) {
     this.scheduler = scheduler;
     this.name = name;
-    this.locks = locks;
     this.picked = picked;
+    this.dead = new DeadNodes(scheduler, locks, picked);
   }
 
   /** Waits for the node's first name, so that the first executions have it. */
   void start() {
     attempt(name::renew);
-    Thread thread = new Thread(this::run, "baton-db-scheduler");
+    spawn(this::run, "baton-db-scheduler");
+    spawn(this::watch, "baton-db-scheduler-watch");
+  }
+
+  private static void spawn(Runnable work, String as) {
+    Thread thread = new Thread(work, as);
     thread.setDaemon(true);
     thread.start();
   }
@@ -47,17 +51,30 @@ final class Lookout {
     try {
       while (!scheduler.getSchedulerState().isShuttingDown()) {
         attempt(this::tendOwnName);
-        attempt(this::lookAtOthers);
+        attempt(() -> dead.lookAtAllBut(name.getName()));
         TimeUnit.SECONDS.sleep(1);
       }
-      name.giveUp().ifPresent(former::add);
-      attempt(this::disown);
-      TimeUnit.SECONDS.sleep(1);
-      attempt(this::disown);
+      retire();
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     } finally {
+      ended = true;
       former.forEach(HeldLock::close);
+    }
+  }
+
+  /** A lock ends here a tenth of the TTL before others get it: time enough to disown its name. */
+  private void watch() {
+    try {
+      while (!ended) {
+        String lapsed = name.lapsed();
+        if (lapsed != null) {
+          attempt(() -> picked.rename(lapsed, name.plain()));
+        }
+        TimeUnit.MILLISECONDS.sleep(lapsed == null ? WATCH_MILLIS : REPEAT_MILLIS);
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
     }
   }
 
@@ -74,41 +91,31 @@ final class Lookout {
     }
   }
 
+  /** The lock is kept while a job runs under its name. */
+  private void retire() throws InterruptedException {
+    name.giveUp().ifPresent(former::add);
+    attempt(this::disown);
+    do {
+      TimeUnit.SECONDS.sleep(1);
+    } while (!attempt(this::disown) && !scheduler.getCurrentlyExecuting().isEmpty());
+  }
+
   /** What runs here goes on, and is left to the heartbeats. */
   private void disown() {
     former.forEach(lock -> picked.rename(lock.name(), name.plain()));
   }
 
-  private void lookAtOthers() {
-    Set<String> owners = picked.owners();
-    buriedAtNanos.values().removeIf(at -> System.nanoTime() - at > AGAIN.toNanos());
-    for (String owner : owners) {
-      if (NodeName.isOfALock(owner)
-          && !owner.equals(name.getName())
-          && !buriedAtNanos.containsKey(owner)) {
-        locks.tryLock(owner).ifPresent(this::succeed);
-      }
-    }
-  }
-
-  private void succeed(HeldLock ofTheDead) {
-    try (ofTheDead) {
-      LOG.info("node {} is gone: its executions are dead", ofTheDead.name());
-      picked.buryThoseOf(ofTheDead.name());
-      buriedAtNanos.put(ofTheDead.name(), System.nanoTime());
-    }
-    scheduler.triggerCheckForDueExecutions();
-  }
-
-  /** Says a trouble once in a while, since it may last for hours. */
-  private void attempt(Runnable step) {
+  /** Whether it went well. Says a trouble once in a while, since it may last for hours. */
+  private boolean attempt(Runnable step) {
     try {
       step.run();
+      return true;
     } catch (RuntimeException e) {
       if (System.nanoTime() - quietUntilNanos >= 0) {
-        quietUntilNanos = System.nanoTime() + AGAIN.toNanos();
+        quietUntilNanos = System.nanoTime() + QUIET_NANOS;
         LOG.warn("dead nodes are found by their heartbeats alone for now: {}", e.toString());
       }
+      return false;
     }
   }
 }

@@ -12,8 +12,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The name under which this node picks executions: that of a lock which it holds, or else its plain
- * one. No name is used again, so who gets its lock has seen its end. {@link #getName} is for any
- * thread, the rest for the lookout's.
+ * one. No name is used again, so who gets its lock has seen its end. {@link #getName} and {@link
+ * #lapsed} are for any thread, the rest for the lookout's.
  */
 final class NodeName implements SchedulerName {
   private static final Pattern LOCKED = Pattern.compile(".*@baton-[0-9a-f]{16}");
@@ -41,6 +41,12 @@ final class NodeName implements SchedulerName {
   public String getName() {
     HeldLock lock = present;
     return lock != null && lock.isHeld() ? lock.name() : plain;
+  }
+
+  /** The name of its lock, if that has ended and is not given up yet. */
+  @Nullable String lapsed() {
+    HeldLock lock = present;
+    return lock == null || lock.isHeld() ? null : lock.name();
   }
 
   String plain() {

@@ -61,17 +61,24 @@ record PickedExecutions(
     }
   }
 
-  /** A row has a version, so of two that find it dead only one changes it. */
-  void buryThoseOf(String owner) {
+  /**
+   * A row has a version, so of two that find it dead only one changes it.
+   *
+   * @return whether no handler has failed
+   */
+  boolean buryThoseOf(String owner) {
+    boolean all = true;
     for (Execution row : all()) {
       if (owner.equals(row.pickedBy)) {
         try {
           tasks.resolve(row).ifPresent(task -> bury(row, (Task<?>) task));
         } catch (RuntimeException e) {
           LOG.warn("{} is dead, and could not be handed to its task; that is tried again", row, e);
+          all = false;
         }
       }
     }
+    return all;
   }
 
   private <T> void bury(Execution row, Task<T> task) {

@@ -35,6 +35,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @ExtendWith(BatonExtension.class)
 final class BatonSchedulerTest {
   private static final Duration PATIENCE = Duration.ofSeconds(30);
+  private static final String GONE = "jdbc:h2:mem:gone;IFEXISTS=TRUE";
   private static final TaskInstanceId JOB = TaskInstanceId.of("job", "1");
 
   private final JdbcDataSource database = new JdbcDataSource();
@@ -43,6 +44,9 @@ final class BatonSchedulerTest {
   private final List<Scheduler> schedulers = new ArrayList<>();
   private final List<Agent> agents = new ArrayList<>();
   private final AtomicInteger refusals = new AtomicInteger();
+  private final AtomicInteger failuresToCome = new AtomicInteger();
+  private final CompletableFuture<Boolean> waitsForAnAnswer = new CompletableFuture<>();
+  private volatile boolean unanswered;
   private TestCluster cluster;
 
   @BeforeEach
@@ -76,6 +80,13 @@ final class BatonSchedulerTest {
     cluster.awaitActive("jobs", member);
     var task =
         Tasks.oneTime("job")
+            .onDeadExecution(
+                (execution, operations) -> {
+                  if (failuresToCome.getAndDecrement() > 0) {
+                    throw new IllegalStateException("made up");
+                  }
+                  operations.reschedule(execution, Instant.now());
+                })
             .execute(
                 (instance, context) -> {
                   begun.add(member);
@@ -93,6 +104,12 @@ final class BatonSchedulerTest {
     return scheduler;
   }
 
+  private JdbcDataSource anotherWay() {
+    JdbcDataSource way = new JdbcDataSource();
+    way.setURL(database.getURL());
+    return way;
+  }
+
   private String owner(Scheduler by) {
     return by.getScheduledExecution(JOB).orElseThrow().getPickedBy();
   }
@@ -104,6 +121,10 @@ final class BatonSchedulerTest {
             getClass().getClassLoader(),
             new Class<?>[] {Locks.class},
             (any, method, arguments) -> {
+              if (unanswered) {
+                waitsForAnAnswer.complete(true);
+                mayEnd.join();
+              }
               Optional<HeldLock> result = locks.tryLock((String) arguments[0]);
               if (result.isEmpty() && !arguments[0].toString().startsWith(member)) {
                 refusals.incrementAndGet();
@@ -113,16 +134,16 @@ final class BatonSchedulerTest {
   }
 
   @Test
-  void theJobOfADeadNodeGoesOnElsewhereAndThatOfALivingOneDoesNot() {
-    JdbcDataSource ofA = new JdbcDataSource();
-    ofA.setURL(database.getURL());
+  void theJobOfADeadNodeGoesOnElsewhereThoughItsHandlerFailsOnce() {
+    failuresToCome.set(1);
+    JdbcDataSource ofA = anotherWay();
     node("a", ofA);
     await().atMost(PATIENCE).until(() -> !begun.isEmpty());
     Scheduler b = node("b", database);
     await().atMost(PATIENCE).until(() -> refusals.get() > 1);
     assertThat(begun).containsExactly("a");
 
-    ofA.setURL("jdbc:h2:mem:gone;IFEXISTS=TRUE");
+    ofA.setURL(GONE);
     cluster.partition("a");
     cluster.turn(Duration.ofSeconds(70));
 
@@ -154,5 +175,39 @@ final class BatonSchedulerTest {
     mayEnd.complete(true);
     stopped.join();
     assertThat(a.getScheduledExecution(JOB)).isEmpty();
+  }
+
+  @Test
+  void aNodeThatIsCutOffDisownsItsNameWhileItWaitsForCoordinators() {
+    Scheduler a = node("a", database);
+    await().atMost(PATIENCE).until(() -> !begun.isEmpty());
+    unanswered = true;
+    await().atMost(PATIENCE).until(waitsForAnAnswer::isDone);
+    assertThat(owner(a)).contains("@baton");
+
+    cluster.partition("a");
+    cluster.turn(Duration.ofSeconds(55));
+
+    await().atMost(PATIENCE).until(() -> !owner(a).contains("@baton"));
+    cluster.heal("a");
+  }
+
+  @Test
+  void aNodeThatStopsWithoutItsDatabaseKeepsItsLockWhileItsJobRuns() {
+    JdbcDataSource ofA = anotherWay();
+    Scheduler a = node("a", ofA);
+    await().atMost(PATIENCE).until(() -> !begun.isEmpty());
+    Scheduler b = node("b", database);
+    ofA.setURL(GONE);
+
+    CompletableFuture<Void> stopped = CompletableFuture.runAsync(a::stop);
+    refusals.set(0);
+
+    await().atMost(PATIENCE).until(() -> refusals.get() > 3);
+    ofA.setURL(database.getURL());
+    await().atMost(PATIENCE).until(() -> !owner(b).contains("@baton"));
+    assertThat(begun).containsExactly("a");
+    mayEnd.complete(true);
+    stopped.join();
   }
 }
