@@ -17,6 +17,9 @@ import org.jspecify.annotations.Nullable;
  * group's {@code promote-deadline} has to leave time for that. It resigns when it leads there no
  * more, and withdraws only when its onPassive has returned. So a new instance is safe from old ones
  * as these are from each other, and from the next release, without a bridge, by Baton's lease.
+ *
+ * <p>{@link Agent#leases()}, and the calls that name a slot, see Baton's lease alone: they say yes
+ * while an old instance still leads. Ask without a slot.
  */
 public final class Bridge {
   private static final long LOOK_MILLIS = 20;
