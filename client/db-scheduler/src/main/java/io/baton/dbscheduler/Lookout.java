@@ -3,9 +3,10 @@ package io.baton.dbscheduler;
 import com.github.kagkarlsson.scheduler.Scheduler;
 import io.baton.agent.lock.HeldLock;
 import io.baton.agent.lock.Locks;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -23,7 +24,7 @@ final class Lookout {
   private final NodeName name;
   private final PickedExecutions picked;
   private final DeadNodes dead;
-  private final List<HeldLock> former = new ArrayList<>();
+  private final List<HeldLock> former = new CopyOnWriteArrayList<>();
   private volatile long quietUntilNanos = System.nanoTime();
   private volatile boolean ended;
 
@@ -67,11 +68,12 @@ final class Lookout {
   private void watch() {
     try {
       while (!ended) {
-        String lapsed = name.lapsed();
-        if (lapsed != null) {
-          attempt(() -> picked.rename(lapsed, name.plain()));
-        }
-        TimeUnit.MILLISECONDS.sleep(lapsed == null ? WATCH_MILLIS : REPEAT_MILLIS);
+        List<HeldLock> lapsed =
+            Stream.concat(name.lock().stream(), former.stream())
+                .filter(lock -> !lock.isHeld())
+                .toList();
+        attempt(() -> lapsed.forEach(this::disown));
+        TimeUnit.MILLISECONDS.sleep(lapsed.isEmpty() ? WATCH_MILLIS : REPEAT_MILLIS);
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
@@ -102,7 +104,11 @@ final class Lookout {
 
   /** What runs here goes on, and is left to the heartbeats. */
   private void disown() {
-    former.forEach(lock -> picked.rename(lock.name(), name.plain()));
+    former.forEach(this::disown);
+  }
+
+  private void disown(HeldLock lock) {
+    picked.rename(lock.name(), name.plain());
   }
 
   /** Whether it went well. Says a trouble once in a while, since it may last for hours. */

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The name under which this node picks executions: that of a lock which it holds, or else its plain
  * one. No name is used again, so who gets its lock has seen its end. {@link #getName} and {@link
- * #lapsed} are for any thread, the rest for the lookout's.
+ * #lock} are for any thread, the rest for the lookout's.
  */
 final class NodeName implements SchedulerName {
   private static final Pattern LOCKED = Pattern.compile(".*@baton-[0-9a-f]{16}");
@@ -43,10 +43,8 @@ final class NodeName implements SchedulerName {
     return lock != null && lock.isHeld() ? lock.name() : plain;
   }
 
-  /** The name of its lock, if that has ended and is not given up yet. */
-  @Nullable String lapsed() {
-    HeldLock lock = present;
-    return lock == null || lock.isHeld() ? null : lock.name();
+  Optional<HeldLock> lock() {
+    return Optional.ofNullable(present);
   }
 
   String plain() {
