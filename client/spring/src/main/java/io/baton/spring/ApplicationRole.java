@@ -1,12 +1,13 @@
 package io.baton.spring;
 
-import io.baton.agent.Agent;
 import io.baton.agent.Cause;
 import io.baton.agent.Lease;
 import io.baton.agent.RoleListener;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ExecutionException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -37,6 +38,7 @@ final class ApplicationRole implements RoleListener, SmartLifecycle, DisposableB
   private final CountDownLatch destroyed = new CountDownLatch(1);
   private volatile @Nullable Parts parts;
   private final List<Shift> shifts = new CopyOnWriteArrayList<>();
+  private volatile @Nullable Lease prepared;
   private volatile boolean attached;
 
   ApplicationRole(
@@ -55,7 +57,7 @@ final class ApplicationRole implements RoleListener, SmartLifecycle, DisposableB
   }
 
   @Override
-  public void onActive(Lease lease) {
+  public void onActive(Lease lease) throws InterruptedException, ExecutionException {
     Parts all = parts;
     if (all == null) {
       throw new IllegalStateException("the application has not started yet");
@@ -71,16 +73,28 @@ final class ApplicationRole implements RoleListener, SmartLifecycle, DisposableB
     } finally {
       CurrentLease.replace(outer);
     }
+    prepared = lease;
     for (SmartLifecycle listener : all.listeners().all()) {
-      shifts.add(Shift.begin(beans.getBean(Agent.class), lease, listener));
+      lease.assertHeld();
+      Shift shift = Shift.begin(lease, listener);
+      shifts.add(shift);
+      shift.awaitStart();
     }
+  }
+
+  /**
+   * The lease for which the application is prepared. Its listeners have messages before the agent
+   * calls it active.
+   */
+  Optional<Lease> prepared() {
+    return Optional.ofNullable(prepared);
   }
 
   /** A registry that is started again starts all of its listeners, whatever they say. */
   void stopListenersUnlessActive() {
     Parts all = parts;
     if (all != null && shifts.isEmpty()) {
-      all.listeners().all().forEach(PausedListeners::stop);
+      all.listeners().stop();
     }
   }
 
@@ -90,6 +104,7 @@ final class ApplicationRole implements RoleListener, SmartLifecycle, DisposableB
     if (all == null) {
       return;
     }
+    prepared = null;
     shifts.forEach(Shift::end);
     shifts.clear();
     for (int i = all.onPassive().size() - 1; i >= 0; i--) {
@@ -99,12 +114,14 @@ final class ApplicationRole implements RoleListener, SmartLifecycle, DisposableB
     events.publishEvent(new BecamePassive(cause));
   }
 
-  /** What has failed to stop is no reason to leave the rest at work. */
-  static void goOnAfter(Runnable stop) {
+  /** Whether it went well. What has failed to stop is no reason to leave the rest at work. */
+  static boolean goOnAfter(Runnable stop) {
     try {
       stop.run();
+      return true;
     } catch (RuntimeException e) {
       LOG.error("a part of the application failed to follow the role", e);
+      return false;
     }
   }
 

@@ -128,9 +128,10 @@ public final class BatonAutoConfiguration {
   @Bean
   @Role(BeanDefinition.ROLE_INFRASTRUCTURE)
   static OnlyWhileActiveProcessor batonProcessor(
-      ObjectProvider<Agent> agent, Environment environment) {
+      ObjectProvider<Agent> agent, ObjectProvider<ApplicationRole> role, Environment environment) {
     return new OnlyWhileActiveProcessor(
         SingletonSupplier.of(agent::getObject)::obtain,
+        SingletonSupplier.of(role::getObject)::obtain,
         environment.getProperty("baton.while-active.scheduled", Boolean.class, false));
   }
 

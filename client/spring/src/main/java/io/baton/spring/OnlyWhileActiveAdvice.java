@@ -17,9 +17,11 @@ import org.springframework.core.annotation.AnnotatedElementUtils;
  */
 final class OnlyWhileActiveAdvice implements MethodInterceptor {
   private final Supplier<Agent> agent;
+  private final Supplier<ApplicationRole> role;
 
-  OnlyWhileActiveAdvice(Supplier<Agent> agent) {
+  OnlyWhileActiveAdvice(Supplier<Agent> agent, Supplier<ApplicationRole> role) {
     this.agent = agent;
+    this.role = role;
   }
 
   @Override
@@ -31,13 +33,29 @@ final class OnlyWhileActiveAdvice implements MethodInterceptor {
       return invocation.proceed();
     }
     Call call = new Call(invocation);
-    if (agent.get().runIfActive(call::under)) {
+    if (agent.get().runIfActive(call::under) || runIfPrepared(call)) {
       return call.result();
     }
     if (maySkip(invocation)) {
       return null;
     }
     throw new NotActiveException(agent.get().groups().iterator().next(), 0, 0);
+  }
+
+  /** While listeners start. A slot's lease is there by then, and also when it is not prepared. */
+  private boolean runIfPrepared(Call call) {
+    Lease prepared = role.get().prepared().filter(Lease::isHeld).orElse(null);
+    return prepared != null
+        && agent
+            .get()
+            .runIfActive(
+                prepared.slot(),
+                lease -> {
+                  if (lease.epoch() == prepared.epoch()) {
+                    call.under(prepared);
+                  }
+                })
+        && call.ran;
   }
 
   private static boolean maySkip(MethodInvocation invocation) {
@@ -60,6 +78,7 @@ final class OnlyWhileActiveAdvice implements MethodInterceptor {
   /** What came of one call. */
   private static final class Call {
     private final MethodInvocation invocation;
+    private boolean ran;
     private @Nullable Object returned;
     private @Nullable Throwable thrown;
 
@@ -68,6 +87,7 @@ final class OnlyWhileActiveAdvice implements MethodInterceptor {
     }
 
     void under(Lease lease) {
+      ran = true;
       Lease outer = CurrentLease.replace(lease);
       try {
         returned = invocation.proceed();

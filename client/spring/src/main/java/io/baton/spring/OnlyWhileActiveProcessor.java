@@ -31,12 +31,13 @@ final class OnlyWhileActiveProcessor extends AbstractBeanFactoryAwareAdvisingPos
 
   private final List<Class<? extends Annotation>> marks;
 
-  OnlyWhileActiveProcessor(Supplier<Agent> agent, boolean allScheduled) {
+  OnlyWhileActiveProcessor(
+      Supplier<Agent> agent, Supplier<ApplicationRole> role, boolean allScheduled) {
     marks =
         allScheduled
             ? List.of(OnlyWhileActive.class, Scheduled.class, Schedules.class)
             : List.of(OnlyWhileActive.class);
-    advisor = new DefaultPointcutAdvisor(new Marked(), new OnlyWhileActiveAdvice(agent));
+    advisor = new DefaultPointcutAdvisor(new Marked(), new OnlyWhileActiveAdvice(agent, role));
     setBeforeExistingAdvisors(true);
     setProxyTargetClass(true);
     setOrder(LOWEST_PRECEDENCE - 1);

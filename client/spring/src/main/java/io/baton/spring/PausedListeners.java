@@ -98,15 +98,18 @@ final class PausedListeners {
     return listeners;
   }
 
-  /** Waits until it has finished the message that it has. */
-  static void stop(SmartLifecycle listener) {
-    ApplicationRole.goOnAfter(
-        () -> {
-          if (listener.isRunning()) {
-            CompletableFuture<Boolean> end = new CompletableFuture<>();
-            listener.stop(() -> end.complete(true));
-            end.join();
-          }
-        });
+  /** Tells all of them, and then waits for all. */
+  void stop() {
+    listeners.stream().map(PausedListeners::stop).toList().forEach(CompletableFuture::join);
+  }
+
+  /** Is done when it has finished the message that it has, or has failed to stop. */
+  static CompletableFuture<Boolean> stop(SmartLifecycle listener) {
+    CompletableFuture<Boolean> end = new CompletableFuture<>();
+    if (!listener.isRunning()
+        || !ApplicationRole.goOnAfter(() -> listener.stop(() -> end.complete(true)))) {
+      end.complete(false);
+    }
+    return end;
   }
 }

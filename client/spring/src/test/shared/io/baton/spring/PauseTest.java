@@ -108,13 +108,13 @@ final class PauseTest {
   @Test
   void onlyTheActiveListens() {
     instances.start("a", beans -> addListener("a", beans), "baton.while-active.listeners=orders");
-    diary.awaitLine("a listens");
+    instances.cluster.awaitActive(GROUP, "a");
     instances.start("b", beans -> addListener("b", beans), "baton.while-active.listeners=*");
     instances.cluster.awaitReady(GROUP, "b");
 
     instances.cluster.switchover(GROUP, "b");
 
-    diary.awaitLine("b listens");
+    instances.cluster.awaitActive(GROUP, "b");
     assertThat(diary.lines()).containsExactly("a listens", "a stops", "b listens");
   }
 
@@ -184,6 +184,27 @@ final class PauseTest {
   }
 
   @Test
+  void aMessageThatComesWhileListenersStartIsHandled() {
+    instances.start(
+        "a",
+        beans -> {
+          Runnable message = () -> beans.getBean(Hanging.class).run(() -> diary.add("handled"));
+          beans.registerBean(Hanging.class);
+          beans.registerBean(
+              "backlog",
+              ShiftTest.Listener.class,
+              () ->
+                  new ShiftTest.Listener(
+                      () -> CompletableFuture.runAsync(message).join(), () -> {}));
+        },
+        "baton.while-active.listeners=backlog");
+
+    instances.cluster.awaitActive(GROUP, "a");
+
+    assertThat(diary.lines()).containsExactly("handled");
+  }
+
+  @Test
   void listenersStopThoughAMethodHangs() {
     Hanging job =
         instances
@@ -195,7 +216,7 @@ final class PauseTest {
                 },
                 "baton.while-active.listeners=*")
             .getBean(Hanging.class);
-    diary.awaitLine("a listens");
+    instances.cluster.awaitActive(GROUP, "a");
     instances.start("b", beans -> {});
     instances.cluster.awaitReady(GROUP, "b");
 
@@ -214,7 +235,7 @@ final class PauseTest {
   void aContextThatIsStoppedHandsOverAndComesBackPassive() {
     var a =
         instances.start("a", beans -> addListener("a", beans), "baton.while-active.listeners=*");
-    diary.awaitLine("a listens");
+    instances.cluster.awaitActive(GROUP, "a");
     instances.start("b", beans -> {});
     instances.cluster.awaitReady(GROUP, "b");
 

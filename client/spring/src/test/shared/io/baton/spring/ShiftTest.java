@@ -8,7 +8,6 @@ import static org.awaitility.Awaitility.await;
 import io.baton.agent.Agent;
 import io.baton.agent.Cause;
 import io.baton.agent.Lease;
-import io.baton.agent.Readiness;
 import io.baton.agent.RoleListener;
 import java.time.Duration;
 import java.util.List;
@@ -17,8 +16,8 @@ import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.springframework.context.SmartLifecycle;
-import org.springframework.core.annotation.Order;
 import org.springframework.context.support.GenericApplicationContext;
+import org.springframework.core.annotation.Order;
 
 /** When listeners start and stop, where the application is slow or fails. */
 final class ShiftTest {
@@ -93,7 +92,6 @@ final class ShiftTest {
         instances
             .cluster
             .agent(GROUP, "a")
-            .readiness(Readiness.SYNCING)
             .emergencyHook(any -> diary.add("emergency"))
             .listener(
                 new RoleListener() {
@@ -114,27 +112,11 @@ final class ShiftTest {
                 })
             .start();
     agent.complete(started);
-    context.getBeanFactory().registerSingleton("agent", started);
-    started.setReadiness(GROUP, Readiness.READY);
   }
 
   private void cutOff() {
     instances.cluster.partition("a");
     instances.cluster.turn(Duration.ofSeconds(70));
-  }
-
-  @Test
-  void theFirstMessageFindsTheInstanceActive() {
-    Runnable message =
-        () -> diary.add(agent.join().runIfActive(any -> {}) ? "handled" : "skipped");
-    start(Map.of("one", new Listener(message, () -> {})), hangs("starting"));
-    diary.awaitLine("starting");
-
-    await().during(Duration.ofMillis(200)).atMost(PATIENCE).until(() -> diary.lines().size() == 1);
-    mayGoOn.complete(true);
-
-    diary.awaitLine("handled");
-    assertThat(diary.lines()).containsExactly("starting", "handled");
   }
 
   @Test
@@ -184,7 +166,7 @@ final class ShiftTest {
         };
     start(Map.of("one", new Listener(fails, says("stops"))), () -> {});
 
-    diary.awaitLine("passive: RESIGNED");
+    diary.awaitLine("passive: PROMOTION_FAILED");
     assertThat(diary.lines()).startsWith("stops");
   }
 
