@@ -77,6 +77,18 @@
 
   <build>
     <plugins>
+      <!-- The tests that both starters run, too. -->
+      <plugin>
+        <groupId>com.diffplug.spotless</groupId>
+        <artifactId>spotless-maven-plugin</artifactId>
+        <configuration>
+          <java>
+            <includes>
+              <include>src/**/*.java</include>
+            </includes>
+          </java>
+        </configuration>
+      </plugin>
       <!-- What editors know of the properties. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
