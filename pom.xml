@@ -5,7 +5,7 @@
 
   <groupId>io.baton</groupId>
   <artifactId>baton-parent</artifactId>
-  <version>0.2.0-SNAPSHOT</version>
+  <version>0.3.0-SNAPSHOT</version>
   <packaging>pom</packaging>
   <name>Baton</name>
   <description>Decides which copy of a service is active.</description>

@@ -87,7 +87,7 @@ spec:
             matchLabels: {app: baton}
       containers:
         - name: coordinator
-          image: example.org/baton:0.2.0
+          image: example.org/baton:0.3.0
           args: [server, --config, /etc/baton/config/baton.yaml]
           env:
             - name: BATON_NODE_ID
