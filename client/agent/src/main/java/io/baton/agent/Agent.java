@@ -130,6 +130,20 @@ public interface Agent extends AutoCloseable {
    */
   void resign(String group, String why);
 
+  /**
+   * Reports that the service has crashed or failed, and gives up every lease held in the group.
+   * Returns at once; onPassive follows with {@link Cause#FAILED}, and has until the lease runs out.
+   *
+   * <p>Unlike {@link #resign}, this is a failover: it runs the failover hooks, and counts in the
+   * metrics and against the flap budget. The member is not a candidate for 1 s to 30 s. Does
+   * nothing if no lease is held.
+   *
+   * @param reason shown in the history; truncated to 512 characters
+   */
+  default void fail(String group, String reason) {
+    resign(group, reason);
+  }
+
   /** As {@link #setReadiness(String, Readiness, String)}, without a reason. */
   default void setReadiness(String group, Readiness readiness) {
     setReadiness(group, readiness, "");

@@ -24,6 +24,7 @@ public final class AgentBuilder {
   private final List<String> endpoints = new ArrayList<>();
   private final List<GroupDraft> groups = new ArrayList<>();
   private @Nullable Path stateDirectory;
+  private boolean proveDeath = true;
   private String host = "";
   private String zone = "";
   private Duration margin = Duration.ZERO;
@@ -246,6 +247,17 @@ public final class AgentBuilder {
   }
 
   /**
+   * Whether this start may use the {@linkplain #stateDirectory state directory} to prove that
+   * earlier processes are dead. On by default. Pass false if work of an earlier process may have
+   * outlived it, such as a child process. Their leases then last until the TTL has run out, and
+   * later starts do not prove those processes dead either.
+   */
+  public AgentBuilder proveDeath(boolean prove) {
+    proveDeath = prove;
+    return this;
+  }
+
+  /**
    * How much earlier than the coordinators the agent counts a lease as ended; at least 50 ms, by
    * default max(250 ms, TTL / 10). It has to cover the lateness of threads on a busy machine.
    */
@@ -327,6 +339,7 @@ public final class AgentBuilder {
             endpoints,
             settings,
             stateDirectory,
+            proveDeath,
             margin,
             closeTimeout,
             comesBack,

@@ -23,5 +23,7 @@ public enum Cause {
   /** A new process took the member's place. */
   SUPERSEDED,
   /** The cluster took the lease back for any other reason. */
-  REVOKED
+  REVOKED,
+  /** The service reported a failure with {@link Agent#fail}. */
+  FAILED
 }

@@ -49,4 +49,35 @@ public interface Lease {
 
   /** How long it is valid without another word from the cluster; zero if it is not valid. */
   Duration remaining();
+
+  /**
+   * Whether the holder has been asked to finish its work under this lease: a planned handover is
+   * waiting for it, or the service has resigned or is closing its agent. Long tasks can poll this
+   * to finish early. It becomes false again if the handover is aborted before onPassive has begun.
+   */
+  default boolean isReleaseRequested() {
+    return false;
+  }
+
+  /**
+   * How long work under this lease may still run if the agent hears nothing more from the
+   * coordinators. Use it to arm a timer that stops the work by force.
+   *
+   * <ul>
+   *   <li>While the lease is active, this equals {@link #remaining}.
+   *   <li>While the lease is released gracefully, each renewal extends it, also during onPassive.
+   *   <li>After a revocation it counts down, and nothing extends it.
+   *   <li>It is zero once the lease has expired or is lost, and once onPassive has returned.
+   *   <li>Under {@code hold-if-fenced} it is at least one TTL for as long as the lease is held and
+   *       not revoked. Under {@code hold-if-peers-agree} it follows the peers' promises.
+   * </ul>
+   */
+  default Duration remainingToStop() {
+    return remaining();
+  }
+
+  /** The group's current {@code demote-deadline}: how long a graceful stop may take. */
+  default Duration demoteDeadline() {
+    return Duration.ofSeconds(10);
+  }
 }

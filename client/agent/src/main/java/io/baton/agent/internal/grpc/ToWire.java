@@ -167,7 +167,7 @@ public final class ToWire implements Outbound.Handler<AgentMessage> {
       case PROMOTION_TIMEOUT -> LapseCause.LAPSE_CAUSE_PROMOTION_TIMEOUT;
       case RESIGNED -> LapseCause.LAPSE_CAUSE_RESIGNED;
       case CLOSING -> LapseCause.LAPSE_CAUSE_CLOSING;
-      case LOST -> LapseCause.LAPSE_CAUSE_LOST;
+      case LOST, FAILED -> LapseCause.LAPSE_CAUSE_LOST;
       case SWITCHOVER, GROUP_DELETED, SUPERSEDED, REVOKED ->
           throw new IllegalArgumentException(cause + " is no lapse");
     };

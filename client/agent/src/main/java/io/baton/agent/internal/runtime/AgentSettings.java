@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
  * An agent, as its builder was told.
  *
  * @param stateDirectory null: none
+ * @param proveDeath whether the state directory may prove that earlier processes are dead
  * @param margin zero: the default rule
  * @param comesBack whether its process is usually started again after a close
  * @param peers null: it answers no other members
@@ -25,6 +26,7 @@ public record AgentSettings(
     List<String> endpoints,
     List<GroupSettings> groups,
     @Nullable Path stateDirectory,
+    boolean proveDeath,
     Duration margin,
     Duration closeTimeout,
     boolean comesBack,
@@ -66,6 +68,7 @@ public record AgentSettings(
         List.of(endpoint),
         List.of(member),
         null,
+        true,
         Duration.ZERO,
         closeTimeout,
         false,

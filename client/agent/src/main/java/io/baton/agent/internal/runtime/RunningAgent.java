@@ -34,7 +34,9 @@ public final class RunningAgent implements Agent {
   /** Starts an agent; see {@link io.baton.agent.AgentBuilder#start}. */
   public static Agent start(AgentSettings settings) {
     StateDirectory directory =
-        settings.stateDirectory() == null ? null : StateDirectory.open(settings.stateDirectory());
+        settings.stateDirectory() == null
+            ? null
+            : StateDirectory.open(settings.stateDirectory(), settings.proveDeath());
     SharedRuntime shared = settings.runtime();
     SharedRuntime own = null;
     try {

@@ -51,12 +51,17 @@ final class StateDirectory implements AutoCloseable {
   private final String incarnation = UUID.randomUUID().toString();
   private final List<String> predecessors;
 
-  private StateDirectory(Path directory, RandomAccessFile file, FileLock lock, String identity)
+  private StateDirectory(
+      Path directory, RandomAccessFile file, FileLock lock, String identity, boolean proveDeath)
       throws IOException {
     this.directory = directory;
     this.file = file;
     this.lock = lock;
     this.identity = identity;
+    if (!proveDeath) {
+      file.setLength(0);
+      file.getFD().sync();
+    }
     this.predecessors = identity.isEmpty() ? List.of() : listed(content(), identity);
     add();
   }
@@ -64,9 +69,11 @@ final class StateDirectory implements AutoCloseable {
   /**
    * Locks the directory, which is made if need be, and lists a new incarnation in it.
    *
+   * @param proveDeath if false, the earlier incarnations are erased, so that no start proves them
+   *     dead
    * @throws IllegalStateException another process or agent has it
    */
-  static StateDirectory open(Path path) {
+  static StateDirectory open(Path path, boolean proveDeath) {
     try {
       Path directory = Files.createDirectories(path).toRealPath();
       synchronized (OPEN) {
@@ -74,7 +81,7 @@ final class StateDirectory implements AutoCloseable {
           throw inUse(directory, "another agent of this process");
         }
         try {
-          return openFile(directory);
+          return openFile(directory, proveDeath);
         } catch (IOException | RuntimeException e) {
           OPEN.remove(directory);
           throw e;
@@ -85,7 +92,7 @@ final class StateDirectory implements AutoCloseable {
     }
   }
 
-  private static StateDirectory openFile(Path directory) throws IOException {
+  private static StateDirectory openFile(Path directory, boolean proveDeath) throws IOException {
     Path path = directory.resolve(FILE);
     RandomAccessFile file = new RandomAccessFile(path.toFile(), "rw");
     try {
@@ -93,7 +100,7 @@ final class StateDirectory implements AutoCloseable {
       if (lock == null) {
         throw inUse(directory, "another process");
       }
-      return new StateDirectory(directory, file, lock, FileIdentity.of(path));
+      return new StateDirectory(directory, file, lock, FileIdentity.of(path), proveDeath);
     } catch (OverlappingFileLockException e) {
       NEVER_CLOSED.add(file);
       throw inUse(directory, "another agent of this process");

@@ -222,7 +222,7 @@ class AgentEndToEndTest {
   }
 
   private static boolean canBeOpened(Path state) {
-    try (StateDirectory directory = StateDirectory.open(state)) {
+    try (StateDirectory directory = StateDirectory.open(state, true)) {
       return !directory.incarnation().isEmpty();
     } catch (IllegalStateException e) {
       return false;

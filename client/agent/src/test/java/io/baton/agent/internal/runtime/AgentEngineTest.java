@@ -77,6 +77,7 @@ class AgentEngineTest {
         List.of("nowhere:1"),
         List.of(group),
         null,
+        true,
         Duration.ZERO,
         Duration.ofSeconds(5),
         false,

@@ -21,7 +21,7 @@ class StateDirectoryTest {
   void aRestartNamesThePredecessorsOfTheSameFile() {
     String first = liveAndDie(temp);
     String second = liveAndDie(temp);
-    try (StateDirectory third = StateDirectory.open(temp)) {
+    try (StateDirectory third = StateDirectory.open(temp, true)) {
       assertThat(third.identity()).isNotEmpty();
       assertThat(third.predecessors()).containsExactly(first, second);
       assertThat(third.incarnation()).isNotIn(first, second);
@@ -29,7 +29,7 @@ class StateDirectoryTest {
   }
 
   private static String liveAndDie(Path path) {
-    try (StateDirectory directory = StateDirectory.open(path)) {
+    try (StateDirectory directory = StateDirectory.open(path, true)) {
       return directory.incarnation();
     }
   }
@@ -38,11 +38,11 @@ class StateDirectoryTest {
   void predecessorsAreForgottenOnceTheJoinsAreAcknowledged() {
     liveAndDie(temp);
     String last;
-    try (StateDirectory directory = StateDirectory.open(temp)) {
+    try (StateDirectory directory = StateDirectory.open(temp, true)) {
       directory.forgetPredecessors();
       last = directory.incarnation();
     }
-    try (StateDirectory next = StateDirectory.open(temp)) {
+    try (StateDirectory next = StateDirectory.open(temp, true)) {
       assertThat(next.predecessors()).containsExactly(last);
     }
   }
@@ -54,7 +54,7 @@ class StateDirectoryTest {
             FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
         FileLock lock = other.lock()) {
       assertThat(lock.isValid()).isTrue();
-      assertThatThrownBy(() -> StateDirectory.open(temp)).hasMessageContaining("in use");
+      assertThatThrownBy(() -> StateDirectory.open(temp, true)).hasMessageContaining("in use");
       assertThat(lockFromAnotherProcess()).isEqualTo("locked by another");
     }
   }
@@ -65,7 +65,7 @@ class StateDirectoryTest {
     Path copy = Files.createDirectory(temp.resolve("copy"));
     liveAndDie(original);
     Files.copy(original.resolve("incarnations"), copy.resolve("incarnations"));
-    try (StateDirectory directory = StateDirectory.open(copy)) {
+    try (StateDirectory directory = StateDirectory.open(copy, true)) {
       assertThat(directory.predecessors()).isEmpty();
     }
   }
@@ -77,7 +77,7 @@ class StateDirectoryTest {
     String boot = Files.readString(Path.of("/proc/sys/kernel/random/boot_id")).strip();
     String other = boot.startsWith("0") ? "1" + boot.substring(1) : "0" + boot.substring(1);
     Files.writeString(file, Files.readString(file).replace(boot, other));
-    try (StateDirectory directory = StateDirectory.open(temp)) {
+    try (StateDirectory directory = StateDirectory.open(temp, true)) {
       assertThat(directory.predecessors()).isEmpty();
     }
   }
@@ -87,7 +87,7 @@ class StateDirectoryTest {
     String first = liveAndDie(temp);
     Path file = temp.resolve("incarnations");
     Files.writeString(file, Files.readString(file) + "garbage\n" + "half a li");
-    try (StateDirectory directory = StateDirectory.open(temp)) {
+    try (StateDirectory directory = StateDirectory.open(temp, true)) {
       assertThat(directory.predecessors()).containsExactly(first);
     }
   }
@@ -102,9 +102,9 @@ class StateDirectoryTest {
 
   @Test
   void aSecondAgentOfTheProcessIsRefusedAndTheFirstKeepsItsLock() throws Exception {
-    try (StateDirectory first = StateDirectory.open(temp)) {
+    try (StateDirectory first = StateDirectory.open(temp, true)) {
       assertThat(first.identity()).isNotEmpty();
-      assertThatThrownBy(() -> StateDirectory.open(temp))
+      assertThatThrownBy(() -> StateDirectory.open(temp, true))
           .isInstanceOf(IllegalStateException.class)
           .hasMessageContaining("in use by another agent of this process");
       assertThat(lockFromAnotherProcess()).isEqualTo("locked by another");
@@ -139,7 +139,7 @@ class StateDirectoryTest {
     private LockProbe() {}
 
     public static void main(String[] args) {
-      try (StateDirectory directory = StateDirectory.open(Path.of(args[0]))) {
+      try (StateDirectory directory = StateDirectory.open(Path.of(args[0]), true)) {
         System.out.println(directory.identity().isEmpty() ? "no identity" : "free");
       } catch (IllegalStateException e) {
         System.out.println(
