@@ -152,7 +152,9 @@ final class RecordText {
   private Object value(Type type) {
     if (type instanceof ParameterizedType generic) {
       Type[] arguments = generic.getActualTypeArguments();
-      return generic.getRawType() == List.class ? list(arguments[0]) : map(arguments[1]);
+      return generic.getRawType() == List.class
+          ? list(arguments[0])
+          : map((Class<?>) arguments[0], arguments[1]);
     }
     Class<?> plain = (Class<?>) type;
     return plain.isRecord() || plain.isSealed() ? record(plain) : scalar(plain, word());
@@ -168,11 +170,11 @@ final class RecordText {
     return values;
   }
 
-  private Map<String, Object> map(Type element) {
-    Map<String, Object> values = new LinkedHashMap<>();
+  private Map<Object, Object> map(Class<?> keyType, Type element) {
+    Map<Object, Object> values = new LinkedHashMap<>();
     expect('{');
     while (!found('}')) {
-      String key = word();
+      Object key = scalar(keyType, word());
       expect('=');
       values.put(key, value(element));
       found(',');

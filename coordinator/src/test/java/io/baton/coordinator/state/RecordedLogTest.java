@@ -2,79 +2,87 @@ package io.baton.coordinator.state;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.net.URISyntaxException;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Objects;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.stream.Collectors;
-import org.junit.jupiter.api.Test;
+import java.util.stream.Stream;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Old and new binaries both decide the same command: a recorded log replays to its recorded
- * digests. Where this turns red after a release, the change needs a feature level; a recorded file
- * is never replaced, only joined by another. Before the first release: {@code
- * -Drecorded.rewrite=true}.
+ * Logs written by released versions must replay to the recorded digests, because old and new
+ * coordinators apply the same log. If this test fails, the change needs a new feature level. Never
+ * rewrite a recorded file; add one for each released level.
+ *
+ * <p>A line {@code cluster NAME} starts an independent log with an empty state.
  */
 final class RecordedLogTest {
-  private static final String FILE = "recorded/level-1.log";
-  private static final Set<Class<?>> SINCE_LEVEL_2 =
-      Set.of(
-          ClusterCommand.RaiseLevel.class,
-          AgentCommand.Returns.class,
-          DutyCommand.Forget.class,
-          ClusterCommand.Restore.class,
-          ClusterCommand.Witness.class,
-          AccessCommand.GrantAccess.class,
-          AccessCommand.RevokeAccess.class,
-          AccessCommand.EnforceAccess.class,
-          LockCommand.Acquire.class,
-          LockCommand.Release.class,
-          LockCommand.Rested.class);
+  private static final Path DIRECTORY = Path.of("src/test/resources/recorded");
+  private static final String CLUSTER = "cluster ";
 
-  @Test
-  void theRecordedLogIsDecidedAsItWas() throws Exception {
-    List<String> recorded = Files.readAllLines(resource());
-    RecordedLog log = new RecordedLog();
+  private static final String COMMANDS_OF_LEVEL_1 =
+      """
+      Acknowledge AcknowledgePeers CloseSession CreateGroup DeleteGroup Disconnected DrainHost
+      DrainMember Expire ExpireSession Failover ForceFree Found Join Lapsed Leave OpenSession
+      Pause RegisterCoordinator Resume RetireCoordinator Revoke SetReadiness Settle Started
+      Stopped SuspectSelf Switchover Takeover UpdateGroup WaitOver
+      """;
+  private static final String COMMANDS_ADDED_BY_LEVEL_2 =
+      """
+      Acquire EnforceAccess Forget GrantAccess RaiseLevel Release Rested Restore Returns
+      RevokeAccess Witness
+      """;
 
-    List<String> replayed =
-        RecordedLog.rounds(recorded).stream().flatMap(r -> log.record(r).stream()).toList();
+  @ParameterizedTest(name = "level {0}")
+  @ValueSource(ints = {FeatureLevel.FIRST, FeatureLevel.SECOND})
+  void aRecordedLogReplaysToTheSameDigests(int level) throws IOException {
+    long rounds = 0;
+    for (Map.Entry<String, List<String>> cluster : clusters(level).entrySet()) {
+      List<String> recorded = cluster.getValue();
+      RecordedLog log = new RecordedLog();
 
-    if (Boolean.getBoolean("recorded.rewrite")) {
-      Files.write(Path.of("src/test/resources").resolve(FILE), replayed);
-    } else {
+      List<String> replayed =
+          RecordedLog.rounds(recorded).stream().flatMap(r -> log.record(r).stream()).toList();
+
       for (int i = 0; i < recorded.size(); i++) {
-        assertThat(replayed.get(i)).as("line %d of %s", i + 1, FILE).isEqualTo(recorded.get(i));
+        assertThat(replayed.get(i))
+            .as("%s + %d lines", cluster.getKey(), i)
+            .isEqualTo(recorded.get(i));
       }
-      assertThat(log.applied()).isGreaterThan(100);
+      rounds += log.applied();
     }
+    assertThat(rounds).isGreaterThan(100);
   }
 
-  @Test
-  void theRecordedLogHoldsEveryCommandTakenAndEveryRefusal() throws Exception {
-    ClusterState state = ClusterState.empty();
-    Set<String> taken = new TreeSet<>();
-    Set<Outcome.Code> refused = new TreeSet<>();
-    for (Round round : RecordedLog.rounds(Files.readAllLines(resource()))) {
-      List<Outcome> outcomes = state.apply(round).outcomes();
-      for (int i = 0; i < outcomes.size(); i++) {
-        if (outcomes.get(i) instanceof Outcome.Rejected rejected) {
-          refused.add(rejected.code());
-        } else {
-          taken.add(round.requests().get(i).command().getClass().getSimpleName());
+  @ParameterizedTest(name = "level {0}")
+  @ValueSource(ints = {FeatureLevel.FIRST, FeatureLevel.SECOND})
+  void aRecordedLogCoversEveryCommandOfItsLevelAndTheCommonRejections(int level)
+      throws IOException {
+    Set<String> accepted = new TreeSet<>();
+    Set<Outcome.Code> rejections = new TreeSet<>();
+    for (List<String> lines : clusters(level).values()) {
+      ClusterState state = ClusterState.empty();
+      for (Round round : RecordedLog.rounds(lines)) {
+        List<Outcome> outcomes = state.apply(round).outcomes();
+        for (int i = 0; i < outcomes.size(); i++) {
+          if (outcomes.get(i) instanceof Outcome.Rejected rejected) {
+            rejections.add(rejected.code());
+          } else {
+            accepted.add(round.requests().get(i).command().getClass().getSimpleName());
+          }
         }
       }
+      assertThat(state.cluster().featureLevel()).isEqualTo(level);
     }
 
-    assertThat(taken)
-        .isEqualTo(
-            SealedRecords.of(Command.class).stream()
-                .filter(type -> !SINCE_LEVEL_2.contains(type))
-                .map(Class::getSimpleName)
-                .collect(Collectors.toSet()));
-    assertThat(refused)
+    assertThat(accepted).containsExactlyInAnyOrderElementsOf(commandsOf(level));
+    assertThat(rejections)
         .containsExactly(
             Outcome.Code.INVALID,
             Outcome.Code.NOT_FOUND,
@@ -83,7 +91,26 @@ final class RecordedLogTest {
             Outcome.Code.CONFLICT);
   }
 
-  private static Path resource() throws URISyntaxException {
-    return Path.of(Objects.requireNonNull(RecordedLogTest.class.getResource("/" + FILE)).toURI());
+  private static List<String> commandsOf(int level) {
+    return Stream.of(COMMANDS_OF_LEVEL_1, COMMANDS_ADDED_BY_LEVEL_2)
+        .limit(level)
+        .flatMap(names -> Stream.of(names.strip().split("\\s+")))
+        .toList();
+  }
+
+  /** The lines of each cluster in the level's file, keyed by the position of the first one. */
+  private static Map<String, List<String>> clusters(int level) throws IOException {
+    Path file = DIRECTORY.resolve("level-" + level + ".log");
+    List<String> lines = Files.readAllLines(file);
+    Map<String, List<String>> clusters = new LinkedHashMap<>();
+    String position = file + ":1";
+    for (int i = 0; i < lines.size(); i++) {
+      if (lines.get(i).startsWith(CLUSTER)) {
+        position = lines.get(i) + " at " + file + ":" + (i + 2);
+      } else {
+        clusters.computeIfAbsent(position, key -> new ArrayList<>()).add(lines.get(i));
+      }
+    }
+    return clusters;
   }
 }
