@@ -31,7 +31,8 @@ import org.snakeyaml.engine.v2.schema.CoreSchema;
 
 /**
  * A YAML document whose every value knows its line and column. Makes no objects of it. What is
- * written and empty, as templates leave it, counts as left out.
+ * written and empty, as templates leave it, counts as left out, except in a {@linkplain #values
+ * list of values}.
  */
 public final class YamlFile {
   private static final int MAX_DEPTH = 100;
@@ -210,8 +211,8 @@ public final class YamlFile {
   /** As {@code ${VAR:-}} does where there is no such variable. */
   private boolean expandsToNothing(Node node) {
     return node instanceof ScalarNode scalar
-        && !scalar.getValue().isBlank()
-        && expansion.isBlank(scalar.getValue());
+        && !unquoted(scalar).isBlank()
+        && expansion.isBlank(unquoted(scalar));
   }
 
   private static String unknown(String prefix, String typed, Collection<String> known) {
@@ -240,10 +241,26 @@ public final class YamlFile {
     return List.of();
   }
 
-  /** A list's values; anything else is a mistake. */
+  /**
+   * The items of a list of mappings; anything but a list is a mistake. Empty items are skipped,
+   * like empty documents. Read a list of single values with {@link #values}.
+   */
   public List<Node> list(String path, Node node) {
-    if (node instanceof SequenceNode) {
-      return items(node);
+    return sequence(path, node).stream().filter(item -> !isNothing(item)).toList();
+  }
+
+  /**
+   * The items of a list of single values, with variables expanded; anything else is a mistake. No
+   * item is dropped, because that would shift the positions of the others: an empty item is the
+   * empty string, and {@code null} and {@code ~} are taken literally.
+   */
+  public List<Located> values(String path, Node node) {
+    return sequence(path, node).stream().flatMap(item -> text(path, item).stream()).toList();
+  }
+
+  private List<Node> sequence(String path, Node node) {
+    if (node instanceof SequenceNode list) {
+      return list.getValue();
     }
     if (!isNothing(node)) {
       mistakes.add(at(node), path + ": expected a list, such as [one, two]");
@@ -253,9 +270,11 @@ public final class YamlFile {
 
   /** A single value with its variables expanded; empty where nothing is left of it. */
   public Optional<Located> scalar(String path, Node node) {
-    if (isNothing(node)) {
-      return Optional.empty();
-    }
+    return isNothing(node) || expandsToNothing(node) ? Optional.empty() : text(path, node);
+  }
+
+  /** The expanded text of a scalar; empty only if a mistake was recorded. */
+  private Optional<Located> text(String path, Node node) {
     if (!(node instanceof ScalarNode scalar)) {
       mistakes.add(at(node), path + ": expected a single value");
       return Optional.empty();
@@ -267,7 +286,6 @@ public final class YamlFile {
     Located raw = new Located(unquoted(scalar), at(node));
     return mistakes
         .parse(path, raw, expansion::expand)
-        .filter(expanded -> !expanded.isBlank() || raw.value().isBlank())
         .map(expanded -> new Located(expanded, raw.origin()));
   }
 

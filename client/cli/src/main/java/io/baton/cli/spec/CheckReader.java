@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
-import org.snakeyaml.engine.v2.nodes.Node;
 
 /** Reads what members look at: {@code checks}, by name. */
 final class CheckReader {
@@ -79,8 +78,6 @@ final class CheckReader {
     }
     reader.stands(SpecKey.SPEC + path, entry.node());
     CommandCheck.Builder command = check.getCommandBuilder();
-    for (Node node : reader.yaml().list(path, entry.node())) {
-      reader.yaml().scalar(path, node).ifPresent(word -> command.addArgv(word.value()));
-    }
+    reader.yaml().values(path, entry.node()).forEach(word -> command.addArgv(word.value()));
   }
 }

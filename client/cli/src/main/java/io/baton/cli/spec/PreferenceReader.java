@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
-import org.snakeyaml.engine.v2.nodes.Node;
 
 /** Reads who is preferred: {@code zones}, {@code max-lag} and {@code members}. */
 final class PreferenceReader {
@@ -52,9 +51,7 @@ final class PreferenceReader {
       return;
     }
     reader.stands(FIELD + ZONES, entry.node());
-    for (Node node : reader.yaml().list(ZONES, entry.node())) {
-      reader.yaml().scalar(ZONES, node).map(Located::value).ifPresent(preference::addZones);
-    }
+    reader.yaml().values(ZONES, entry.node()).forEach(zone -> preference.addZones(zone.value()));
   }
 
   private void maxLag(YamlFile.@Nullable Entry entry) {
