@@ -20,7 +20,12 @@ public final class TimelessCoordinator implements AutoCloseable {
 
   /** Founds a cluster, and serves it on a free port of the loopback interface. */
   public TimelessCoordinator() throws IOException {
-    coordinator = new MemoryCoordinator(core, () -> nowNanos, FeatureLevel.FIRST, node -> node);
+    this(FeatureLevel.FIRST);
+  }
+
+  /** The same for a cluster at the given feature level. */
+  public TimelessCoordinator(int level) throws IOException {
+    coordinator = new MemoryCoordinator(core, () -> nowNanos, level, node -> node);
     channel = NettyChannelBuilder.forTarget(endpoint()).usePlaintext().build();
   }
 

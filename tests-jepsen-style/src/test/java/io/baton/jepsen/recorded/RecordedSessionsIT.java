@@ -2,6 +2,7 @@ package io.baton.jepsen.recorded;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.baton.coordinator.state.FeatureLevel;
 import io.baton.jepsen.inprocess.CommandLine;
 import io.baton.jepsen.inprocess.TimelessCoordinator;
 import java.io.IOException;
@@ -13,6 +14,8 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Agents of an older version, as they were recorded, against a coordinator of this one, whose clock
@@ -21,7 +24,7 @@ import org.junit.jupiter.api.Timeout;
  */
 @Timeout(600)
 final class RecordedSessionsIT {
-  private static final Path RECORDED = Path.of("../proto/src/recorded/sessions-1.txt");
+  private static final Path RECORDED = Path.of("../proto/src/recorded");
 
   private final Map<Integer, AgentReplay> streams = new HashMap<>();
   private final Renumbering numbers = new Renumbering();
@@ -29,9 +32,20 @@ final class RecordedSessionsIT {
   @Test
   void twoAgentsFromBeforeThereWerePoliciesAreServedAsTheyWere()
       throws IOException, InterruptedException {
-    try (TimelessCoordinator coordinator = new TimelessCoordinator()) {
+    replay("sessions-1.txt", FeatureLevel.FIRST);
+  }
+
+  @ParameterizedTest(name = "at feature level {0}")
+  @ValueSource(ints = {FeatureLevel.SECOND, FeatureLevel.LATEST})
+  void agentsOfTheSecondReleaseAreServedAsTheyWere(int level)
+      throws IOException, InterruptedException {
+    replay("sessions-2.txt", level);
+  }
+
+  private void replay(String file, int level) throws IOException, InterruptedException {
+    try (TimelessCoordinator coordinator = new TimelessCoordinator(level)) {
       List<CompletableFuture<CommandLine>> commands = new ArrayList<>();
-      for (RecordedSessions.Line line : RecordedSessions.read(RECORDED)) {
+      for (RecordedSessions.Line line : RecordedSessions.read(RECORDED.resolve(file))) {
         if (line instanceof RecordedSessions.FromAgent said) {
           stream(coordinator, said.stream()).say(said.message());
         } else if (line instanceof RecordedSessions.FromCoordinator told) {

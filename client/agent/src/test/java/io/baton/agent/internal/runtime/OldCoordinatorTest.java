@@ -16,12 +16,22 @@ import org.junit.jupiter.api.Timeout;
  */
 @Timeout(60)
 final class OldCoordinatorTest {
-  private static final Path RECORDED = Path.of("../../proto/src/recorded/sessions-1.txt");
+  private static final Path RECORDED = Path.of("../../proto/src/recorded");
 
   @Test
   void aCoordinatorFromBeforeThereWerePoliciesIsFollowed() throws Exception {
+    follow("sessions-1.txt", 6, 17);
+  }
+
+  @Test
+  void aCoordinatorOfTheSecondReleaseIsFollowed() throws Exception {
+    follow("sessions-2.txt", 1_798_291_775_724L, 1_798_291_775_736L);
+  }
+
+  /** Plays member a, which is active, is switched over, is active again, and closes. */
+  private static void follow(String file, long firstEpoch, long secondEpoch) throws Exception {
     RecordingListener listener = new RecordingListener();
-    try (RecordedCoordinator coordinator = new RecordedCoordinator(RECORDED, 1)) {
+    try (RecordedCoordinator coordinator = new RecordedCoordinator(RECORDED.resolve(file), 1)) {
       try (Agent agent =
           Agent.builder()
               .endpoints(coordinator.address())
@@ -35,8 +45,9 @@ final class OldCoordinatorTest {
             .untilAsserted(
                 () ->
                     assertThat(listener.calls())
-                        .containsExactly("active 6", "passive SWITCHOVER", "active 17"));
-        assertThat(agent.lease().orElseThrow().epoch()).isEqualTo(17);
+                        .containsExactly(
+                            "active " + firstEpoch, "passive SWITCHOVER", "active " + secondEpoch));
+        assertThat(agent.lease().orElseThrow().epoch()).isEqualTo(secondEpoch);
       }
       assertThat(listener.calls()).endsWith("passive CLOSING");
       assertThat(coordinator.isOver()).isTrue();

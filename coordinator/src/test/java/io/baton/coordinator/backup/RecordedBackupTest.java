@@ -1,0 +1,96 @@
+package io.baton.coordinator.backup;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.baton.coordinator.disk.DiskSpace;
+import io.baton.coordinator.state.ClusterCommand;
+import io.baton.coordinator.state.ClusterState;
+import io.baton.coordinator.state.FeatureLevel;
+import io.baton.coordinator.state.GroupSpec;
+import io.baton.coordinator.state.HistoryEvent;
+import io.baton.coordinator.state.Mode;
+import io.baton.coordinator.state.Outcome;
+import io.baton.coordinator.state.Request;
+import io.baton.coordinator.state.Round;
+import io.baton.coordinator.state.RoundId;
+import io.baton.coordinator.state.Setting;
+import io.baton.coordinator.storage.RocksStore;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.UUID;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * A backup written by {@code baton snapshot save} of release 0.2.0 must keep restoring. Its cluster
+ * had three groups, one of them paused, a drained host, and a member that held a lease and a lock.
+ */
+final class RecordedBackupTest {
+  private static final Path FILE = Path.of("src/test/resources/recorded/0.2.0.backup");
+  private static final long REVISION = 1_798_291_818_326L;
+
+  @Test
+  void theBackupIsReadCompletely() throws IOException {
+    Backup backup = BackupFile.read(Files.readAllBytes(FILE));
+
+    assertThat(backup.clusterName()).isEqualTo("prod");
+    assertThat(backup.state().revision()).isEqualTo(REVISION);
+    assertThat(backup.state().sessions()).hasSize(1);
+    assertThat(backup.state().locks().claims()).hasSize(1);
+    assertThat(backup.history())
+        .hasSize(28)
+        .extracting(HistoryEvent::type)
+        .endsWith(HistoryEvent.Type.GROUP_PAUSED, HistoryEvent.Type.HOST_DRAINED);
+    assertSettingsAreKept(backup.state());
+  }
+
+  @Test
+  void aRestoredClusterKeepsItsSettingsAndHistoryAndContinuesAtAHigherRevision(@TempDir Path data)
+      throws IOException {
+    Backup backup = BackupFile.read(Files.readAllBytes(FILE));
+
+    Restorer.restore(backup, data, "n1");
+
+    try (DiskSpace disk = DiskSpace.of(data, DiskSpace.Bounds.DEFAULT);
+        RocksStore store = new RocksStore(data.resolve("store"), disk, Restorer.THROWING)) {
+      ClusterState state = store.reload();
+      Request restore = Request.of(new ClusterCommand.Restore("restored", 0, List.of()));
+      Round first = new Round(new RoundId(new UUID(0, 1), 1), 1_000, List.of(), List.of(restore));
+
+      assertThat(state.apply(first).outcomes()).singleElement().isInstanceOf(Outcome.Applied.class);
+      assertThat(state.revision()).isGreaterThan(REVISION);
+      assertThat(state.sessions()).isEmpty();
+      assertThat(state.locks().claims()).isEmpty();
+      assertThat(store.lastingFrom("web", 0, 10))
+          .extracting(HistoryEvent::type)
+          .containsSubsequence(HistoryEvent.Type.GROUP_CREATED, HistoryEvent.Type.GROUP_PAUSED);
+      assertSettingsAreKept(state);
+    }
+  }
+
+  private static void assertSettingsAreKept(ClusterState state) {
+    assertThat(state.cluster().featureLevel()).isEqualTo(FeatureLevel.SECOND);
+    assertThat(state.groups()).containsOnlyKeys("g", "shards", "web");
+    assertThat(state.hostDrains()).containsOnlyKeys("h1");
+    assertThat(spec(state, "g").ttlMillis()).isEqualTo(10_000);
+
+    GroupSpec shards = spec(state, "shards");
+    assertThat(shards.mode()).isEqualTo(Mode.SHARDED);
+    assertThat(shards.slots()).isEqualTo(4);
+    assertThat(shards.setting(Setting.RETURN_GRACE)).isEqualTo(20_000);
+    assertThat(shards.setting(Setting.HISTORY)).isEqualTo(Duration.ofDays(90).toMillis());
+
+    GroupSpec web = spec(state, "web");
+    assertThat(web.preference().zones()).containsExactly("north", "south");
+    assertThat(web.checks()).hasSize(1);
+    assertThat(Objects.requireNonNull(state.group("web")).info().operating().pause()).isNotNull();
+  }
+
+  private static GroupSpec spec(ClusterState state, String group) {
+    return Objects.requireNonNull(state.group(group)).info().spec();
+  }
+}
