@@ -12,11 +12,6 @@
   <name>Baton: agent</name>
   <description>The library a service embeds; few dependencies.</description>
 
-  <properties>
-    <!-- The newest release; its API is recorded. -->
-    <released.version>0.1.0</released.version>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>io.baton</groupId>
@@ -119,13 +114,13 @@
           </execution>
         </executions>
       </plugin>
-      <!-- A service written against any release is compiled and run with this one. -->
+      <!-- Release 0.1.0 published only the agent. The parent POM configures the comparison and checks the newest release. -->
       <plugin>
         <groupId>com.github.siom79.japicmp</groupId>
         <artifactId>japicmp-maven-plugin</artifactId>
         <executions>
           <execution>
-            <id>offered-by-${released.version}</id>
+            <id>offered-by-0.1.0</id>
             <phase>verify</phase>
             <goals>
               <goal>cmp</goal>
@@ -133,39 +128,9 @@
             <configuration>
               <oldVersion>
                 <file>
-                  <path>${project.basedir}/../../proto/src/recorded/released/agent-${released.version}.jar</path>
+                  <path>${project.basedir}/../../proto/src/recorded/released/agent-0.1.0.jar</path>
                 </file>
               </oldVersion>
-              <newVersion>
-                <file>
-                  <path>${project.build.directory}/${project.build.finalName}.jar</path>
-                </file>
-              </newVersion>
-              <parameter>
-                <includes>
-                  <include>io.baton.agent</include>
-                  <include>io.baton.agent.health</include>
-                  <include>io.baton.agent.metrics</include>
-                  <include>io.baton.agent.watch</include>
-                  <include>io.baton.agent.runtime.AgentRuntime</include>
-                </includes>
-                <includeExclusively>true</includeExclusively>
-                <accessModifier>protected</accessModifier>
-                <ignoreMissingClasses>true</ignoreMissingClasses>
-                <onlyModified>true</onlyModified>
-                <breakBuildOnBinaryIncompatibleModifications>true</breakBuildOnBinaryIncompatibleModifications>
-                <breakBuildOnSourceIncompatibleModifications>true</breakBuildOnSourceIncompatibleModifications>
-                <overrideCompatibilityChangeParameters>
-                  <overrideCompatibilityChangeParameter>
-                    <compatibilityChange>METHOD_ABSTRACT_NOW_DEFAULT</compatibilityChange>
-                    <binaryCompatible>true</binaryCompatible>
-                    <sourceCompatible>true</sourceCompatible>
-                  </overrideCompatibilityChangeParameter>
-                </overrideCompatibilityChangeParameters>
-                <skipHtmlReport>true</skipHtmlReport>
-                <skipMarkdownReport>true</skipMarkdownReport>
-                <skipXmlReport>true</skipXmlReport>
-              </parameter>
             </configuration>
           </execution>
         </executions>

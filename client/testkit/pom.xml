@@ -14,6 +14,8 @@
 
   <properties>
     <maven.deploy.skip>false</maven.deploy.skip>
+    <!-- The jar before shading: the relocated libraries are not API. -->
+    <released.compared>${project.build.directory}/original-${project.build.finalName}.jar</released.compared>
   </properties>
 
   <dependencies>

@@ -27,7 +27,7 @@ class ReleasedConstantsTest {
 
   @Test
   void whatWasReleasedIsThereAndMeansTheSame() throws Exception {
-    for (String folder : List.of("", "health", "watch")) {
+    for (String folder : List.of("", "health", "lock", "watch")) {
       for (Class<?> type : publicTypes(CLASSES.resolve("io/baton/agent").resolve(folder))) {
         for (Field field : type.getFields()) {
           if (Modifier.isStatic(field.getModifiers()) && !field.isEnumConstant()) {

@@ -3,6 +3,7 @@ package io.baton.cli;
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
+import io.baton.proto.v1.AccessServiceGrpc;
 import io.baton.proto.v1.AdminServiceGrpc;
 import io.baton.proto.v1.WatchServiceGrpc;
 import io.grpc.MethodDescriptor;
@@ -31,6 +32,7 @@ final class EveryField implements AutoCloseable {
   EveryField() throws IOException {
     server =
         NettyServerBuilder.forAddress(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))
+            .addService(service(AccessServiceGrpc.getServiceDescriptor()))
             .addService(service(AdminServiceGrpc.getServiceDescriptor()))
             .addService(service(WatchServiceGrpc.getServiceDescriptor()))
             .build()

@@ -9,8 +9,10 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
-import org.junit.jupiter.api.Test;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * A program that reads what any release printed as JSON finds the same fields. Words such as
@@ -48,20 +50,25 @@ class ReleasedJsonTest {
           "watch --from-revision=1",
           "watch g --snapshot");
 
+  /** Verbs since release 0.2.0. */
+  private static final List<String> LATER_CALLS =
+      List.of("access list", "cluster raise-level", "locks");
+
   private final Set<String> offered = new TreeSet<>();
 
-  @Test
-  void whatWasReleasedIsThereAndMeansTheSame() throws IOException {
+  @ParameterizedTest(name = "-o {0}")
+  @CsvSource({"json, json.txt", "json=v2, json-v2.txt"})
+  void whatWasReleasedIsThereAndMeansTheSame(String format, String file) throws IOException {
     try (EveryField coordinator = new EveryField()) {
-      for (String call : CALLS) {
-        String line = call + " --timeout=1m -o json -e " + coordinator.address();
+      for (String call : Stream.concat(CALLS.stream(), LATER_CALLS.stream()).toList()) {
+        String line = call + " --timeout=1m -o " + format + " -e " + coordinator.address();
         CommandRun run = CommandRun.reading("group: g", line.split(" "));
         assertThat(run.out()).as(call + ": " + run.err()).isNotEmpty();
         new JsonStreamParser(run.out())
             .forEachRemaining(json -> fields("baton " + call + ": ", json));
       }
     }
-    Released.assertKept("json.txt", offered);
+    Released.assertKept(file, offered);
   }
 
   private void fields(String path, JsonElement json) {
@@ -69,6 +76,8 @@ class ReleasedJsonTest {
       json.getAsJsonObject().asMap().forEach((name, value) -> fields(path + "." + name, value));
     } else if (json.isJsonArray()) {
       json.getAsJsonArray().forEach(element -> fields(path + "[]", element));
+    } else if (json.isJsonNull()) {
+      offered.add(path + " may be null");
     } else {
       offered.add(path + " is " + type(json.getAsJsonPrimitive()));
     }
