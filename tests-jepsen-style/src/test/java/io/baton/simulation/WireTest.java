@@ -102,7 +102,10 @@ final class WireTest {
             List.of(new Outbound.SlotEpoch(6, 7)),
             8,
             9,
-            false),
+            false,
+            List.of(),
+            List.of(),
+            List.of()),
         new FromAgent.Report(
             "g",
             1,
@@ -156,7 +159,8 @@ final class WireTest {
                 new Inbound.Order(8, 9, null),
                 new Inbound.Order(10, 11, io.baton.agent.Cause.REVOKED)),
             io.baton.agent.Cause.SUPERSEDED,
-            List.of()));
+            List.of(),
+            false));
   }
 
   @ParameterizedTest

@@ -5,6 +5,7 @@ import io.baton.agent.health.CheckSettings;
 import io.baton.agent.internal.runtime.AgentSettings;
 import io.baton.agent.internal.runtime.GroupSettings;
 import io.baton.agent.internal.runtime.HealthSettings;
+import io.baton.agent.internal.runtime.HostName;
 import io.baton.agent.internal.runtime.Listeners;
 import io.baton.agent.internal.runtime.PeerSettings;
 import io.baton.agent.internal.runtime.RunningAgent;
@@ -14,6 +15,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,10 +27,10 @@ public final class AgentBuilder {
   private final List<GroupDraft> groups = new ArrayList<>();
   private @Nullable Path stateDirectory;
   private boolean proveDeath = true;
-  private String host = "";
+  private @Nullable String host;
   private String zone = "";
   private Duration margin = Duration.ZERO;
-  private Duration closeTimeout = Duration.ofSeconds(15);
+  private @Nullable Duration closeTimeout;
   private EmergencyHook emergencyHook = lease -> {};
   private boolean haltWhenStuck;
   private boolean comesBack;
@@ -153,6 +155,17 @@ public final class AgentBuilder {
   }
 
   /**
+   * Replaces how the commands that {@link #allowSpecCommands} allows are run, for example to run
+   * them in another environment. The default is {@link io.baton.agent.health.Checks#command}.
+   *
+   * @param runner given the command and its arguments, returns the check that runs it
+   */
+  public AgentBuilder specCommandRunner(Function<List<String>, Check> runner) {
+    group().commandRunner = runner;
+    return this;
+  }
+
+  /**
    * A loop of the service that calls {@link Agent#progress} each time it comes round: where it does
    * not for that long, the member is UNHEALTHY. One that hangs while the process answers is found
    * by this.
@@ -174,7 +187,10 @@ public final class AgentBuilder {
     return this;
   }
 
-  /** The machine it runs on; members of one host are drained together. By default not said. */
+  /**
+   * The machine it runs on; members of one host are drained together. The default is the machine's
+   * host name as {@code hostname} prints it, without a DNS lookup. An empty string reports no host.
+   */
   public AgentBuilder host(String name) {
     host = name;
     return this;
@@ -293,7 +309,12 @@ public final class AgentBuilder {
     return this;
   }
 
-  /** How long {@link Agent#close} may take; 15 s by default. */
+  /**
+   * How long {@link Agent#close} waits for guarded work and held locks, which it keeps renewing
+   * meanwhile. The default is the longest {@code demote-deadline} of the agent's groups plus 5 s,
+   * and at least 15 s. Work that is still running is interrupted 2 s before the timeout, or after
+   * four fifths of it if that is later.
+   */
   public AgentBuilder closeTimeout(Duration timeout) {
     closeTimeout = timeout;
     return this;
@@ -328,8 +349,9 @@ public final class AgentBuilder {
    */
   public Agent start() {
     List<GroupSettings> settings = new ArrayList<>();
+    String reportedHost = host == null ? HostName.ofThisMachine() : host;
     for (GroupDraft group : groups) {
-      settings.add(group.settings(host, zone, peerAddress));
+      settings.add(group.settings(reportedHost, zone, peerAddress));
     }
     if (settings.isEmpty()) {
       throw new IllegalArgumentException("group: at least one is needed");

@@ -1,5 +1,6 @@
 package io.baton.agent;
 
+import io.baton.agent.health.Check;
 import io.baton.agent.internal.protocol.Site;
 import io.baton.agent.internal.runtime.GroupSettings;
 import io.baton.agent.internal.runtime.HealthSettings;
@@ -9,6 +10,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** A group to belong to, as far as it was described. */
@@ -25,6 +27,7 @@ final class GroupDraft {
   final Map<String, Duration> movements = new LinkedHashMap<>();
   @Nullable Resync resync;
   boolean specCommands;
+  Function<List<String>, Check> commandRunner = HealthSettings.CHILD_PROCESS;
   boolean checksWhileActive;
 
   GroupDraft(String name) {
@@ -47,6 +50,6 @@ final class GroupDraft {
         metadata,
         new Site(host, zone, weight, peerAddress),
         readiness,
-        new HealthSettings(checks, movements, resync, specCommands, checksWhileActive));
+        new HealthSettings(checks, movements, resync, specCommands, checksWhileActive, commandRunner));
   }
 }

@@ -54,6 +54,7 @@ public interface Lease {
    * Whether the holder has been asked to finish its work under this lease: a planned handover is
    * waiting for it, or the service has resigned or is closing its agent. Long tasks can poll this
    * to finish early. It becomes false again if the handover is aborted before onPassive has begun.
+   * It is also true once the lease has ended, for whatever reason.
    */
   default boolean isReleaseRequested() {
     return false;

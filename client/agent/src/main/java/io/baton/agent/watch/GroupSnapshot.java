@@ -16,6 +16,9 @@ import java.util.TreeMap;
  * @param actives who is active, by slot; without those who were told to stop. A client that
  *     connects to one may find it passive by now: who is asked has to look itself
  * @param members who is present, by id
+ * @param releasing holders that are finishing their work for a planned handover, by slot. They are
+ *     not among {@code actives}: send them nothing new, but leave their connections open. They
+ *     return to {@code actives} if the handover is aborted
  */
 public record GroupSnapshot(
     String group,
@@ -23,10 +26,23 @@ public record GroupSnapshot(
     boolean exists,
     int slots,
     SortedMap<Integer, ActiveMember> actives,
-    SortedMap<String, GroupMember> members) {
+    SortedMap<String, GroupMember> members,
+    SortedMap<Integer, ActiveMember> releasing) {
   public GroupSnapshot {
     actives = Collections.unmodifiableSortedMap(new TreeMap<>(actives));
     members = Collections.unmodifiableSortedMap(new TreeMap<>(members));
+    releasing = Collections.unmodifiableSortedMap(new TreeMap<>(releasing));
+  }
+
+  /** A snapshot in which no lease is being released. */
+  public GroupSnapshot(
+      String group,
+      long revision,
+      boolean exists,
+      int slots,
+      SortedMap<Integer, ActiveMember> actives,
+      SortedMap<String, GroupMember> members) {
+    this(group, revision, exists, slots, actives, members, new TreeMap<>());
   }
 
   /** Before the first word. */

@@ -124,7 +124,8 @@ public final class FromWire {
             assignment.getAfterPromises()),
         assignment.getLeasesList().stream().map(FromWire::order).toList(),
         assignment.getMembershipEnded() ? cause(assignment.getEndedCause()) : null,
-        assignment.getChecksList().stream().map(FromWire::check).toList());
+        assignment.getChecksList().stream().map(FromWire::check).toList(),
+        assignment.getAcceptsReleasing());
   }
 
   private static GroupCheck check(Check check) {
@@ -175,7 +176,8 @@ public final class FromWire {
     return new Inbound.Order(
         order.getSlot(),
         order.getEpoch(),
-        order.getRevokedAtRevision() == 0 ? null : cause(order.getRevokeCause()));
+        order.getRevokedAtRevision() == 0 ? null : cause(order.getRevokeCause()),
+        order.getReleaseRequestedAtRevision() == 0 ? null : cause(order.getReleaseCause()));
   }
 
   private static Cause cause(io.baton.proto.v1.Cause cause) {

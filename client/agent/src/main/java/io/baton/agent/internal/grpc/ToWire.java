@@ -8,6 +8,7 @@ import io.baton.agent.internal.protocol.Outbound;
 import io.baton.proto.v1.Acquire;
 import io.baton.proto.v1.AgentMessage;
 import io.baton.proto.v1.CloseSession;
+import io.baton.proto.v1.ForcedStop;
 import io.baton.proto.v1.Join;
 import io.baton.proto.v1.KeepAlive;
 import io.baton.proto.v1.Lapse;
@@ -74,7 +75,8 @@ public final class ToWire implements Outbound.Handler<AgentMessage> {
                         .setPeerAddress(member.site().peerAddress()))
                 .setSharesOut(member.together())
                 .setStoppedEpoch(message.stoppedEpoch())
-                .setRunsChecks(true))
+                .setRunsChecks(true)
+                .setHandlesReleaseRequests(true))
         .build();
   }
 
@@ -96,10 +98,14 @@ public final class ToWire implements Outbound.Handler<AgentMessage> {
             .setReadinessDetail(detail(message.detail()))
             .setPeersRevision(message.peersRevision())
             .setStoppedEpoch(message.stoppedEpoch())
-            .setReturns(message.returns());
+            .setReturns(message.returns())
+            .setHandlesReleaseRequests(true);
     message.started().forEach(grant -> report.addStarted(grant(grant)));
     message.stopped().forEach(grant -> report.addStopped(grant(grant)));
     message.lapsed().forEach(lapse -> report.addLapsed(lapse(lapse)));
+    message.releasing().forEach(release -> report.addReleasing(lapse(release)));
+    message.demoting().forEach(grant -> report.addDemoting(grant(grant)));
+    message.forced().forEach(stop -> report.addForced(forced(stop)));
     return AgentMessage.newBuilder().setReport(report).build();
   }
 
@@ -144,6 +150,15 @@ public final class ToWire implements Outbound.Handler<AgentMessage> {
         .setEpoch(lapse.epoch())
         .setCause(cause(lapse.cause()))
         .setDetail(detail(lapse.detail()))
+        .setServiceFailed(lapse.cause() == Cause.FAILED)
+        .build();
+  }
+
+  private static ForcedStop forced(Outbound.ForcedStop stop) {
+    return ForcedStop.newBuilder()
+        .setSlot(stop.slot())
+        .setEpoch(stop.epoch())
+        .setDetail(detail(stop.detail()))
         .build();
   }
 

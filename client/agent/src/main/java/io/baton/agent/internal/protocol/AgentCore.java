@@ -20,6 +20,7 @@ import org.jspecify.annotations.Nullable;
  * short method here.
  */
 public final class AgentCore {
+  private static final int MOST_NAMED = 5;
 
   private final CoreContext core;
   private final Session session;
@@ -135,6 +136,13 @@ public final class AgentCore {
     evaluate();
   }
 
+  /** onPassive returned, and reports that it had to stop the service by force. */
+  public void stoppedByForce(Reading at, String group, int slot, long epoch, String reason) {
+    begin(at);
+    seat(group).stoppedByForce(slot, epoch, reason, at.nanos());
+    evaluate();
+  }
+
   /** The service says whether it can take a lease, and why not. */
   public void setReadiness(Reading at, String group, Readiness readiness, String detail) {
     begin(at);
@@ -164,6 +172,13 @@ public final class AgentCore {
   public void resign(Reading at, String group, long epoch, boolean failed, String detail) {
     begin(at);
     seat(group).resign(epoch, failed, detail, at.nanos());
+    evaluate();
+  }
+
+  /** The service has failed: ends what is held in a group at once, and reports a failure. */
+  public void fail(Reading at, String group, String reason) {
+    begin(at);
+    seat(group).fail(reason, at.nanos());
     evaluate();
   }
 
@@ -200,7 +215,7 @@ public final class AgentCore {
    * latest.
    */
   public void close(Reading at) {
-    closing.begin(at.nanos());
+    closing.begin(at.nanos(), longestDemoteNanos());
     try {
       begin(at);
     } finally {
@@ -208,9 +223,19 @@ public final class AgentCore {
     }
   }
 
+  private long longestDemoteNanos() {
+    long longest = 0;
+    for (Seat seat : seats.values()) {
+      for (Membership membership : seat.memberships()) {
+        longest = Math.max(longest, membership.demoteNanos());
+      }
+    }
+    return longest;
+  }
+
   private void closeSeats() {
     try {
-      forEachSeat(Seat::close);
+      forEachSeat((seat, at) -> seat.close(at, closing.interruptAt()));
     } finally {
       evaluate();
     }
@@ -229,6 +254,19 @@ public final class AgentCore {
       wake = Math.min(wake, seat.nextWake(now.nanos(), mayJoin));
     }
     return wake;
+  }
+
+  /** How long the close may take; only after {@link #close}. */
+  public long closeTimeoutNanos() {
+    return closing.timeout();
+  }
+
+  /** The leases and locks that are still in use, human-readable; empty if there are none. */
+  public String unfinished() {
+    List<String> all = new ArrayList<>();
+    seats.values().forEach(seat -> all.addAll(seat.unfinished()));
+    String first = String.join(", ", all.subList(0, Math.min(all.size(), MOST_NAMED)));
+    return all.size() > MOST_NAMED ? first + " and " + (all.size() - MOST_NAMED) + " more" : first;
   }
 
   /** Every tenure that has not left its set, in the order of groups and epochs. */
@@ -351,6 +389,9 @@ public final class AgentCore {
       speak(at);
       finish(at);
     }
+    if (closing.over()) {
+      forEachSeat(Seat::closed);
+    }
   }
 
   /** Something to do for a group, at that time. */
@@ -417,6 +458,9 @@ public final class AgentCore {
     boolean said = seats.values().stream().allMatch(seat -> seat.claims().isSaid());
     if (closing.endIfDue(at, quiet, session.id() != 0)) {
       link.shutDown();
+      if (!quiet) {
+        core.effects().gaveUp(unfinished());
+      }
       seats.values().forEach(seat -> seat.claims().closed());
       core.effects().closed();
     } else if (quiet && said && link.synced() && closing.takeGoodbye()) {

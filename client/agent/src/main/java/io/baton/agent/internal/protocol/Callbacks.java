@@ -3,14 +3,20 @@ package io.baton.agent.internal.protocol;
 import io.baton.agent.Cause;
 import io.baton.agent.internal.protocol.Tenure.Phase;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The calls of one group's listener: one at a time, in pairs, endings before beginnings. A call is
- * for one tenure, or for all that wait for the same call.
+ * for one tenure, or for all that wait for the same call. Tenures with a frozen deadline stop
+ * before those that are released gracefully, and never in the same call.
  */
 final class Callbacks {
+  /** The order of the tenures of a call, which may be thousands. */
+  private static final Comparator<Tenure> BY_EPOCH = Comparator.comparingLong(Tenure::epoch);
+
   private final Effects effects;
   private final boolean together;
   private List<Tenure> running = List.of();
@@ -27,8 +33,26 @@ final class Callbacks {
   }
 
   /** The running call was interrupted because a lease that ended waits for it. */
-  void interrupted() {
+  void interrupted(String reason) {
     interrupted = true;
+    if (which == Callback.ON_PASSIVE) {
+      running.forEach(tenure -> tenure.forced(reason));
+    }
+  }
+
+  /** Whether the running call is for that tenure. */
+  boolean isRunning(Tenure tenure) {
+    return Collections.binarySearch(running, tenure, BY_EPOCH) >= 0;
+  }
+
+  /** Whether onActive is running for that tenure. */
+  boolean isStarting(Tenure tenure) {
+    return which == Callback.ON_ACTIVE && isRunning(tenure);
+  }
+
+  /** Whether the running call is the onPassive of a graceful release, which may take long. */
+  boolean isReleasing() {
+    return which == Callback.ON_PASSIVE && !idle() && running.get(0).isReleaseRequested();
   }
 
   /** Whether that befell the call that is running, or the last one that was. */
@@ -59,7 +83,10 @@ final class Callbacks {
   }
 
   private boolean stopSomeOf(Membership from) {
-    List<Tenure> stopping = waiting(from, Phase.STOPPING);
+    List<Tenure> stopping = waiting(from, Phase.STOPPING, false);
+    if (stopping.isEmpty()) {
+      stopping = waiting(from, Phase.STOPPING, true);
+    }
     if (stopping.isEmpty()) {
       return false;
     }
@@ -74,7 +101,7 @@ final class Callbacks {
     if (now >= from.deadline()) {
       return;
     }
-    List<Tenure> starting = waiting(from, Phase.WAITING);
+    List<Tenure> starting = waiting(from, Phase.WAITING, false);
     if (starting.isEmpty()) {
       return;
     }
@@ -104,10 +131,10 @@ final class Callbacks {
   }
 
   /** The tenures that the next call of this kind is for. */
-  private List<Tenure> waiting(Membership from, Phase phase) {
+  private List<Tenure> waiting(Membership from, Phase phase, boolean renewed) {
     List<Tenure> waiting = new ArrayList<>();
     for (Tenure tenure : from.tenures()) {
-      if (tenure.phase() == phase) {
+      if (tenure.phase() == phase && tenure.isRenewed() == renewed) {
         waiting.add(tenure);
         if (!together) {
           break;

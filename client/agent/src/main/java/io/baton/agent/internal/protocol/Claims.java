@@ -252,6 +252,11 @@ final class Claims {
     return !heldByEnd.isEmpty();
   }
 
+  /** The names of the locks that the service has still to release. */
+  List<String> heldNames() {
+    return heldByEnd.stream().map(claim -> claim.terms().name()).toList();
+  }
+
   /** Whether the cluster has been told all that there is to tell. */
   boolean isSaid() {
     return unsent.isEmpty();

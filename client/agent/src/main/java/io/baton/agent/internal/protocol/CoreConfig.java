@@ -14,7 +14,7 @@ import java.util.Set;
  *     ms, TTL / 10)
  * @param haltWhenStuck whether the last step against a callback that overruns its lease is to halt
  *     the process
- * @param closeNanos how long a close may take
+ * @param closeNanos how long a close may take, or {@link #DEFAULT_CLOSE}
  * @param comesBack whether its process is usually started again after a close
  */
 public record CoreConfig(
@@ -27,6 +27,9 @@ public record CoreConfig(
     boolean comesBack) {
   /** The least margin: a thread's lateness under load reaches tens of milliseconds. */
   public static final long LEAST_MARGIN_NANOS = 50 * Times.MILLI;
+
+  /** A close timeout of max(15 s, the longest demote deadline + 5 s). */
+  public static final long DEFAULT_CLOSE = -1;
 
   /** Of an agent that goes for good when it is closed. */
   public CoreConfig(

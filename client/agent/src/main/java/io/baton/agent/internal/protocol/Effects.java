@@ -41,6 +41,20 @@ public interface Effects {
   /** Interrupts whatever callback of the tenure's group is running. */
   void interrupt(Tenure tenure);
 
+  /** Interrupts the tasks that run under the tenure, and no callback. */
+  default void interruptTasks(Tenure tenure) {}
+
+  /**
+   * Whether {@code runIfActive} tasks are running under a tenure that is being released. The return
+   * of the last one must be followed by an {@link AgentCore#tick}.
+   */
+  default boolean hasTasksInFlight(Tenure tenure) {
+    return false;
+  }
+
+  /** {@link Tenure#isReleaseRequested} changed, while the lease is still valid. */
+  default void admissionChanged(Tenure tenure) {}
+
   /**
    * Runs the user's emergency hook: a callback outlived its interrupt, and the lease is about to
    * move.
@@ -94,6 +108,13 @@ public interface Effects {
 
   /** One line for the log: a change of state and its cause. */
   void log(String line);
+
+  /**
+   * The close timeout has passed, and the agent stops renewing; {@link #closed} follows.
+   *
+   * @param unfinished the leases and locks that are still in use, human-readable
+   */
+  default void gaveUp(String unfinished) {}
 
   /** The agent has ended; no further stream is opened. */
   void closed();

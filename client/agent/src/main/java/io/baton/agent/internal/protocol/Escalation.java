@@ -13,6 +13,7 @@ final class Escalation {
   private static final int OVER = 3;
 
   private final long margin;
+  private final long halfway;
   private long demoteBy;
   private long nextAt;
   private int step = INTERRUPT;
@@ -24,6 +25,7 @@ final class Escalation {
    */
   Escalation(long frozenDeadline, long endedAt, long marginNanos, long demoteBy) {
     this.margin = marginNanos;
+    this.halfway = endedAt + (Math.max(frozenDeadline, endedAt) - endedAt) / 2;
     this.demoteBy = demoteBy;
     this.nextAt = Math.max(frozenDeadline, endedAt) + margin / 5 * 2;
   }
@@ -56,6 +58,11 @@ final class Escalation {
       }
       default -> throw new IllegalStateException("no step " + step);
     }
+  }
+
+  /** The middle between the end of the lease and its frozen deadline. */
+  long halfway() {
+    return halfway;
   }
 
   long nextWake() {

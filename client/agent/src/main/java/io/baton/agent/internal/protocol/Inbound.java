@@ -51,6 +51,7 @@ public sealed interface Inbound {
    * @param ended null while the membership lives; otherwise {@code orders} holds what has still to
    *     stop
    * @param checks what the group has its members look at
+   * @param acceptsReleasing whether the cluster understands graceful releases (feature level 3)
    */
   record Assignment(
       long session,
@@ -65,7 +66,8 @@ public sealed interface Inbound {
       Peers peers,
       List<Order> orders,
       @Nullable Cause ended,
-      List<GroupCheck> checks)
+      List<GroupCheck> checks,
+      boolean acceptsReleasing)
       implements Inbound {
     public Assignment {
       orders = List.copyOf(orders);
@@ -95,8 +97,14 @@ public sealed interface Inbound {
    * One lease.
    *
    * @param revoked null: hold it; otherwise stop, and say so
+   * @param release if not null, the holder is requested to finish its work and then to stop
    */
-  record Order(int slot, long epoch, @Nullable Cause revoked) {}
+  record Order(int slot, long epoch, @Nullable Cause revoked, @Nullable Cause release) {
+    /** An order without a release request. */
+    public Order(int slot, long epoch, @Nullable Cause revoked) {
+      this(slot, epoch, revoked, null);
+    }
+  }
 
   /** The renewal that was packed under {@code number} is applied. */
   record Ack(long session, long revision, long number, List<Coverage> covered) implements Inbound {

@@ -31,6 +31,7 @@ final class Membership {
   private long ttlMillis;
   private long keepaliveMillis;
   private boolean outlastsDeadline;
+  private boolean acceptsReleasing;
   private boolean unconfirmed;
   private boolean relying;
   private long deadline = Times.NEVER_YET;
@@ -70,6 +71,10 @@ final class Membership {
   /** For how long what is in doubt waits to be confirmed. */
   long margin() {
     return core.leaseLength().margin(ttlMillis);
+  }
+
+  long demoteNanos() {
+    return demoteNanos;
   }
 
   Collection<Tenure> tenures() {
@@ -133,7 +138,7 @@ final class Membership {
 
   private @Nullable Tenure whatPeersMayCarry() {
     for (Tenure tenure : tenures.values()) {
-      if (tenure.phase() == Phase.ACTIVE && agreement.mayRely() && !ended) {
+      if (tenure.wasActive() && tenure.isRenewed() && agreement.mayRely() && !ended) {
         return tenure;
       }
     }
@@ -178,7 +183,7 @@ final class Membership {
   private void acknowledgePeers() {
     long countedOn = Times.NEVER_YET;
     for (Tenure tenure : tenures.values()) {
-      if (tenure.counts() && tenure.until() > deadline) {
+      if (tenure.isRenewed() && tenure.until() > deadline) {
         countedOn = Math.max(countedOn, tenure.until());
       }
     }
@@ -200,7 +205,7 @@ final class Membership {
       return;
     }
     for (Tenure tenure : tenures.values()) {
-      if (tenure.counts()) {
+      if (tenure.isRenewed()) {
         expire(tenure, now);
       }
     }
@@ -233,9 +238,16 @@ final class Membership {
     keepaliveMillis = assignment.keepaliveMillis();
     outlastsDeadline = assignment.onCoordinatorLoss() == CoordinatorLoss.HOLD_IF_FENCED;
     unconfirmed &= outlastsDeadline;
-    tenures.values().forEach(tenure -> tenure.outlastsDeadline(outlastsDeadline));
+    LeaseTerms terms = terms();
+    tenures.values().forEach(tenure -> tenure.terms(terms));
+    reportDue |= assignment.acceptsReleasing() && !acceptsReleasing;
+    acceptsReleasing = assignment.acceptsReleasing();
     ended |= assignment.ended() != null;
     agreement.follow(assignment.peers());
+  }
+
+  private LeaseTerms terms() {
+    return new LeaseTerms(ttlMillis * Times.MILLI, demoteNanos, outlastsDeadline);
   }
 
   /** Rule 13: absent from a complete set, or the session is gone. Nobody is left to be told. */
@@ -272,11 +284,38 @@ final class Membership {
       if (tenure == null) {
         take(order, now, startFrom, closing);
       } else if (order.revoked() != null) {
-        end(tenure, order.revoked(), "", now);
+        revoke(tenure, order.revoked(), order.release() != null, now);
+      } else {
+        followRequest(tenure, order.release(), now);
       }
     }
     if (tenures.size() > present.orders().size()) {
       dropWhatLeft(present, now);
+    }
+  }
+
+  /** The revocation of a lease that is being released means that its time is up. */
+  private void revoke(Tenure tenure, Cause cause, boolean requested, long now) {
+    if (requested || tenure.isReleaseRequested()) {
+      tenure.interrupt("the lease was revoked before the work had stopped");
+    }
+    end(tenure, cause, "", now);
+  }
+
+  /** Begins or withdraws a requested release. A tenure that is stopping is never revived. */
+  private void followRequest(Tenure tenure, @Nullable Cause request, long now) {
+    LeaseRelease release = tenure.release();
+    if (release == null && request != null) {
+      release(tenure, LeaseRelease.requested(request, now), now);
+    }
+    if (release == null || release.byHolder()) {
+      return;
+    }
+    if (!tenure.counts()) {
+      reportDue |= tenure.withdrawn(request == null);
+    } else if (request == null) {
+      tenure.releaseFor(null);
+      core.effects().admissionChanged(tenure);
     }
   }
 
@@ -300,8 +339,8 @@ final class Membership {
 
   private void take(Order order, long now, long startFrom, boolean closing) {
     Tenure tenure =
-        new Tenure(group, order.slot(), order.epoch(), Math.max(now, startFrom) + promoteNanos);
-    tenure.outlastsDeadline(outlastsDeadline);
+        new Tenure(
+            group, order.slot(), order.epoch(), Math.max(now, startFrom) + promoteNanos, terms());
     tenures.put(order.epoch(), tenure);
     if (order.revoked() != null) {
       end(tenure, order.revoked(), "", now);
@@ -309,6 +348,8 @@ final class Membership {
       end(tenure, Cause.CLOSING, "", now);
     } else if (ended || burnt.isBurnt(order.slot(), order.epoch())) {
       end(tenure, Cause.LOST, "not startable any more", now);
+    } else if (order.release() != null) {
+      end(tenure, order.release(), "", now);
     }
   }
 
@@ -347,7 +388,40 @@ final class Membership {
   }
 
   /**
-   * Rules 14 and 16: invalid from here on, its deadline frozen; does nothing to what has ended
+   * Gives a lease up on the agent's own initiative: gracefully if the cluster supports that, and
+   * otherwise at once. Does nothing to what has ended before.
+   */
+  void giveUp(Tenure tenure, Cause cause, String detail, long now) {
+    LeaseRelease present = tenure.release();
+    if (!tenure.lives() || (present != null && present.byHolder())) {
+      return;
+    }
+    if (acceptsReleasing && tenure.counts()) {
+      reportDue = true;
+      delayReport(now);
+      release(tenure, LeaseRelease.byHolder(cause, detail, now), now);
+    } else {
+      end(tenure, cause, detail, now);
+    }
+  }
+
+  private void release(Tenure tenure, LeaseRelease release, long now) {
+    if (tenure.counts()) {
+      tenure.releaseFor(release);
+      core.effects().admissionChanged(tenure);
+    } else if (tenure.phase() == Phase.WAITING) {
+      end(tenure, release.cause(), release.detail(), now);
+    }
+  }
+
+  /** The second step of a release: the lease becomes invalid, and onPassive may begin. */
+  void stopGracefully(Tenure tenure) {
+    tenure.stopGracefully();
+    moved(tenure);
+  }
+
+  /**
+   * Rules 14 and 16: invalid from here on, its deadline frozen; does nothing to what was frozen
    * before.
    */
   void end(Tenure tenure, Cause cause, String detail, long now) {
@@ -355,17 +429,29 @@ final class Membership {
       burnt.burn(tenure.slot(), tenure.epoch());
       tenure.cancel(cause, detail);
       moved(tenure);
-    } else if (tenure.counts()) {
+    } else if (tenure.isRenewed()) {
+      boolean wasStopping = tenure.phase() == Phase.STOPPING;
       long demoteBy = now + demoteNanos;
       long frozen = frozenDeadline(tenure, cause, now, demoteBy);
+      long stopBy = cause == Cause.LOST || tenure.isInDoubt(now) ? Times.NEVER_YET : frozen;
       long margin =
           core.leaseLength().margin(tenure.until() > deadline ? Promises.MILLIS : ttlMillis);
-      tenure.end(cause, detail, new Escalation(frozen, now, margin, demoteBy));
-      moved(tenure);
-      boolean inGoodOrder = cause == Cause.CLOSING || cause == Cause.RESIGNED;
-      if (inGoodOrder && reportFrom <= now) {
-        reportFrom = now + TOGETHER;
+      tenure.end(cause, detail, new Escalation(frozen, now, margin, demoteBy), stopBy);
+      if (wasStopping) {
+        reportDue = true;
+        core.effects().log(tenure + ": the lease is no longer renewed (" + cause + ")");
+      } else {
+        moved(tenure);
       }
+      if (!tenure.isReleaseRequested() && (cause == Cause.CLOSING || cause == Cause.RESIGNED)) {
+        delayReport(now);
+      }
+    }
+  }
+
+  private void delayReport(long now) {
+    if (reportFrom <= now) {
+      reportFrom = now + TOGETHER;
     }
   }
 
@@ -406,7 +492,7 @@ final class Membership {
   void repeatEndings() {
     reportDue |= orders != null && orders.peers().afterPromises();
     for (Tenure tenure : tenures.values()) {
-      reportDue |= !tenure.lives();
+      reportDue |= !tenure.lives() || tenure.isReleaseRequested();
     }
   }
 
@@ -435,7 +521,10 @@ final class Membership {
               part.stopped,
               agreement.said(),
               stoppedEpoch,
-              returns));
+              returns,
+              part.releasing,
+              part.demoting,
+              acceptsReleasing ? part.forced : List.of()));
     }
     return reports;
   }

@@ -107,7 +107,7 @@ final class Memberships {
     Membership present = current;
     if (present != null) {
       for (Tenure tenure : present.tenures()) {
-        if (tenure.lives()) {
+        if (tenure.lives() || tenure.isRenewed()) {
           return true;
         }
       }

@@ -71,6 +71,9 @@ public sealed interface Outbound {
    * @param peersRevision the list of peers that it asks; 0: none
    * @param stoppedEpoch all that this process had up to that epoch has stopped; 0: not said
    * @param returns it is closing, and comes back
+   * @param releasing leases that the agent releases gracefully on its own initiative
+   * @param demoting leases that are still stopping for a request that was withdrawn
+   * @param forced the entries of {@code stopped} whose work did not finish by itself
    */
   record Report(
       String group,
@@ -82,12 +85,18 @@ public sealed interface Outbound {
       List<SlotEpoch> stopped,
       long peersRevision,
       long stoppedEpoch,
-      boolean returns)
+      boolean returns,
+      List<Lapse> releasing,
+      List<SlotEpoch> demoting,
+      List<ForcedStop> forced)
       implements Outbound {
     public Report {
       started = List.copyOf(started);
       lapsed = List.copyOf(lapsed);
       stopped = List.copyOf(stopped);
+      releasing = List.copyOf(releasing);
+      demoting = List.copyOf(demoting);
+      forced = List.copyOf(forced);
     }
 
     @Override
@@ -99,6 +108,9 @@ public sealed interface Outbound {
   /** One grant. */
   record SlotEpoch(int slot, long epoch) {}
 
+  /** A grant whose work was interrupted, or failed to stop cleanly. */
+  record ForcedStop(int slot, long epoch, String detail) {}
+
   /** A grant that the agent ended by itself. */
   record Lapse(int slot, long epoch, Cause cause, String detail) {
     private static final Set<Cause> CAUSES =
@@ -108,7 +120,8 @@ public sealed interface Outbound {
             Cause.PROMOTION_TIMEOUT,
             Cause.RESIGNED,
             Cause.CLOSING,
-            Cause.LOST);
+            Cause.LOST,
+            Cause.FAILED);
 
     /** Whether an agent ends grants by itself for this cause, and has to say so (rule 14). */
     static boolean hasCause(Cause cause) {

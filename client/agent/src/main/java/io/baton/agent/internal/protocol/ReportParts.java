@@ -1,6 +1,7 @@
 package io.baton.agent.internal.protocol;
 
 import io.baton.agent.Cause;
+import io.baton.agent.internal.protocol.Outbound.ForcedStop;
 import io.baton.agent.internal.protocol.Outbound.Lapse;
 import io.baton.agent.internal.protocol.Outbound.SlotEpoch;
 import io.baton.agent.internal.protocol.Tenure.Phase;
@@ -29,6 +30,9 @@ final class ReportParts {
     final List<SlotEpoch> started = new ArrayList<>();
     final List<Lapse> lapsed = new ArrayList<>();
     final List<SlotEpoch> stopped = new ArrayList<>();
+    final List<Lapse> releasing = new ArrayList<>();
+    final List<SlotEpoch> demoting = new ArrayList<>();
+    final List<ForcedStop> forced = new ArrayList<>();
     private int tenures;
     private int bytes;
   }
@@ -44,8 +48,12 @@ final class ReportParts {
   }
 
   private void add(Tenure tenure) {
-    String detail = shortened(tenure.detail());
-    int bytes = BYTES_A_TENURE + BYTES_A_CHAR * detail.length();
+    LeaseRelease release = tenure.release();
+    boolean releasing = release != null && release.byHolder() && tenure.lapse() == null;
+    String detail = shortened(release != null && releasing ? release.detail() : tenure.detail());
+    String forcedBy = tenure.phase() == Phase.STOPPED ? tenure.forcedBy() : null;
+    String forced = forcedBy == null ? "" : shortened(forcedBy);
+    int bytes = BYTES_A_TENURE + BYTES_A_CHAR * (detail.length() + forced.length());
     if (filling.tenures == MAX_TENURES || filling.bytes + bytes > MAX_BYTES) {
       done.add(filling);
       filling = new Part();
@@ -53,19 +61,28 @@ final class ReportParts {
     filling.tenures++;
     filling.bytes += bytes;
     say(tenure, detail, filling);
+    if (release != null && releasing) {
+      filling.releasing.add(new Lapse(tenure.slot(), tenure.epoch(), release.cause(), detail));
+    }
+    if (forcedBy != null) {
+      filling.forced.add(new ForcedStop(tenure.slot(), tenure.epoch(), forced));
+    }
   }
 
   private static void say(Tenure tenure, String detail, Part part) {
     SlotEpoch grant = new SlotEpoch(tenure.slot(), tenure.epoch());
-    Cause cause = tenure.cause();
+    Cause cause = tenure.lapse();
     if (tenure.phase() == Phase.ACTIVE) {
       part.started.add(grant);
     }
-    if (cause != null && Lapse.hasCause(cause)) {
+    if (cause != null) {
       part.lapsed.add(new Lapse(grant.slot(), grant.epoch(), cause, detail));
     }
     if (tenure.phase() == Phase.STOPPED) {
       part.stopped.add(grant);
+    }
+    if (tenure.isDemoting()) {
+      part.demoting.add(grant);
     }
   }
 

@@ -5,6 +5,7 @@ import io.baton.agent.Readiness;
 import io.baton.agent.internal.protocol.Inbound.Assignment;
 import io.baton.agent.internal.protocol.Inbound.Coverage;
 import io.baton.agent.internal.protocol.Tenure.Phase;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -16,10 +17,13 @@ import org.jspecify.annotations.Nullable;
  * clock say, and what is to be said then.
  */
 final class Seat {
+  private static final String OVERRAN = "the work was interrupted because it did not stop in time";
+
   private final MemberConfig config;
   private final CoreContext core;
   private final Joining joining;
   private final Callbacks callbacks;
+  private final Releases releases;
   private final BurntEpochs burnt = new BurntEpochs();
   private final Promises promises;
   private final Memberships memberships = new Memberships();
@@ -34,6 +38,7 @@ final class Seat {
     this.core = core;
     this.joining = new Joining(config, core);
     this.callbacks = new Callbacks(core.effects(), config.together());
+    this.releases = new Releases(core.effects(), callbacks);
     this.promises = new Promises(core.leaseLength());
     this.own = new OwnState(config.readiness());
     this.claims = new Claims(config.group());
@@ -258,12 +263,32 @@ final class Seat {
     } else {
       own.resigned(now);
     }
-    membership.end(tenure, Cause.RESIGNED, detail, now);
+    membership.giveUp(tenure, Cause.RESIGNED, detail, now);
+  }
+
+  /** The service has failed: ends what is active at once, as a failure. */
+  void fail(String reason, long now) {
+    for (Membership membership : memberships.all()) {
+      for (Tenure tenure : membership.tenures()) {
+        if (tenure.counts()) {
+          failed(tenure, "the service failed: " + reason, now);
+          membership.end(tenure, Cause.FAILED, reason, now);
+        }
+      }
+    }
   }
 
   void returned(int slot, long epoch, Callback which, @Nullable String error, long now) {
     for (Tenure tenure : callbacks.returned(slot, epoch, which)) {
       returned(tenure, which, error, now);
+    }
+  }
+
+  /** onPassive has stopped the service, but by force. */
+  void stoppedByForce(int slot, long epoch, String reason, long now) {
+    for (Tenure tenure : callbacks.returned(slot, epoch, Callback.ON_PASSIVE)) {
+      tenure.forcedByService(reason);
+      returned(tenure, Callback.ON_PASSIVE, null, now);
     }
   }
 
@@ -273,6 +298,12 @@ final class Seat {
       return;
     }
     if (which == Callback.ON_PASSIVE) {
+      if (error != null) {
+        tenure.forced("onPassive failed: " + error);
+      }
+      if (tenure.isReleaseRequested() && tenure.cause() == Cause.RESIGNED) {
+        own.resigned(now); // counted from the end of the stop, or the lease could come right back
+      }
       holder.stopped(tenure);
       if (error != null) {
         own.failedToStop(core.effects().failed(tenure, "onPassive failed: " + error));
@@ -306,12 +337,39 @@ final class Seat {
     own.failed(core.effects().failed(tenure, what), now, activeFor);
   }
 
-  void close(long now) {
+  /**
+   * Releases every lease, and takes no new grants or locks. Idempotent.
+   *
+   * @param interruptAt when work that has not stopped is interrupted
+   */
+  void close(long now, long interruptAt) {
     closing = true;
     claims.close();
+    releases.close(interruptAt);
     for (Membership membership : memberships.all()) {
-      membership.endAll(Cause.CLOSING, now);
+      for (Tenure tenure : membership.tenures()) {
+        membership.giveUp(tenure, Cause.CLOSING, "", now);
+      }
     }
+  }
+
+  /** The agent is closed and renews nothing any more: freezes the deadlines that are left. */
+  void closed(long now) {
+    memberships.all().forEach(membership -> membership.endAll(Cause.CLOSING, now));
+  }
+
+  /** The leases and locks that are still in use, human-readable. */
+  List<String> unfinished() {
+    List<String> all = new ArrayList<>();
+    for (Membership membership : memberships.all()) {
+      for (Tenure tenure : membership.tenures()) {
+        if (tenure.phase() != Phase.STOPPED) {
+          all.add("slot " + tenure.slot() + " of group " + config.group());
+        }
+      }
+    }
+    claims.heldNames().forEach(name -> all.add("lock " + name + " of group " + config.group()));
+    return all;
   }
 
   /** Whether no callback is running nor will be. */
@@ -331,6 +389,7 @@ final class Seat {
       membership.reconcile(now, promises.over(), closing, memberships.past());
       overdue(membership, now);
     }
+    releases.evaluate(memberships.all(), now);
     retire(now);
     claims.follow(memberships.current(), now);
     callbacks.next(memberships.past(), memberships.current(), now, promises.over());
@@ -346,20 +405,42 @@ final class Seat {
       Escalation escalation = tenure.escalation();
       if (escalation != null) {
         if (escalation.run(tenure, now, core.effects(), core.haltWhenStuck())) {
-          callbacks.interrupted();
+          interrupted(tenure);
         }
       } else if (isPromotion(tenure) && now >= tenure.promoteBy()) {
-        if (tenure.phase() == Phase.STARTING) {
-          core.effects().interrupt(tenure);
-        }
-        failed(tenure, "could not be started: onActive did not return in time", now);
-        membership.end(tenure, Cause.PROMOTION_TIMEOUT, "", now);
+        promotionTimedOut(membership, tenure, now);
       }
     }
   }
 
-  private static boolean isPromotion(Tenure tenure) {
-    return tenure.phase() == Phase.WAITING || tenure.phase() == Phase.STARTING;
+  private void interrupted(Tenure tenure) {
+    tenure.forced(OVERRAN);
+    callbacks.interrupted(OVERRAN);
+    if (!callbacks.isRunning(tenure)) {
+      core.effects().interruptTasks(tenure);
+    }
+  }
+
+  /** A grant that only waited for another lease's graceful stop is returned, and is no failure. */
+  private void promotionTimedOut(Membership membership, Tenure tenure, long now) {
+    if (tenure.phase() == Phase.WAITING && callbacks.isReleasing()) {
+      own.resigned(now);
+      membership.end(tenure, Cause.RESIGNED, "the member is still stopping another lease", now);
+      return;
+    }
+    if (tenure.hasBegun()) {
+      tenure.forced("onActive was interrupted at promote-deadline");
+      core.effects().interrupt(tenure);
+    }
+    failed(tenure, "could not be started: onActive did not return in time", now);
+    membership.end(tenure, Cause.PROMOTION_TIMEOUT, "", now);
+  }
+
+  /** A release does not lift the promote deadline of an onActive that is still running. */
+  private boolean isPromotion(Tenure tenure) {
+    return tenure.phase() == Phase.WAITING
+        || tenure.phase() == Phase.STARTING
+        || callbacks.isStarting(tenure);
   }
 
   /** A membership that ended becomes a past one, and the seat joins again. */
@@ -479,6 +560,7 @@ final class Seat {
       }
       for (Tenure tenure : membership.tenures()) {
         wake = Math.min(wake, nextWake(membership, tenure, now));
+        wake = Math.min(wake, releases.nextWake(tenure));
       }
     }
     return wake;
@@ -494,9 +576,11 @@ final class Seat {
           now < promises.over()
               ? Math.min(promises.over(), tenure.promoteBy())
               : tenure.promoteBy();
-      case STARTING -> Math.min(tenure.promoteBy(), membership.nextDeadline(tenure));
-      case ACTIVE -> membership.nextDeadline(tenure);
-      case STOPPING, STOPPED -> Times.NEVER;
+      case STARTING, ACTIVE, STOPPING ->
+          Math.min(
+              isPromotion(tenure) ? tenure.promoteBy() : Times.NEVER,
+              membership.nextDeadline(tenure));
+      case STOPPED -> Times.NEVER;
     };
   }
 }

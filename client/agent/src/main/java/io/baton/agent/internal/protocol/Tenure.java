@@ -1,6 +1,7 @@
 package io.baton.agent.internal.protocol;
 
 import io.baton.agent.Cause;
+import io.baton.agent.internal.protocol.Outbound.Lapse;
 import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.Map;
@@ -22,8 +23,12 @@ import org.jspecify.annotations.Nullable;
  * STOPPING   STOPPED    onPassive returned
  * </pre>
  *
- * {@link #isValidAt}, {@link #isHeldAt} and {@link #hasEnded} may be asked by any thread;
- * everything else belongs to the core and is guarded by its caller's lock.
+ * A graceful release keeps the tenure in its phase until the tasks in flight have returned, and
+ * keeps its deadline renewed while it is STOPPING. Every other end freezes the deadline.
+ *
+ * <p>Any thread may call the methods whose names end in {@code At}, and {@link #hasEnded}, {@link
+ * #isReleaseRequested} and {@link #demoteNanos}. Everything else belongs to the core and is guarded
+ * by its caller's lock.
  */
 public final class Tenure {
   /** Where a tenure is in its life. */
@@ -49,20 +54,30 @@ public final class Tenure {
   private final int slot;
   private final long epoch;
   private volatile long validUntil = Times.NEVER_YET;
-  private volatile boolean outlastsDeadline;
+  private volatile long stopBy = Times.NEVER_YET;
+  private volatile boolean renewed;
+  private volatile LeaseTerms terms;
+  private volatile @Nullable LeaseRelease release;
   private long askedUntil = Times.NEVER_YET;
   private Phase phase = Phase.WAITING;
   private @Nullable Cause cause;
+  private @Nullable Cause lapse;
   private String detail = "";
+  private @Nullable String forcedBy;
+  private boolean interruptDue;
+  private boolean withdrawn;
+  private boolean begun;
+  private boolean wasActive;
   private long promoteBy;
   private long activeSince;
   private @Nullable Escalation escalation;
 
-  Tenure(String group, int slot, long epoch, long promoteBy) {
+  Tenure(String group, int slot, long epoch, long promoteBy, LeaseTerms terms) {
     this.group = group;
     this.slot = slot;
     this.epoch = epoch;
     this.promoteBy = promoteBy;
+    this.terms = terms;
   }
 
   public String group() {
@@ -106,7 +121,7 @@ public final class Tenure {
    */
   public boolean isHeldAt(long agentNanos) {
     long until = validUntil;
-    return agentNanos < until || (outlastsDeadline && until != Times.NEVER_YET);
+    return agentNanos < until || (terms.outlastsDeadline() && until != Times.NEVER_YET);
   }
 
   /** Whether it is over for good, once it has begun. Any thread may ask. */
@@ -120,18 +135,74 @@ public final class Tenure {
     return agentNanos < until ? until - agentNanos : 0;
   }
 
-  /** When it ends by itself, unless it is raised; only while it counts. */
+  /** Nanoseconds for which its work may still run if the agent hears nothing more. */
+  public long remainingToStopAt(long agentNanos) {
+    long until = stopBy;
+    long left = agentNanos < until ? until - agentNanos : 0;
+    LeaseTerms present = terms;
+    return renewed && present.outlastsDeadline() ? Math.max(left, present.ttlNanos()) : left;
+  }
+
+  /** Whether it is being released gracefully, or was. It then admits no new work. */
+  public boolean isReleaseRequested() {
+    return release != null;
+  }
+
+  /** The group's current demote deadline. */
+  public long demoteNanos() {
+    return terms.demoteNanos();
+  }
+
+  /** Whether onActive was called for it. */
+  public boolean hasBegun() {
+    return begun;
+  }
+
+  /** Why its stop was not clean; null if it was, so far. */
+  public @Nullable String forcedBy() {
+    return forcedBy;
+  }
+
+  /** Whether renewals still extend its deadline: it counts, or it is stopping gracefully. */
+  public boolean isRenewed() {
+    return renewed;
+  }
+
+  /** When it ends by itself, unless it is raised; only while it is renewed. */
   long until() {
-    return Math.max(validUntil, askedUntil);
+    return Math.max(stopBy, askedUntil);
   }
 
   /** Whether it is not valid, and ends by itself unless somebody says soon that it is. */
   boolean isInDoubt(long now) {
-    return now >= validUntil && now < askedUntil;
+    return now >= stopBy && now < askedUntil;
   }
 
   String detail() {
     return detail;
+  }
+
+  /** Why the agent ended it without a graceful release; null if it did not. */
+  @Nullable Cause lapse() {
+    return lapse;
+  }
+
+  @Nullable LeaseRelease release() {
+    return release;
+  }
+
+  /** Whether it is still stopping for a release request that has been withdrawn. */
+  boolean isDemoting() {
+    return withdrawn && renewed;
+  }
+
+  boolean isInterruptDue() {
+    return interruptDue;
+  }
+
+  /** Whether it became ACTIVE, whatever its phase is now. */
+  boolean wasActive() {
+    return wasActive;
   }
 
   long promoteBy() {
@@ -158,43 +229,76 @@ public final class Tenure {
 
   void start(long deadline, long callBackBy) {
     move(Phase.STARTING);
+    begun = true;
+    renewed = true;
+    stopBy = deadline;
     validUntil = deadline;
     promoteBy = callBackBy;
   }
 
-  void outlastsDeadline(boolean does) {
-    outlastsDeadline = does;
+  void terms(LeaseTerms next) {
+    terms = next;
   }
 
   void raise(long deadline) {
-    if (counts() && deadline > validUntil) {
-      validUntil = deadline;
+    if (renewed && deadline > stopBy) {
+      stopBy = deadline;
       askedUntil = Times.NEVER_YET;
+      if (counts()) {
+        validUntil = deadline;
+      }
     }
   }
 
   /** Not valid from now on, before it is raised; it ends no later than it would have. */
   void doubt(long now, long patienceNanos) {
-    if (counts()) {
+    if (renewed) {
       askedUntil = Math.min(until(), now + patienceNanos);
-      validUntil = Math.min(validUntil, now);
     }
+    validUntil = Math.min(validUntil, now);
+    stopBy = Math.min(stopBy, now);
   }
 
   void started(long now) {
     move(Phase.ACTIVE);
+    wasActive = true;
     activeSince = now;
   }
 
-  /**
-   * Ends what was called: invalid from here on, with the deadline frozen in the escalation (rule
-   * 16).
-   */
-  void end(Cause why, String text, Escalation from) {
+  /** Begins a graceful release, or withdraws it if null. Only while the tenure counts. */
+  void releaseFor(@Nullable LeaseRelease next) {
+    release = next;
+  }
+
+  /** Records whether the request that it is stopping for is withdrawn; true if that is news. */
+  boolean withdrawn(boolean is) {
+    boolean news = is != withdrawn;
+    withdrawn = is;
+    return news;
+  }
+
+  /** Invalid from here on, but renewals still extend the time that its work has to stop. */
+  void stopGracefully() {
+    LeaseRelease why = Objects.requireNonNull(release);
     move(Phase.STOPPING);
     validUntil = Times.NEVER_YET;
+    cause = why.cause();
+  }
+
+  /**
+   * Ends what is renewed: invalid from here on, with the deadline frozen in the escalation (rule
+   * 16). A tenure that was already stopping gracefully keeps its cause.
+   */
+  void end(Cause why, String text, Escalation from, long frozenStopBy) {
+    if (phase != Phase.STOPPING) {
+      move(Phase.STOPPING);
+      cause = why;
+    }
+    validUntil = Times.NEVER_YET;
     askedUntil = Times.NEVER_YET;
-    cause = why;
+    renewed = false;
+    stopBy = frozenStopBy;
+    lapse = Lapse.hasCause(why) ? why : null;
     detail = text;
     escalation = from;
   }
@@ -203,11 +307,38 @@ public final class Tenure {
   void cancel(Cause why, String text) {
     move(Phase.STOPPED);
     cause = why;
+    lapse = Lapse.hasCause(why) ? why : null;
     detail = text;
+  }
+
+  /** Has its work interrupted, which makes the stop forced. Does nothing unless it is renewed. */
+  void interrupt(String reason) {
+    if (renewed) {
+      interruptDue = true;
+      forced(reason);
+    }
+  }
+
+  void interruptDelivered() {
+    interruptDue = false;
+  }
+
+  /** Marks the stop as forced. The first reason is kept. */
+  void forced(String reason) {
+    if (forcedBy == null) {
+      forcedBy = reason;
+    }
+  }
+
+  /** Marks the stop as forced, with the service's own reason, which says more than the agent's. */
+  void forcedByService(String reason) {
+    forcedBy = forcedBy == null ? reason : reason + " (" + forcedBy + ")";
   }
 
   void stopped() {
     move(Phase.STOPPED);
+    renewed = false;
+    stopBy = Times.NEVER_YET;
     escalation = null;
   }
 

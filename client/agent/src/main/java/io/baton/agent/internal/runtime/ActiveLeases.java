@@ -7,8 +7,8 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The leases of one group whose onActive has returned, and those who wait for one. Guarded by
- * itself.
+ * The leases of one group whose onActive has returned and that are not being released, and those
+ * who wait for one. Guarded by itself.
  */
 final class ActiveLeases {
   /** Until the core, which has to end or confirm a lease past its deadline, has come to it. */

@@ -80,7 +80,12 @@ final class AgentEngine {
       CallStarter calls = new CallStarter(runtime.callbacks(), runtime.spare());
       GroupSeat seat =
           new GroupSeat(
-              group, runtime.clock(), calls, afterwards::add, () -> healthOf(group.group()));
+              group,
+              runtime.clock(),
+              calls,
+              afterwards::add,
+              () -> healthOf(group.group()),
+              () -> returned(AgentCore::tick));
       seats.add(group.group(), seat);
       health.put(
           group.group(), new MemberHealth(group, runtime, new HealthListener(group.group())));
@@ -100,7 +105,7 @@ final class AgentEngine {
                 members,
                 settings.margin().toNanos(),
                 settings.haltWhenStuck(),
-                settings.closeTimeout().toNanos(),
+                settings.closeNanos(),
                 settings.comesBack()),
             new SplittableRandom(),
             outputs);
@@ -321,6 +326,16 @@ final class AgentEngine {
     return core.isQuiet();
   }
 
+  /** How long the close may take; only after {@link #close}. */
+  synchronized long closeTimeoutNanos() {
+    return core.closeTimeoutNanos();
+  }
+
+  /** The leases and locks that are still in use, human-readable; empty if there are none. */
+  synchronized String unfinished() {
+    return core.unfinished();
+  }
+
   MemberHealth healthOf(String group) {
     MemberHealth of = health.get(group);
     if (of == null) {
@@ -385,6 +400,12 @@ final class AgentEngine {
       AgentEngine.this.returned(
           (c, now) ->
               c.callbackReturned(now, tenure.group(), tenure.slot(), tenure.epoch(), which, error));
+    }
+
+    @Override
+    public void stoppedByForce(Tenure tenure, String reason) {
+      AgentEngine.this.returned(
+          (c, now) -> c.stoppedByForce(now, tenure.group(), tenure.slot(), tenure.epoch(), reason));
     }
 
     @Override

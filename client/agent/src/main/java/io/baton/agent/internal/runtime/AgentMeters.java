@@ -122,6 +122,9 @@ public final class AgentMeters implements MetricsPage.Source {
         "baton_agent_promotions_total",
         "Leases under which it has become active.",
         group.promotions::get);
+    String stops = "Completed stops. Forced: the work was interrupted, or onPassive threw.";
+    meters.counter("baton_agent_stops_total", stops, group.cleanStops::get, "kind", "clean");
+    meters.counter("baton_agent_stops_total", stops, group.forcedStops::get, "kind", "forced");
     group.demotions.forEach(
         (cause, count) ->
             meters.counter(

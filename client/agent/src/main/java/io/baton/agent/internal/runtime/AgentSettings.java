@@ -3,6 +3,7 @@ package io.baton.agent.internal.runtime;
 import io.baton.agent.AsyncShardListener;
 import io.baton.agent.EmergencyHook;
 import io.baton.agent.Readiness;
+import io.baton.agent.internal.protocol.CoreConfig;
 import io.baton.agent.internal.protocol.Site;
 import io.baton.tls.CoordinatorAddresses;
 import java.nio.file.Path;
@@ -17,6 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param stateDirectory null: none
  * @param proveDeath whether the state directory may prove that earlier processes are dead
  * @param margin zero: the default rule
+ * @param closeTimeout null: the default rule
  * @param comesBack whether its process is usually started again after a close
  * @param peers null: it answers no other members
  * @param http where it tells balancers what its members are; empty: nowhere
@@ -28,7 +30,7 @@ public record AgentSettings(
     @Nullable Path stateDirectory,
     boolean proveDeath,
     Duration margin,
-    Duration closeTimeout,
+    @Nullable Duration closeTimeout,
     boolean comesBack,
     EmergencyHook emergencyHook,
     boolean haltWhenStuck,
@@ -39,6 +41,11 @@ public record AgentSettings(
   public AgentSettings {
     endpoints = CoordinatorAddresses.ofBuilder(endpoints);
     groups = List.copyOf(groups);
+  }
+
+  /** The close timeout as the core takes it. */
+  long closeNanos() {
+    return closeTimeout == null ? CoreConfig.DEFAULT_CLOSE : Math.max(0, closeTimeout.toNanos());
   }
 
   /**
@@ -63,7 +70,7 @@ public record AgentSettings(
             Map.of(),
             new Site("", "", 1, ""),
             Readiness.READY,
-            new HealthSettings(List.of(), Map.of(), null, false, false));
+            HealthSettings.NONE);
     return new AgentSettings(
         List.of(endpoint),
         List.of(member),

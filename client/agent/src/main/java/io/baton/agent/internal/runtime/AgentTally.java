@@ -35,6 +35,8 @@ final class AgentTally {
   /** Of one group. Nothing here takes memory or throws. */
   static final class OfGroup {
     final AtomicLong promotions = new AtomicLong();
+    final AtomicLong cleanStops = new AtomicLong();
+    final AtomicLong forcedStops = new AtomicLong();
     final Map<Cause, AtomicLong> demotions = new EnumMap<>(Cause.class);
     private final Durations onActive = new Durations(CALLS_KEPT);
     private final Durations onPassive = new Durations(CALLS_KEPT);
@@ -55,6 +57,8 @@ final class AgentTally {
         promotions.incrementAndGet();
       } else if (tenure.phase() == Tenure.Phase.STOPPING && cause != null) {
         Objects.requireNonNull(demotions.get(cause)).incrementAndGet();
+      } else if (tenure.phase() == Tenure.Phase.STOPPED && tenure.hasBegun()) {
+        (tenure.forcedBy() == null ? cleanStops : forcedStops).incrementAndGet();
       }
     }
   }

@@ -2,6 +2,7 @@ package io.baton.agent.internal.runtime;
 
 import io.baton.agent.ActiveMember;
 import io.baton.agent.Cause;
+import io.baton.agent.ForcedStopException;
 import io.baton.agent.Lease;
 import io.baton.agent.LeaseTask;
 import io.baton.agent.health.Verdict;
@@ -13,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
@@ -32,6 +34,7 @@ final class GroupSeat {
   private final CallStarter calls;
   private final Consumer<Runnable> afterwards;
   private final Supplier<MemberHealth> health;
+  private final Runnable tasksReturned;
   private final ActiveLeases active = new ActiveLeases();
   private final TaskGate gate = new TaskGate();
   private final Map<Tenure, HeldLease> leases = new HashMap<>();
@@ -47,18 +50,21 @@ final class GroupSeat {
   /**
    * @param afterwards takes what is done when the agent's lock is free again
    * @param health asked when the first lease begins
+   * @param tasksReturned tells the core that the last task of a lease being released has returned
    */
   GroupSeat(
       GroupSettings settings,
       AgentClock clock,
       CallStarter calls,
       Consumer<Runnable> afterwards,
-      Supplier<MemberHealth> health) {
+      Supplier<MemberHealth> health,
+      Runnable tasksReturned) {
     this.settings = settings;
     this.clock = clock;
     this.calls = calls;
     this.afterwards = afterwards;
     this.health = health;
+    this.tasksReturned = tasksReturned;
     HealthSettings checked = settings.health();
     this.fitness =
         new Fitness(
@@ -109,7 +115,7 @@ final class GroupSeat {
     picture = new GroupPicture(slots, present);
   }
 
-  /** The lease of a slot that is held and valid now. Any thread may ask. */
+  /** The lease of a slot that is valid now and not being released. Any thread may ask. */
   Optional<HeldLease> holding(int slot) {
     return Optional.ofNullable(holding.get(slot)).filter(HeldLease::isActive);
   }
@@ -202,12 +208,26 @@ final class GroupSeat {
   }
 
   /**
-   * Runs a task on this thread if that lease, which may be none, is held; false if it is not. From
-   * here on onPassive waits for its end.
+   * Runs a task on this thread if that lease, which may be none, is held and not being released;
+   * otherwise returns false. From here on onPassive waits for its end.
    */
   <E extends Exception> boolean runUnder(@Nullable HeldLease lease, LeaseTask<E> task) throws E {
-    TaskGate.Task entered = lease == null ? null : gate.enter(lease, false);
-    if (lease == null || entered == null) {
+    if (lease == null) {
+      return false;
+    }
+    lease.taskBegins();
+    try {
+      return runInGate(lease, task);
+    } finally {
+      if (lease.taskEnded()) {
+        tasksReturned.run();
+      }
+    }
+  }
+
+  private <E extends Exception> boolean runInGate(HeldLease lease, LeaseTask<E> task) throws E {
+    TaskGate.Task entered = gate.enter(lease, false);
+    if (entered == null) {
       return false;
     }
     try {
@@ -248,7 +268,7 @@ final class GroupSeat {
     return called.isEmpty() && (present == null || present.isOver());
   }
 
-  /** Whether what it held has ended, and its onPassive has not returned. */
+  /** Whether what it held has ended or is being released, and its onPassive has not returned. */
   boolean isStopping() {
     return holding.isEmpty() && !called.isEmpty();
   }
@@ -262,6 +282,27 @@ final class GroupSeat {
     stuck = true;
   }
 
+  /** Interrupts the tenure's tasks once the lock is free; then runs {@code ifAny} if it had any. */
+  void interruptTasks(Tenure tenure, Runnable ifAny) {
+    HeldLease lease = lease(tenure);
+    afterwards.accept(
+        () -> {
+          if (gate.interruptAll(lease)) {
+            ifAny.run();
+          }
+        });
+  }
+
+  /** The reason if the latest call threw a {@link ForcedStopException}, otherwise null. */
+  @Nullable String forcedStop() {
+    CallbackRun last = calls.present();
+    Throwable thrown = last == null ? null : last.thrown();
+    if (thrown instanceof CompletionException) {
+      thrown = thrown.getCause();
+    }
+    return thrown instanceof ForcedStopException ? String.valueOf(thrown.getMessage()) : null;
+  }
+
   void interrupt() {
     CallbackRun present = calls.present();
     if (present != null) {
@@ -269,20 +310,39 @@ final class GroupSeat {
     }
   }
 
+  /** A release has begun or was withdrawn, and the lease is still valid. */
+  void admissionChanged(Tenure tenure) {
+    HeldLease lease = lease(tenure);
+    if (tenure.isReleaseRequested()) {
+      admitNoWork(lease);
+      return;
+    }
+    holding.put(tenure.slot(), lease);
+    if (tenure.phase() == Tenure.Phase.ACTIVE) {
+      active.add(lease);
+    }
+    afterwards.accept(() -> health.get().resumed(holding::isEmpty));
+  }
+
+  private void admitNoWork(HeldLease lease) {
+    holding.remove(lease.slot(), lease);
+    active.remove(lease);
+    afterwards.accept(() -> gate.ended(lease));
+    if (holding.isEmpty()) {
+      afterwards.accept(() -> health.get().ended(holding::isEmpty));
+    }
+  }
+
   void moved(Tenure tenure) {
     switch (tenure.phase()) {
       case WAITING -> {}
       case STARTING -> holding.put(tenure.slot(), lease(tenure));
-      case ACTIVE -> active.add(lease(tenure));
-      case STOPPING -> {
-        HeldLease lease = lease(tenure);
-        holding.remove(tenure.slot(), lease);
-        active.remove(lease);
-        afterwards.accept(() -> gate.ended(lease));
-        if (holding.isEmpty()) {
-          afterwards.accept(() -> health.get().ended());
+      case ACTIVE -> {
+        if (!tenure.isReleaseRequested()) {
+          active.add(lease(tenure));
         }
       }
+      case STOPPING -> admitNoWork(lease(tenure));
       case STOPPED -> {
         leases.remove(tenure);
         stuck = false;

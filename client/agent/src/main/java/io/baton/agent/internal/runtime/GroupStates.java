@@ -95,18 +95,22 @@ final class GroupStates {
 
   GroupSnapshot snapshot() {
     TreeMap<Integer, ActiveMember> active = new TreeMap<>();
+    TreeMap<Integer, ActiveMember> releasing = new TreeMap<>();
     for (ActiveSlot slot : actives.values()) {
       PresentMember holder = members.get(slot.getMember());
-      if (holder != null
-          && holder.getJoinRevision() == slot.getJoinRevision()
-          && !slot.getRevoked()) {
+      if (holder == null || holder.getJoinRevision() != slot.getJoinRevision()) {
+        continue;
+      }
+      if (!slot.getRevoked()) {
         active.put(slot.getSlot(), active(slot, holder));
+      } else if (slot.getReleasing()) {
+        releasing.put(slot.getSlot(), active(slot, holder));
       }
     }
     TreeMap<String, GroupMember> present = new TreeMap<>();
     members.forEach((id, member) -> present.put(id, member(member)));
     int slots = outline == null ? 0 : outline.getSlots();
-    return new GroupSnapshot(group, revision, outline != null, slots, active, present);
+    return new GroupSnapshot(group, revision, outline != null, slots, active, present, releasing);
   }
 
   private static ActiveMember active(ActiveSlot slot, PresentMember holder) {

@@ -1,5 +1,6 @@
 package io.baton.agent.internal.runtime;
 
+import io.baton.agent.health.Check;
 import io.baton.agent.health.CheckSettings;
 import io.baton.agent.health.Movement;
 import io.baton.agent.health.Verdict;
@@ -9,6 +10,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** All checks of one group's member at work, its own and those of the group's spec. Any thread. */
@@ -22,6 +24,7 @@ final class Health implements HealthChecks {
   private final List<CheckLoop> own = new ArrayList<>();
   private final SharedRuntime runtime;
   private final boolean commandsAllowed;
+  private final Function<List<String>, Check> commandRunner;
   private final Runnable told;
   private Map<GroupCheck, CheckLoop> ofSpec = Map.of();
   private boolean closed;
@@ -36,6 +39,7 @@ final class Health implements HealthChecks {
   Health(HealthSettings settings, SharedRuntime runtime, Runnable told) {
     this.runtime = runtime;
     this.commandsAllowed = settings.specCommands();
+    this.commandRunner = settings.commandRunner();
     this.told = told;
     for (HealthSettings.NamedCheck check : settings.checks()) {
       own.add(loop(check));
@@ -88,7 +92,7 @@ final class Health implements HealthChecks {
       } else if (present != null) {
         next.put(check, present);
       } else {
-        CheckLoop loop = loop(SpecChecks.of(check));
+        CheckLoop loop = loop(SpecChecks.of(check, commandRunner));
         next.put(check, loop);
         begun.add(loop);
       }

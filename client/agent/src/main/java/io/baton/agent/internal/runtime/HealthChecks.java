@@ -25,8 +25,19 @@ interface HealthChecks extends AutoCloseable {
     return CompletableFuture.completedStage(null);
   }
 
-  /** The service is about to be told to stop. */
-  default void ended() {}
+  /**
+   * The service is about to be told to stop, or admits no new work.
+   *
+   * @param idle whether that is still so; calls may overtake each other
+   */
+  default void ended(BooleanSupplier idle) {}
+
+  /**
+   * A release was withdrawn, and the service admits work again.
+   *
+   * @param idle whether it has stopped doing so since
+   */
+  default void resumed(BooleanSupplier idle) {}
 
   /** What all of them say together, now; never blocks. */
   Verdict verdict();

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Checks of something that runs only while the member is active. So do they, and they count from
- * when all have passed; a passive member is well. Guarded by itself.
+ * when all have passed; a member that is passive or stopping is well. Guarded by itself.
  */
 final class HealthWhileActive implements HealthChecks {
   private static final CompletionStage<?> DONE = CompletableFuture.completedStage(null);
@@ -66,24 +66,51 @@ final class HealthWhileActive implements HealthChecks {
 
   @Override
   public CompletionStage<?> begun(BooleanSupplier over) {
+    Duty last;
     Duty next;
     synchronized (this) {
       if (closed || over.getAsBoolean()) {
         return DONE;
       }
-      next = new Duty();
-      next.health.ofSpec(ofSpec); // here, or a newer one could come first
-      duty = next;
+      last = duty;
+      next = newDuty();
+    }
+    if (last != null) {
+      last.health.close();
     }
     next.begin();
     return next.passed;
   }
 
+  /** The service was running all along, so its checks start afresh and count at once. */
+  @Override
+  public void resumed(BooleanSupplier idle) {
+    Duty next;
+    synchronized (this) {
+      if (closed || duty != null || idle.getAsBoolean()) {
+        return;
+      }
+      next = newDuty();
+    }
+    boolean unused = next.passed.complete(null);
+    next.begin();
+  }
+
+  private synchronized Duty newDuty() {
+    Duty next = new Duty();
+    next.health.ofSpec(ofSpec); // under the lock, or a newer one could come first
+    duty = next;
+    return next;
+  }
+
   /** Whoever waits for them need not any more. */
   @Override
-  public void ended() {
+  public void ended(BooleanSupplier idle) {
     Duty last;
     synchronized (this) {
+      if (!idle.getAsBoolean()) {
+        return;
+      }
       last = duty;
       duty = null;
     }
@@ -121,6 +148,6 @@ final class HealthWhileActive implements HealthChecks {
     synchronized (this) {
       closed = true;
     }
-    ended();
+    ended(() -> true);
   }
 }

@@ -4,11 +4,13 @@ import io.baton.agent.Lease;
 import io.baton.agent.NotActiveException;
 import io.baton.agent.internal.protocol.Tenure;
 import java.time.Duration;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /** What the service sees of a tenure. */
 final class HeldLease implements Lease {
   private final Tenure tenure;
   private final AgentClock clock;
+  private final AtomicInteger tasksInFlight = new AtomicInteger();
 
   HeldLease(Tenure tenure, AgentClock clock) {
     this.tenure = tenure;
@@ -64,6 +66,38 @@ final class HeldLease implements Lease {
   @Override
   public Duration remaining() {
     return Duration.ofNanos(tenure.remainingAt(clock.nanos()));
+  }
+
+  @Override
+  public boolean isReleaseRequested() {
+    return tenure.isReleaseRequested() || tenure.hasEnded();
+  }
+
+  @Override
+  public Duration remainingToStop() {
+    return Duration.ofNanos(tenure.remainingToStopAt(clock.nanos()));
+  }
+
+  @Override
+  public Duration demoteDeadline() {
+    return Duration.ofNanos(tenure.demoteNanos());
+  }
+
+  /**
+   * Counts a task before it looks at {@link #isReleaseRequested}. The core sets that flag before it
+   * reads the count, so at least one of the two sees the other, and the core needs no lock.
+   */
+  void taskBegins() {
+    tasksInFlight.incrementAndGet();
+  }
+
+  /** Returns true if a release may have been waiting for this task alone. */
+  boolean taskEnded() {
+    return tasksInFlight.decrementAndGet() == 0 && tenure.isReleaseRequested();
+  }
+
+  boolean hasTasksInFlight() {
+    return tasksInFlight.get() > 0;
   }
 
   @Override

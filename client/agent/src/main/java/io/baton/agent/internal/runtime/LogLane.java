@@ -1,6 +1,7 @@
 package io.baton.agent.internal.runtime;
 
 import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
@@ -97,6 +98,19 @@ final class LogLane implements AutoCloseable {
 
   long dropped() {
     return dropped.get();
+  }
+
+  /** Waits a moment for the lines that are queued now. */
+  void flush() {
+    CountDownLatch written = new CountDownLatch(1);
+    if (!lane.isShutdown()) {
+      write(written::countDown);
+      try {
+        boolean unused = written.await(LAST_LINES_MILLIS, TimeUnit.MILLISECONDS);
+      } catch (InterruptedException e) {
+        Thread.currentThread().interrupt();
+      }
+    }
   }
 
   /** Waits a moment for the last lines. */

@@ -50,9 +50,14 @@ final class MemberHealth implements AutoCloseable {
     return health.begun(over);
   }
 
-  /** The service is about to be told to stop. */
-  void ended() {
-    health.ended();
+  /** As {@link HealthChecks#ended}. */
+  void ended(BooleanSupplier idle) {
+    health.ended(idle);
+  }
+
+  /** As {@link HealthChecks#resumed}. */
+  void resumed(BooleanSupplier idle) {
+    health.resumed(idle);
   }
 
   /** What a check threw where that is its reason; null: nothing, or it is nobody's reason. */

@@ -32,6 +32,8 @@ final class Outputs implements Effects {
   interface Inputs extends SessionStream.Receiver {
     void returned(Tenure tenure, Callback which, @Nullable String error);
 
+    void stoppedByForce(Tenure tenure, String reason);
+
     void renewed(long tookNanos);
 
     void joined(String group);
@@ -59,6 +61,7 @@ final class Outputs implements Effects {
   private final CountDownLatch closed = new CountDownLatch(1);
   private @Nullable SessionStream stream;
   private String streamAddress = "";
+  private volatile boolean gaveUp;
 
   Outputs(Inputs inputs, GroupSeats seats, SharedRuntime runtime, EmergencyHook emergencyHook) {
     this.inputs = inputs;
@@ -162,7 +165,12 @@ final class Outputs implements Effects {
     long due = clock.nanos();
     return error -> {
       long took = clock.nanos() - due;
-      inputs.returned(first, which, error);
+      String forced = which == Callback.ON_PASSIVE ? seat(first).forcedStop() : null;
+      if (forced == null) {
+        inputs.returned(first, which, error);
+      } else {
+        inputs.stoppedByForce(first, forced);
+      }
       calls.record(took);
     };
   }
@@ -171,6 +179,27 @@ final class Outputs implements Effects {
   public void interrupt(Tenure tenure) {
     seat(tenure).interrupt();
     log.warn(tenure + ": a callback takes too long and was interrupted");
+  }
+
+  @Override
+  public void interruptTasks(Tenure tenure) {
+    String line = tenure + ": a task did not finish in time and was interrupted";
+    seat(tenure).interruptTasks(tenure, () -> log.warn(line));
+  }
+
+  @Override
+  public boolean hasTasksInFlight(Tenure tenure) {
+    return seat(tenure).lease(tenure).hasTasksInFlight();
+  }
+
+  @Override
+  public void admissionChanged(Tenure tenure) {
+    seat(tenure).admissionChanged(tenure);
+    log.info(
+        tenure
+            + (tenure.isReleaseRequested()
+                ? ": releasing the lease; no new work is admitted"
+                : ": the release request was withdrawn; resuming work"));
   }
 
   @Override
@@ -199,7 +228,11 @@ final class Outputs implements Effects {
   public void moved(Tenure tenure) {
     seat(tenure).moved(tenure);
     tally.of(tenure.group()).moved(tenure);
-    log.info(tenure.toString());
+    if (tenure.phase() == Tenure.Phase.STOPPED && tenure.forcedBy() != null) {
+      log.warn(tenure + ": forced stop: " + tenure.forcedBy());
+    } else {
+      log.info(tenure.toString());
+    }
   }
 
   private GroupSeat seat(Tenure tenure) {
@@ -266,6 +299,22 @@ final class Outputs implements Effects {
   @Override
   public void log(String line) {
     log.info(line);
+  }
+
+  @Override
+  public void gaveUp(String unfinished) {
+    gaveUp = true;
+    log.error(
+        "close() timed out while these were still in use: "
+            + unfinished
+            + ". They are not released and no longer renewed, so another member can take them"
+            + " once the TTL has run out, even if the work is still running. Raise the close"
+            + " timeout if the work needs more time");
+  }
+
+  /** Whether the close timeout passed while leases or locks were still in use. */
+  boolean hasGivenUp() {
+    return gaveUp;
   }
 
   @Override

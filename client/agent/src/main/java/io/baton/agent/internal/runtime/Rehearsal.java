@@ -92,7 +92,8 @@ final class Rehearsal implements AgentClock, RoleListener {
         Inbound.Peers.NONE,
         List.of(new Inbound.Order(0, 1, null)),
         null,
-        List.of());
+        List.of(),
+        true);
   }
 
   // ------------------------------------------------------------------ the service's part

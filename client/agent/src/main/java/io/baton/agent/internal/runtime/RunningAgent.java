@@ -60,8 +60,7 @@ public final class RunningAgent implements Agent {
       AgentSettings settings, SharedRuntime runtime, @Nullable StateDirectory directory) {
     AgentEngine engine = new AgentEngine(settings, runtime, directory);
     boolean ownsRuntime = settings.runtime() == null;
-    Shutdown shutdown =
-        new Shutdown(engine, runtime, ownsRuntime, directory, settings.closeTimeout());
+    Shutdown shutdown = new Shutdown(engine, runtime, ownsRuntime, directory);
     try {
       runtime.add(shutdown);
       if (settings.shutdownHook()) {
@@ -152,6 +151,11 @@ public final class RunningAgent implements Agent {
   @Override
   public void resign(String group, String why) {
     engine.drive((c, now) -> c.resign(now, group, false, why));
+  }
+
+  @Override
+  public void fail(String group, String reason) {
+    engine.drive((c, now) -> c.fail(now, group, reason));
   }
 
   @Override

@@ -1,6 +1,5 @@
 package io.baton.agent.internal.runtime;
 
-import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -10,12 +9,12 @@ import org.jspecify.annotations.Nullable;
  */
 final class Shutdown {
   private static final long LOOK_MILLIS = 50;
+  private static final long ANNOUNCE_AFTER_NANOS = TimeUnit.SECONDS.toNanos(1);
 
   private final AgentEngine engine;
   private final SharedRuntime runtime;
   private final boolean ownsRuntime;
   private final @Nullable StateDirectory directory;
-  private final Duration closeTimeout;
   private @Nullable Thread shutdownHook;
   private int closers;
   private boolean released;
@@ -27,13 +26,11 @@ final class Shutdown {
       AgentEngine engine,
       SharedRuntime runtime,
       boolean ownsRuntime,
-      @Nullable StateDirectory directory,
-      Duration closeTimeout) {
+      @Nullable StateDirectory directory) {
     this.engine = engine;
     this.runtime = runtime;
     this.ownsRuntime = ownsRuntime;
     this.directory = directory;
-    this.closeTimeout = closeTimeout;
     engine.afterInput(this::releaseUnattended);
   }
 
@@ -59,6 +56,9 @@ final class Shutdown {
     if (wait) {
       awaitClosed();
       release(1);
+      if (engine.outputs().hasGivenUp()) {
+        runtime.log().flush(); // the process may exit as soon as close() returns
+      }
     }
   }
 
@@ -67,13 +67,20 @@ final class Shutdown {
    * given back first.
    */
   private void awaitClosed() {
-    long end = System.nanoTime() + closeTimeout.toNanos() + TimeUnit.SECONDS.toNanos(1);
+    long begun = System.nanoTime();
+    long timeout = engine.closeTimeoutNanos();
+    long end = begun + timeout + TimeUnit.SECONDS.toNanos(1);
+    boolean announced = false;
     boolean interrupted = false;
     boolean inVain = false;
     while (!engine.outputs().isClosed()) {
       if (System.nanoTime() - end >= 0) {
         runtime.log().warn("the agent did not close in time");
         break;
+      }
+      if (!announced && System.nanoTime() - begun >= ANNOUNCE_AFTER_NANOS) {
+        announced = true;
+        announceWait(timeout);
       }
       boolean seenBefore = inVain;
       inVain = onlyExitsAreLeft();
@@ -90,6 +97,14 @@ final class Shutdown {
     }
     if (interrupted) {
       Thread.currentThread().interrupt();
+    }
+  }
+
+  private void announceWait(long timeoutNanos) {
+    String unfinished = engine.unfinished();
+    if (!unfinished.isEmpty()) {
+      long seconds = TimeUnit.NANOSECONDS.toSeconds(timeoutNanos);
+      runtime.log().info("close() is waiting up to " + seconds + " s for " + unfinished);
     }
   }
 
@@ -142,11 +157,16 @@ final class Shutdown {
       released = quiet;
     }
     if (!quiet) {
-      runtime.log().error("closed while a callback is running; its lease runs out by itself");
+      if (!engine.outputs().hasGivenUp()) {
+        runtime.log().error("closed while a callback is running; its lease runs out by itself");
+      }
       return;
     }
     free(engine::stop);
     if (directory != null) {
+      if (engine.outputs().hasGivenUp()) {
+        free(directory::forgetAll); // work under a lock may still run, so nothing is proven dead
+      }
       free(directory::close);
     }
     free(() -> runtime.remove(this));

@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,14 +38,14 @@ final class SpecChecks {
   }
 
   /** Made at its first look, by the thread that runs it: what can't be made has failed. */
-  static HealthSettings.NamedCheck of(GroupCheck check) {
+  static HealthSettings.NamedCheck of(GroupCheck check, Function<List<String>, Check> commands) {
     AtomicReference<@Nullable Check> made = new AtomicReference<>();
     return new HealthSettings.NamedCheck(
         nameOf(check),
         () -> {
           Check present = made.get();
           if (present == null) {
-            present = make(check.kind(), check.target(), check.minFreeBytes());
+            present = make(check, commands);
             made.set(present);
           }
           present.run();
@@ -56,17 +57,18 @@ final class SpecChecks {
             Math.max(1, check.fall())));
   }
 
-  private static Check make(GroupCheck.Kind kind, List<String> target, long minFreeBytes) {
+  private static Check make(GroupCheck check, Function<List<String>, Check> commands) {
+    List<String> target = check.target();
     String first = target.get(0);
-    return switch (kind) {
+    return switch (check.kind()) {
       case HTTP -> Checks.http(URI.create(first));
       case TCP -> {
         Endpoint address = Endpoint.parse(first);
         yield Checks.tcp(address.host(), address.port());
       }
       case GRPC -> Checks.grpc(first, target.get(1));
-      case DISK -> Checks.diskSpace(Path.of(first), minFreeBytes);
-      case COMMAND -> Checks.command(target.toArray(String[]::new));
+      case DISK -> Checks.diskSpace(Path.of(first), check.minFreeBytes());
+      case COMMAND -> commands.apply(target);
       case UNKNOWN -> throw new IllegalArgumentException("unknown kind of check");
     };
   }

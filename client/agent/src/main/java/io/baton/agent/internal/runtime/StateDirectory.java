@@ -59,8 +59,7 @@ final class StateDirectory implements AutoCloseable {
     this.lock = lock;
     this.identity = identity;
     if (!proveDeath) {
-      file.setLength(0);
-      file.getFD().sync();
+      erase();
     }
     this.predecessors = identity.isEmpty() ? List.of() : listed(content(), identity);
     add();
@@ -183,6 +182,20 @@ final class StateDirectory implements AutoCloseable {
     } catch (IOException e) {
       throw new UncheckedIOException("state directory " + directory + " can't be written", e);
     }
+  }
+
+  /** Lists no incarnation, so that no later start proves this one dead. Blocks for a disk write. */
+  synchronized void forgetAll() {
+    try {
+      erase();
+    } catch (IOException e) {
+      throw new UncheckedIOException("state directory " + directory + " can't be written", e);
+    }
+  }
+
+  private void erase() throws IOException {
+    file.setLength(0);
+    file.getFD().sync();
   }
 
   /** Gives up the lock: the activity this incarnation stood for is over. */

@@ -47,13 +47,13 @@ final class TaskGate {
   }
 
   /**
-   * Begins a task on this thread; null if the lease is not held now.
+   * Begins a task on this thread; null if the lease is not held now, or is being released.
    *
    * @param endless whether it returns only when it is interrupted, so that the end of its lease has
    *     to do that at once
    */
   synchronized @Nullable Task enter(Lease held, boolean endless) {
-    if (!held.isHeld()) {
+    if (!held.isHeld() || held.isReleaseRequested()) {
       return null;
     }
     Task task = new Task(held, endless);
@@ -95,9 +95,15 @@ final class TaskGate {
     return tasks.stream().anyMatch(task -> Exits.isIn(task.worker));
   }
 
-  /** A lease has ended: interrupts its endless task. Doesn't wait. */
+  /** A lease has ended or is being released: interrupts its endless task, once. Doesn't wait. */
   synchronized void ended(Lease lease) {
     interruptTasks(lease, true);
+  }
+
+  /** Interrupts every task that runs under the lease; false if there is none. Doesn't wait. */
+  synchronized boolean interruptAll(Lease lease) {
+    interruptTasks(lease, false);
+    return hasTask(lease);
   }
 
   /**
@@ -127,7 +133,7 @@ final class TaskGate {
   private void interruptTasks(Lease lease, boolean onlyEndless) {
     for (int i = 0; i < tasks.size(); i++) {
       Task task = tasks.get(i);
-      if (task.lease == lease && (task.endless || !onlyEndless)) {
+      if (task.lease == lease && (!onlyEndless || (task.endless && !task.interrupted))) {
         task.interrupted = true;
         task.worker.interrupt();
       }

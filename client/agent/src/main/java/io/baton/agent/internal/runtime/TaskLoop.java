@@ -27,15 +27,18 @@ final class TaskLoop {
     try {
       HeldLease lease = seat.active().awaitAfter(0);
       while (lease != null) {
-        boolean begun = runUnder(lease, task);
-        lease = seat.active().awaitAfter(begun ? lease.epoch() : lease.epoch() - 1);
+        boolean done = runUnder(lease, task);
+        lease = seat.active().awaitAfter(done ? lease.epoch() : lease.epoch() - 1);
       }
     } finally {
       seat.gate().disclaim();
     }
   }
 
-  /** False if it did not begin: a lease that is past its deadline may be confirmed yet. */
+  /**
+   * Returns false if the task may have to run again under the same lease: one that is past its
+   * deadline may be confirmed yet, and a release request may be withdrawn.
+   */
   private boolean runUnder(HeldLease lease, ActiveTask task) throws InterruptedException {
     TaskGate.Task entered = seat.gate().enter(lease, true);
     if (entered == null) {
@@ -53,7 +56,7 @@ final class TaskLoop {
     } else if (thrown != null && isFailure(thrown)) {
       log.warn(lease + ": the task failed after the lease had ended", thrown);
     }
-    return true;
+    return !lost;
   }
 
   /** Whoever is interrupted, or finds that he is not active any more, ends as he should. */

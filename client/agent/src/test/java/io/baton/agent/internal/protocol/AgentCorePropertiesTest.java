@@ -269,7 +269,8 @@ class AgentCorePropertiesTest {
           Inbound.Peers.NONE,
           List.copyOf(orders),
           null,
-          List.of());
+          List.of(),
+          false);
     }
 
     private void tell() {

@@ -7,9 +7,11 @@ import io.baton.agent.internal.protocol.Inbound.Assignment;
 import io.baton.agent.internal.protocol.Inbound.Coverage;
 import io.baton.agent.internal.protocol.Inbound.Order;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -25,6 +27,7 @@ final class CoreScript implements Effects {
   static final String GROUP = "g";
   static final long SESSION = 7;
   static final long JOIN_REVISION = 20;
+  private static final long CLOSE_NANOS = 10_000_000_000L;
 
   final AgentCore core;
   final List<String> lines = new ArrayList<>();
@@ -43,6 +46,12 @@ final class CoreScript implements Effects {
   private long millis = 1_000;
   private int suspensions;
   private int doubts;
+
+  /** Whether the cluster is at feature level 3. */
+  boolean acceptsReleasing;
+
+  /** The epochs under which {@code runIfActive} tasks are running. */
+  final Set<Long> tasks = new HashSet<>();
 
   /** No thread can be started. */
   boolean exhausted;
@@ -64,12 +73,21 @@ final class CoreScript implements Effects {
   }
 
   private CoreScript(boolean haltWhenStuck, boolean together) {
-    this(haltWhenStuck, List.of(member(GROUP, together)));
+    this(haltWhenStuck, List.of(member(GROUP, together)), CLOSE_NANOS);
   }
 
   /** Of an agent that belongs to these groups. */
   static CoreScript of(String... groups) {
-    return new CoreScript(false, Stream.of(groups).map(group -> member(group, false)).toList());
+    return new CoreScript(
+        false, Stream.of(groups).map(group -> member(group, false)).toList(), CLOSE_NANOS);
+  }
+
+  /** An agent that halts when stuck and has the default close timeout, at feature level 3. */
+  static CoreScript releasing(boolean together) {
+    CoreScript script =
+        new CoreScript(true, List.of(member(GROUP, together)), CoreConfig.DEFAULT_CLOSE);
+    script.acceptsReleasing = true;
+    return script;
   }
 
   private static MemberConfig member(String group, boolean together) {
@@ -87,10 +105,10 @@ final class CoreScript implements Effects {
         false);
   }
 
-  private CoreScript(boolean haltWhenStuck, List<MemberConfig> members) {
+  private CoreScript(boolean haltWhenStuck, List<MemberConfig> members, long closeNanos) {
     CoreConfig config =
         new CoreConfig(
-            "agent", List.of("n1:1", "n2:1", "n3:1"), members, 0, haltWhenStuck, 10_000_000_000L);
+            "agent", List.of("n1:1", "n2:1", "n3:1"), members, 0, haltWhenStuck, closeNanos);
     core = new AgentCore(config, new SplittableRandom(1), this);
   }
 
@@ -213,7 +231,8 @@ final class CoreScript implements Effects {
         peers,
         List.of(orders),
         null,
-        checks);
+        checks,
+        acceptsReleasing);
   }
 
   Assignment ended(Cause cause, Order... orders) {
@@ -230,7 +249,8 @@ final class CoreScript implements Effects {
         peers,
         List.of(orders),
         cause,
-        List.of());
+        List.of(),
+        acceptsReleasing);
   }
 
   static Order hold(int slot, long epoch) {
@@ -247,6 +267,26 @@ final class CoreScript implements Effects {
 
   static Order stop(long epoch) {
     return new Order(0, epoch, Cause.SWITCHOVER);
+  }
+
+  static Order requested(int slot, long epoch) {
+    return new Order(slot, epoch, null, Cause.SWITCHOVER);
+  }
+
+  static Order requested(long epoch) {
+    return requested(0, epoch);
+  }
+
+  static Order forced(long epoch) {
+    return new Order(0, epoch, Cause.SWITCHOVER, Cause.SWITCHOVER);
+  }
+
+  /** Lets time pass while every keepalive is acknowledged. */
+  void passRenewed(long length) {
+    for (long left = length; left > 0; left -= 500) {
+      pass(Math.min(left, 500));
+      ackLatest();
+    }
   }
 
   /** Granted, and onActive has returned. */
@@ -376,6 +416,23 @@ final class CoreScript implements Effects {
   @Override
   public void interrupt(Tenure tenure) {
     lines.add("interrupt " + tenure.epoch());
+  }
+
+  @Override
+  public void interruptTasks(Tenure tenure) {
+    if (tasks.contains(tenure.epoch())) {
+      lines.add("interrupt tasks " + tenure.epoch());
+    }
+  }
+
+  @Override
+  public boolean hasTasksInFlight(Tenure tenure) {
+    return tasks.contains(tenure.epoch());
+  }
+
+  @Override
+  public void gaveUp(String unfinished) {
+    lines.add("gave up on " + unfinished);
   }
 
   @Override

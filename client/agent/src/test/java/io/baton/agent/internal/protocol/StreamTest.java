@@ -79,7 +79,8 @@ class StreamTest {
             Inbound.Peers.NONE,
             List.of(hold(30)),
             null,
-            List.of()));
+            List.of(),
+            false));
     assertThat(script.core.tenures()).isEmpty();
   }
 
@@ -474,7 +475,8 @@ class StreamTest {
             Inbound.Peers.NONE,
             List.of(stop(30)),
             null,
-            List.of()));
+            List.of(),
+            false));
     assertThat(script.sent(Outbound.Report.class)).allMatch(report -> report.stopped().isEmpty());
     script.onPassiveReturns(30);
     assertThat(script.lastReport().stopped()).containsExactly(new Outbound.SlotEpoch(0, 30));
