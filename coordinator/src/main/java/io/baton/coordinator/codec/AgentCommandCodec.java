@@ -2,8 +2,10 @@ package io.baton.coordinator.codec;
 
 import io.baton.coordinator.state.AgentCommand;
 import io.baton.coordinator.state.Command;
+import io.baton.coordinator.state.Stop;
 import io.baton.disk.v1.AcknowledgePeersCommand;
 import io.baton.disk.v1.CloseSessionCommand;
+import io.baton.disk.v1.EnableReleaseRequestsCommand;
 import io.baton.disk.v1.JoinCommand;
 import io.baton.disk.v1.LapsedCommand;
 import io.baton.disk.v1.LeaveCommand;
@@ -45,7 +47,8 @@ record AgentCommandCodec(LogRequest.Builder request)
             .setSite(Types.encode(command.site()))
             .setSharesOut(command.sharesOut())
             .setRunsChecks(command.runsChecks())
-            .setStoppedEpoch(command.stoppedEpoch()));
+            .setStoppedEpoch(command.stoppedEpoch())
+            .setHandlesReleaseRequests(command.handlesReleaseRequests()));
   }
 
   @Override
@@ -101,12 +104,35 @@ record AgentCommandCodec(LogRequest.Builder request)
 
   @Override
   public LogRequest.Builder stopped(AgentCommand.Stopped command) {
-    return request.setStopped(
+    StoppedCommand.Builder stopped =
         StoppedCommand.newBuilder()
             .setSession(command.session())
             .setGroup(command.group())
             .setSlot(command.slot())
-            .setEpoch(command.epoch()));
+            .setEpoch(command.epoch());
+    Stop stop = command.stop();
+    return request.setStopped(stop == null ? stopped : stopped.setStop(Types.encode(stop)));
+  }
+
+  @Override
+  public LogRequest.Builder enableReleaseRequests(AgentCommand.EnableReleaseRequests command) {
+    return request.setEnableReleaseRequests(
+        EnableReleaseRequestsCommand.newBuilder()
+            .setSession(command.session())
+            .setGroup(command.group())
+            .setJoinRevision(command.joinRevision()));
+  }
+
+  @Override
+  public LogRequest.Builder releasing(AgentCommand.Releasing command) {
+    return request.setReleasing(
+        LapsedCommand.newBuilder()
+            .setSession(command.session())
+            .setGroup(command.group())
+            .setSlot(command.slot())
+            .setEpoch(command.epoch())
+            .setCause(Types.CAUSE.encode(command.cause()))
+            .setDetail(command.detail()));
   }
 
   @Override
@@ -149,7 +175,24 @@ record AgentCommandCodec(LogRequest.Builder request)
       case LAPSED -> lapsed(request.getLapsed());
       case STOPPED -> {
         var c = request.getStopped();
-        yield new AgentCommand.Stopped(c.getSession(), c.getGroup(), c.getSlot(), c.getEpoch());
+        Stop stop = c.hasStop() ? Types.decode(c.getStop()) : null;
+        yield new AgentCommand.Stopped(
+            c.getSession(), c.getGroup(), c.getSlot(), c.getEpoch(), stop);
+      }
+      case ENABLE_RELEASE_REQUESTS -> {
+        var c = request.getEnableReleaseRequests();
+        yield new AgentCommand.EnableReleaseRequests(
+            c.getSession(), c.getGroup(), c.getJoinRevision());
+      }
+      case RELEASING -> {
+        var c = request.getReleasing();
+        yield new AgentCommand.Releasing(
+            c.getSession(),
+            c.getGroup(),
+            c.getSlot(),
+            c.getEpoch(),
+            Types.CAUSE.decode(c.getCause()),
+            c.getDetail());
       }
       case ACKNOWLEDGE_PEERS -> {
         var c = request.getAcknowledgePeers();
@@ -174,7 +217,8 @@ record AgentCommandCodec(LogRequest.Builder request)
         c.getSharesOut(),
         c.getRunsChecks(),
         Types.READINESS.decode(c.getReadiness()),
-        c.getStoppedEpoch());
+        c.getStoppedEpoch(),
+        c.getHandlesReleaseRequests());
   }
 
   private static Command lapsed(LapsedCommand c) throws CorruptDataException {

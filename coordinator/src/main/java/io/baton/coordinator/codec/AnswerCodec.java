@@ -45,6 +45,9 @@ final class AnswerCodec {
               .setTo(begun.to())
               .setEpoch(begun.epoch()));
     }
+    if (result instanceof Outcome.HandoversChanged changed) {
+      return image.setHandoversChanged(changed.count());
+    }
     throw new IllegalArgumentException("no image of " + result);
   }
 
@@ -69,6 +72,7 @@ final class AnswerCodec {
         yield new Outcome.HandoverBegun(
             begun.getRevokedRevision(), begun.getFrom(), begun.getTo(), begun.getEpoch());
       }
+      case HANDOVERS_CHANGED -> new Outcome.HandoversChanged(image.getHandoversChanged());
       case RESULT_NOT_SET -> throw new CorruptDataException("an answer without a result");
     };
   }

@@ -8,6 +8,7 @@ import io.baton.disk.v1.ExpireSessionCommand;
 import io.baton.disk.v1.ForceFreeCommand;
 import io.baton.disk.v1.ForgetCommand;
 import io.baton.disk.v1.LogRequest;
+import io.baton.disk.v1.ReleaseOverdueCommand;
 import io.baton.disk.v1.SettleCommand;
 import io.baton.disk.v1.SuspectSelfCommand;
 import io.baton.disk.v1.TakeoverCommand;
@@ -103,6 +104,16 @@ record DutyCommandCodec(LogRequest.Builder request)
             .setPageRevision(command.pageRevision()));
   }
 
+  @Override
+  public LogRequest.Builder releaseOverdue(DutyCommand.ReleaseOverdue command) {
+    return request.setReleaseOverdue(
+        ReleaseOverdueCommand.newBuilder()
+            .setGroup(command.group())
+            .setSlot(command.slot())
+            .setWaitRevision(command.waitRevision())
+            .setSpecRevision(command.specRevision()));
+  }
+
   /** The command, or null: it is of another family. */
   static @Nullable Command decode(LogRequest request) throws CorruptDataException {
     return switch (request.getCommandCase()) {
@@ -154,6 +165,11 @@ record DutyCommandCodec(LogRequest.Builder request)
       case FORGET ->
           new DutyCommand.Forget(
               request.getForget().getGroup(), request.getForget().getPageRevision());
+      case RELEASE_OVERDUE -> {
+        var c = request.getReleaseOverdue();
+        yield new DutyCommand.ReleaseOverdue(
+            c.getGroup(), c.getSlot(), c.getWaitRevision(), c.getSpecRevision());
+      }
       default -> null;
     };
   }

@@ -12,9 +12,7 @@ import io.baton.coordinator.state.Drain;
 import io.baton.coordinator.state.Entity;
 import io.baton.coordinator.state.FeatureLevel;
 import io.baton.coordinator.state.GroupInfo;
-import io.baton.coordinator.state.HandoverRecord;
 import io.baton.coordinator.state.HostDrain;
-import io.baton.coordinator.state.Lease;
 import io.baton.coordinator.state.LockEpoch;
 import io.baton.coordinator.state.Member;
 import io.baton.coordinator.state.OperatingState;
@@ -33,7 +31,6 @@ import io.baton.disk.v1.HostDrainImage;
 import io.baton.disk.v1.MemberImage;
 import io.baton.disk.v1.Noted;
 import io.baton.disk.v1.SessionImage;
-import io.baton.disk.v1.SlotImage;
 import io.baton.disk.v1.WaitImage;
 import java.util.ArrayList;
 import java.util.List;
@@ -59,7 +56,7 @@ public final class ImageCodec {
       case CLUSTER -> encode((ClusterInfo) entity, image);
       case COORDINATOR -> image.setCoordinator(Types.encode((Coordinator) entity));
       case GROUP -> image.setGroup(encode((GroupInfo) entity));
-      case SLOT -> image.setSlot(encode((Slot) entity));
+      case SLOT -> image.setSlot(SlotCodec.encode((Slot) entity));
       case MEMBER -> image.setMember(encode((Member) entity));
       case SESSION -> image.setSession(encode((SessionInfo) entity));
       case ANSWER -> image.setAnswer(AnswerCodec.encode((StoredAnswer) entity));
@@ -91,7 +88,7 @@ public final class ImageCodec {
       case LEVELED_CLUSTER -> decode(image.getLeveledCluster());
       case COORDINATOR -> Types.decode(image.getCoordinator());
       case GROUP -> decode(image.getGroup());
-      case SLOT -> decode(image.getSlot());
+      case SLOT -> SlotCodec.decode(image.getSlot());
       case MEMBER -> decode(image.getMember());
       case SESSION -> decode(image.getSession());
       case ANSWER -> AnswerCodec.decode(image.getAnswer());
@@ -131,7 +128,7 @@ public final class ImageCodec {
     }
   }
 
-  private static Noted noted(long revision, Actor actor) {
+  static Noted noted(long revision, Actor actor) {
     return Noted.newBuilder().setRevision(revision).setActor(Types.encode(actor)).build();
   }
 
@@ -286,125 +283,6 @@ public final class ImageCodec {
         operating(image));
   }
 
-  private static SlotImage encode(Slot slot) {
-    SlotImage.Builder image = SlotImage.newBuilder().setGroup(slot.group()).setIndex(slot.index());
-    Lease lease = slot.lease();
-    if (lease != null) {
-      image.setLease(encode(lease));
-    }
-    Slot.Handover handover = slot.handover();
-    if (handover != null) {
-      image.setHandover(encode(handover));
-    }
-    Slot.Planned planned = slot.planned();
-    if (planned != null) {
-      image.setPlanned(
-          SlotImage.Planned.newBuilder()
-              .setTo(planned.to())
-              .setOrder(noted(planned.revision(), planned.actor())));
-    }
-    return image.setWithheldRevision(slot.withheldRevision()).build();
-  }
-
-  private static SlotImage.Handover encode(Slot.Handover handover) {
-    SlotImage.Handover.Builder image =
-        SlotImage.Handover.newBuilder()
-            .setFrom(handover.from())
-            .setSession(handover.session())
-            .setEpoch(handover.epoch())
-            .setCause(Types.CAUSE.encode(handover.cause()))
-            .setTarget(handover.target())
-            .setPosition(handover.position())
-            .setApproved(handover.approved())
-            .setResumed(handover.resumed());
-    HandoverRecord record = handover.record();
-    return record == null ? image.build() : image.setRecord(Types.encode(record)).build();
-  }
-
-  private static SlotImage.Lease encode(Lease lease) {
-    SlotImage.Lease.Builder image =
-        SlotImage.Lease.newBuilder()
-            .setMember(lease.member())
-            .setSession(lease.session())
-            .setJoinRevision(lease.joinRevision())
-            .setEpoch(lease.epoch())
-            .setGrantedAtMillis(lease.grantedAtMillis())
-            .setOrdered(lease.ordered())
-            .setStarted(lease.started());
-    Lease.Revocation revocation = lease.revocation();
-    if (revocation != null) {
-      image.setRevocation(encode(revocation));
-    }
-    return image.build();
-  }
-
-  private static SlotImage.Revocation encode(Lease.Revocation revocation) {
-    SlotImage.Revocation.Builder image =
-        SlotImage.Revocation.newBuilder()
-            .setRevision(revocation.revision())
-            .setCause(Types.CAUSE.encode(revocation.cause()))
-            .setTarget(revocation.target())
-            .setAtMillis(revocation.atMillis())
-            .setDetail(revocation.detail())
-            .setDetectedMillis(revocation.detectedMillis());
-    Actor orderedBy = revocation.orderedBy();
-    return orderedBy == null ? image.build() : image.setOrderedBy(Types.encode(orderedBy)).build();
-  }
-
-  private static Slot decode(SlotImage image) throws CorruptDataException {
-    return new Slot(
-        image.getGroup(),
-        image.getIndex(),
-        image.hasLease() ? decode(image, image.getLease()) : null,
-        image.hasHandover() ? decode(image.getHandover()) : null,
-        image.hasPlanned() ? decode(image.getPlanned()) : null,
-        image.getWithheldRevision());
-  }
-
-  private static Slot.Handover decode(SlotImage.Handover handover) throws CorruptDataException {
-    return new Slot.Handover(
-        handover.getFrom(),
-        handover.getSession(),
-        handover.getEpoch(),
-        Types.CAUSE.decode(handover.getCause()),
-        handover.getTarget(),
-        handover.getPosition(),
-        handover.getApproved(),
-        handover.getResumed(),
-        handover.hasRecord() ? Types.decode(handover.getRecord()) : null);
-  }
-
-  private static Slot.Planned decode(SlotImage.Planned planned) {
-    Noted order = planned.getOrder();
-    return new Slot.Planned(planned.getTo(), order.getRevision(), Types.decode(order.getActor()));
-  }
-
-  private static Lease decode(SlotImage slot, SlotImage.Lease lease) throws CorruptDataException {
-    return new Lease(
-        slot.getGroup(),
-        slot.getIndex(),
-        lease.getMember(),
-        lease.getSession(),
-        lease.getJoinRevision(),
-        lease.getEpoch(),
-        lease.getGrantedAtMillis(),
-        lease.getOrdered(),
-        lease.getStarted(),
-        lease.hasRevocation() ? decode(lease.getRevocation()) : null);
-  }
-
-  private static Lease.Revocation decode(SlotImage.Revocation revocation)
-      throws CorruptDataException {
-    return new Lease.Revocation(
-        revocation.getRevision(),
-        revocation.getAtMillis(),
-        Types.CAUSE.decode(revocation.getCause()),
-        revocation.getTarget(),
-        revocation.getDetail(),
-        revocation.getDetectedMillis(),
-        revocation.hasOrderedBy() ? Types.decode(revocation.getOrderedBy()) : null);
-  }
-
   private static MemberImage encode(Member member) {
     MemberImage.Builder image =
         MemberImage.newBuilder()
@@ -421,7 +299,8 @@ public final class ImageCodec {
             .setSite(Types.encode(member.site()))
             .setReadinessDetail(member.readinessDetail())
             .setReadinessMillis(member.readinessMillis())
-            .setStartFailed(member.startFailed());
+            .setStartFailed(member.startFailed())
+            .setHandlesReleaseRequests(member.handlesReleaseRequests());
     Member.Gone gone = member.gone();
     if (gone != null) {
       image.setGone(
@@ -449,7 +328,8 @@ public final class ImageCodec {
         image.getReadinessMillis(),
         image.getYieldedRevision(),
         image.getStartFailed(),
-        image.hasGone() ? decode(image.getGone()) : null);
+        image.hasGone() ? decode(image.getGone()) : null,
+        image.getHandlesReleaseRequests());
   }
 
   private static Member.Gone decode(MemberImage.Gone gone) throws CorruptDataException {

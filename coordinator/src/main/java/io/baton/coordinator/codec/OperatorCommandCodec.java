@@ -1,11 +1,13 @@
 package io.baton.coordinator.codec;
 
 import io.baton.coordinator.state.Command;
+import io.baton.coordinator.state.HandoverSelector;
 import io.baton.coordinator.state.OperatorCommand;
 import io.baton.disk.v1.AcknowledgeCommand;
 import io.baton.disk.v1.DrainHostCommand;
 import io.baton.disk.v1.DrainMemberCommand;
 import io.baton.disk.v1.FailoverCommand;
+import io.baton.disk.v1.HandoverSelection;
 import io.baton.disk.v1.LogRequest;
 import io.baton.disk.v1.PauseCommand;
 import io.baton.disk.v1.ResumeCommand;
@@ -25,7 +27,8 @@ record OperatorCommandCodec(LogRequest.Builder request)
             .setSlot(command.slot())
             .setFrom(command.from())
             .setTo(command.to())
-            .setWaitMillis(command.waitMillis()));
+            .setWaitMillis(command.waitMillis())
+            .setForce(command.force()));
   }
 
   @Override
@@ -78,13 +81,44 @@ record OperatorCommandCodec(LogRequest.Builder request)
     return request.setAcknowledge(AcknowledgeCommand.newBuilder().setGroup(command.group()));
   }
 
+  @Override
+  public LogRequest.Builder forceHandover(OperatorCommand.ForceHandover command) {
+    return request.setForceHandover(encode(command.selector()));
+  }
+
+  @Override
+  public LogRequest.Builder abortHandover(OperatorCommand.AbortHandover command) {
+    return request.setAbortHandover(encode(command.selector()));
+  }
+
+  private static HandoverSelection.Builder encode(HandoverSelector selector) {
+    HandoverSelection.Builder selection = HandoverSelection.newBuilder();
+    if (selector instanceof HandoverSelector.OfSlot slot) {
+      return selection.setGroup(slot.group()).setSlot(slot.slot());
+    }
+    if (selector instanceof HandoverSelector.OfMember member) {
+      return selection.setGroup(member.group()).setMember(member.member());
+    }
+    return selection.setHost(((HandoverSelector.OfHost) selector).host());
+  }
+
+  private static HandoverSelector selector(HandoverSelection selection)
+      throws CorruptDataException {
+    return switch (selection.getLeasesCase()) {
+      case SLOT -> new HandoverSelector.OfSlot(selection.getGroup(), selection.getSlot());
+      case MEMBER -> new HandoverSelector.OfMember(selection.getGroup(), selection.getMember());
+      case HOST -> new HandoverSelector.OfHost(selection.getHost());
+      case LEASES_NOT_SET -> throw new CorruptDataException("a handover command selects no leases");
+    };
+  }
+
   /** The command, or null: it is of another family. */
-  static @Nullable Command decode(LogRequest request) {
+  static @Nullable Command decode(LogRequest request) throws CorruptDataException {
     return switch (request.getCommandCase()) {
       case SWITCHOVER -> {
         var c = request.getSwitchover();
         yield new OperatorCommand.Switchover(
-            c.getGroup(), c.getSlot(), c.getFrom(), c.getTo(), c.getWaitMillis());
+            c.getGroup(), c.getSlot(), c.getFrom(), c.getTo(), c.getWaitMillis(), c.getForce());
       }
       case FAILOVER -> {
         var c = request.getFailover();
@@ -107,6 +141,10 @@ record OperatorCommandCodec(LogRequest.Builder request)
           new OperatorCommand.Pause(request.getPause().getGroup(), request.getPause().getMillis());
       case RESUME -> new OperatorCommand.Resume(request.getResume().getGroup());
       case ACKNOWLEDGE -> new OperatorCommand.Acknowledge(request.getAcknowledge().getGroup());
+      case FORCE_HANDOVER ->
+          new OperatorCommand.ForceHandover(selector(request.getForceHandover()));
+      case ABORT_HANDOVER ->
+          new OperatorCommand.AbortHandover(selector(request.getAbortHandover()));
       default -> null;
     };
   }

@@ -8,6 +8,7 @@ import io.baton.coordinator.state.Mode;
 import io.baton.coordinator.state.Progress;
 import io.baton.coordinator.state.Readiness;
 import io.baton.coordinator.state.Site;
+import io.baton.coordinator.state.Stop;
 import io.baton.coordinator.state.Wait;
 import io.baton.disk.v1.Pair;
 import io.baton.disk.v1.WaitKind;
@@ -109,6 +110,10 @@ final class Types {
             .setFailedAttempts(record.failedAttempts())
             .setGrantedMillis(record.grantedMillis())
             .setActiveMillis(record.activeMillis());
+    Stop stop = record.stop();
+    if (stop != null) {
+      image.setStop(encode(stop));
+    }
     Actor orderedBy = record.orderedBy();
     return orderedBy == null ? image.build() : image.setOrderedBy(encode(orderedBy)).build();
   }
@@ -129,7 +134,19 @@ final class Types {
         record.getFreedMillis(),
         record.getFailedAttempts(),
         record.getGrantedMillis(),
-        record.getActiveMillis());
+        record.getActiveMillis(),
+        record.hasStop() ? decode(record.getStop()) : null);
+  }
+
+  static io.baton.disk.v1.Stop encode(Stop stop) {
+    return io.baton.disk.v1.Stop.newBuilder()
+        .setForced(stop.forced())
+        .setDetail(stop.detail())
+        .build();
+  }
+
+  static Stop decode(io.baton.disk.v1.Stop stop) {
+    return new Stop(stop.getForced(), stop.getDetail());
   }
 
   static io.baton.disk.v1.Progress encode(String group, Progress progress) {

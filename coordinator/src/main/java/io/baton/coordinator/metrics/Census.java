@@ -69,6 +69,7 @@ final class Census {
     FLAPPING,
     SLOTS_WITHOUT_ACTIVE,
     FAILED_OVER,
+    HANDOVER_WAITING,
     WITHOUT_STANDBY,
     PAUSED,
     WELL
@@ -87,6 +88,9 @@ final class Census {
     long last = group.failovers().lastMillis();
     if (last != 0 && nowMillis - last < RECENT_MILLIS) {
       return Urgency.FAILED_OVER;
+    }
+    if (group.waiting() > 0) {
+      return Urgency.HANDOVER_WAITING;
     }
     if (group.standbys() == 0 && group.active() > 0) {
       return Urgency.WITHOUT_STANDBY;

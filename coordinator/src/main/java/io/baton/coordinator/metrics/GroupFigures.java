@@ -20,6 +20,7 @@ import java.util.function.Function;
  *
  * @param slots that ought to have an active; where they come and go with leases, at least one
  * @param active slots whose holder has said that it is active
+ * @param waiting handovers that are waiting for a holder to finish its work
  * @param epoch the highest that is held; 0: none is
  * @param standbys members that could take over if one active were lost
  * @param paused by itself, or with the cluster
@@ -28,6 +29,7 @@ record GroupFigures(
     String name,
     int slots,
     int active,
+    int waiting,
     long epoch,
     int ready,
     int syncing,
@@ -41,12 +43,14 @@ record GroupFigures(
   static GroupFigures of(ClusterState state, Group group, GroupFailovers failovers) {
     int held = 0;
     int active = 0;
+    int waiting = 0;
     long epoch = 0;
     for (Slot slot : group.slots().values()) {
       Lease lease = slot.lease();
       if (lease != null) {
         held++;
         active += lease.started() ? 1 : 0;
+        waiting += lease.pendingRelease() == null ? 0 : 1;
         epoch = Math.max(epoch, lease.epoch());
       }
     }
@@ -62,6 +66,7 @@ record GroupFigures(
         info.name(),
         Math.max(1, info.spec().mode().growsWithMembers() ? held : info.spec().slots()),
         active,
+        waiting,
         epoch,
         byReadiness.getOrDefault(Readiness.READY, 0),
         byReadiness.getOrDefault(Readiness.SYNCING, 0),

@@ -14,6 +14,9 @@ import java.util.stream.Collectors;
 final class GroupMeters {
   static final int MOST = 500;
 
+  private static final String WAITING =
+      "Handovers that are waiting for a holder to finish its work.";
+
   private final Rows<Census> sums;
   private final Rows<GroupFigures> groups;
 
@@ -58,6 +61,7 @@ final class GroupMeters {
         "baton_active_slots",
         "Slots that have an active.",
         () -> all.get().sum(GroupFigures::active));
+    meters.gauge("baton_handovers_waiting", WAITING, () -> all.get().sum(GroupFigures::waiting));
   }
 
   private static void describeGroup(Meters meters, Supplier<GroupFigures> group) {
@@ -65,6 +69,7 @@ final class GroupMeters {
         "baton_group_slots", "Slots that ought to have an active.", () -> group.get().slots());
     meters.gauge(
         "baton_group_active_slots", "Slots that have an active.", () -> group.get().active());
+    meters.gauge("baton_group_handovers_waiting", WAITING, () -> group.get().waiting());
     meters.gauge(
         "baton_group_epoch", "The highest epoch that is held; 0: none.", () -> group.get().epoch());
     String members = "baton_group_members";

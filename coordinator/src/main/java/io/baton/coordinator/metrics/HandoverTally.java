@@ -36,6 +36,7 @@ public final class HandoverTally {
           Cause.FAILBACK,
           Cause.REBALANCED,
           Cause.SPEC_CHANGED,
+          Cause.HANDOVER_ABORTED,
           Cause.STOPPED);
 
   /**
@@ -49,6 +50,7 @@ public final class HandoverTally {
   }
 
   private final LogTally log;
+  private final StopTally stops = new StopTally();
   private final Map<Cause, Long> byCause = new ConcurrentHashMap<>();
   private final Map<HandoverPhase, Durations> failovers = phases();
   private final Map<HandoverPhase, Durations> planned = phases();
@@ -71,6 +73,9 @@ public final class HandoverTally {
   public void count(HistoryEvent event) {
     if (event.type() == HistoryEvent.Type.GROUP_REMOVED) {
       byGroup.remove(event.group());
+    }
+    if (log.leading()) {
+      stops.count(event);
     }
     HandoverRecord record = event.handover();
     if (record == null) {
@@ -102,6 +107,7 @@ public final class HandoverTally {
   }
 
   void describe(Meters meters) {
+    stops.describe(meters);
     for (Cause cause : Cause.values()) {
       if (cause.isFailure() || cause == Cause.FAILOVER) {
         count(meters, "baton_failovers_total", "Failovers that have ended, one a slot.", cause);

@@ -6,6 +6,8 @@ import io.baton.coordinator.service.View;
 import io.baton.coordinator.state.GroupCommand;
 import io.baton.coordinator.state.Outcome;
 import io.baton.coordinator.state.Request;
+import io.baton.proto.v1.AbortHandoverRequest;
+import io.baton.proto.v1.AbortHandoverResponse;
 import io.baton.proto.v1.AcknowledgeRequest;
 import io.baton.proto.v1.AcknowledgeResponse;
 import io.baton.proto.v1.AddCoordinatorRequest;
@@ -23,6 +25,8 @@ import io.baton.proto.v1.ExplainRequest;
 import io.baton.proto.v1.ExplainResponse;
 import io.baton.proto.v1.FailoverRequest;
 import io.baton.proto.v1.FailoverResponse;
+import io.baton.proto.v1.ForceHandoverRequest;
+import io.baton.proto.v1.ForceHandoverResponse;
 import io.baton.proto.v1.GetGroupRequest;
 import io.baton.proto.v1.GetGroupResponse;
 import io.baton.proto.v1.GetStatusRequest;
@@ -84,7 +88,7 @@ final class AdminEndpoint extends AdminServiceGrpc.AdminServiceImplBase {
     this.cluster = cluster;
     this.groups = new GroupQueries(cluster.safeTtlMillis());
     this.members = new MemberQueries(cluster.safeTtlMillis());
-    this.leases = new LeaseQueries(cluster.safeTtlMillis());
+    this.leases = new LeaseQueries();
     this.coordinators = new CoordinatorChanges(api, core, membership, cluster);
     this.level = new LevelRaise(api, core, membership);
   }
@@ -177,6 +181,7 @@ final class AdminEndpoint extends AdminServiceGrpc.AdminServiceImplBase {
     GroupCommand.CreateGroup create = (GroupCommand.CreateGroup) request.command();
     GroupTrial.run(
         api,
+        groups,
         create,
         create.group(),
         create.spec(),
@@ -222,11 +227,61 @@ final class AdminEndpoint extends AdminServiceGrpc.AdminServiceImplBase {
   public void switchover(SwitchoverRequest request, StreamObserver<SwitchoverResponse> out) {
     parse(
         out,
+        () -> {
+          Request asked = RequestCodec.switchover(request);
+          // Below feature level 3 every switchover revokes at once, and the flag cannot be logged.
+          Request plain = RequestCodec.switchover(request.toBuilder().clearForce().build());
+          enqueue(
+              out,
+              () ->
+                  limit.submit(
+                      !request.getForce() || hasReleases() ? asked : plain,
+                      Answer.applied(out, applied -> Answer.send(out, switchedOver(applied)))));
+        });
+  }
+
+  private boolean hasReleases() {
+    return LocalRead.of(api, view -> view.state().cluster().hasReleases(), true);
+  }
+
+  @Override
+  public void forceHandover(
+      ForceHandoverRequest request, StreamObserver<ForceHandoverResponse> out) {
+    parse(
+        out,
         () ->
             submit(
-                RequestCodec.switchover(request),
+                RequestCodec.force(request),
                 out,
-                applied -> Answer.send(out, switchedOver(applied))));
+                applied ->
+                    Answer.send(
+                        out,
+                        ForceHandoverResponse.newBuilder()
+                            .setRevision(applied.revision())
+                            .setForced(handoversChanged(applied))
+                            .build())));
+  }
+
+  @Override
+  public void abortHandover(
+      AbortHandoverRequest request, StreamObserver<AbortHandoverResponse> out) {
+    parse(
+        out,
+        () ->
+            submit(
+                RequestCodec.abort(request),
+                out,
+                applied ->
+                    Answer.send(
+                        out,
+                        AbortHandoverResponse.newBuilder()
+                            .setRevision(applied.revision())
+                            .setAborted(handoversChanged(applied))
+                            .build())));
+  }
+
+  private static int handoversChanged(Outcome.Applied applied) {
+    return applied.result() instanceof Outcome.HandoversChanged changed ? changed.count() : 0;
   }
 
   @Override

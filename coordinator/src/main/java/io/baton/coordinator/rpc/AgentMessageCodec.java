@@ -2,10 +2,13 @@ package io.baton.coordinator.rpc;
 
 import io.baton.coordinator.service.FromAgent;
 import io.baton.coordinator.service.Open;
+import io.baton.coordinator.state.Cause;
 import io.baton.coordinator.state.Limits;
 import io.baton.coordinator.state.Progress;
+import io.baton.coordinator.state.Release;
 import io.baton.coordinator.state.Site;
 import io.baton.proto.v1.AgentMessage;
+import io.baton.proto.v1.ForcedStop;
 import io.baton.proto.v1.Join;
 import io.baton.proto.v1.KeepAlive;
 import io.baton.proto.v1.Lapse;
@@ -13,6 +16,8 @@ import io.baton.proto.v1.LapseCause;
 import io.baton.proto.v1.Leave;
 import io.baton.proto.v1.Report;
 import io.baton.proto.v1.SlotEpoch;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
@@ -113,7 +118,8 @@ public final class AgentMessageCodec {
         message.getSharesOut(),
         message.getRunsChecks(),
         Enums.readiness("join.readiness", message.getReadiness()),
-        Checks.number("join.stopped_epoch", message.getStoppedEpoch()));
+        Checks.number("join.stopped_epoch", message.getStoppedEpoch()),
+        message.getHandlesReleaseRequests());
   }
 
   /** A weight that is not said is 1. */
@@ -136,12 +142,36 @@ public final class AgentMessageCodec {
         shorten(message.getReadinessDetail()),
         slots("report.started", message.getStartedList()),
         bounded("report.lapsed", message.getLapsedList()).stream()
-            .map(AgentMessageCodec::lapse)
+            .map(lapse -> lapse("report.lapsed", lapse))
             .toList(),
         slots("report.stopped", message.getStoppedList()),
         Checks.number("report.peers_revision", message.getPeersRevision()),
         Checks.number("report.stopped_epoch", message.getStoppedEpoch()),
-        message.getReturns());
+        message.getReturns(),
+        releases(message));
+  }
+
+  private static FromAgent.Releases releases(Report message) {
+    List<FromAgent.Lapse> releasing = new ArrayList<>();
+    for (Lapse entry : bounded("report.releasing", message.getReleasingList())) {
+      FromAgent.Lapse own = lapse("report.releasing", entry);
+      if (!Release.isVoluntary(own.cause())) {
+        throw InvalidRequest.field("report.releasing.cause", "must be CLOSING or RESIGNED");
+      }
+      releasing.add(own);
+    }
+    for (FromAgent.SlotEpoch entry : slots("report.demoting", message.getDemotingList())) {
+      releasing.add(new FromAgent.Lapse(entry.slot(), entry.epoch(), Cause.HANDOVER_ABORTED, ""));
+    }
+    Map<FromAgent.SlotEpoch, String> forced = new HashMap<>();
+    for (ForcedStop stop : bounded("report.forced", message.getForcedList())) {
+      forced.put(
+          new FromAgent.SlotEpoch(
+              Checks.number("report.forced.slot", stop.getSlot()),
+              Checks.number("report.forced.epoch", stop.getEpoch())),
+          shorten(stop.getDetail()));
+    }
+    return new FromAgent.Releases(message.getHandlesReleaseRequests(), releasing, forced);
   }
 
   private static List<FromAgent.SlotEpoch> slots(String field, List<SlotEpoch> slots) {
@@ -162,12 +192,15 @@ public final class AgentMessageCodec {
     return items;
   }
 
-  private static FromAgent.Lapse lapse(Lapse lapse) {
+  private static FromAgent.Lapse lapse(String field, Lapse lapse) {
+    Cause cause = Enums.cause(field + ".cause", lapse.getCause());
+    boolean failed = lapse.getServiceFailed();
     return new FromAgent.Lapse(
-        Checks.number("report.lapsed.slot", lapse.getSlot()),
-        Checks.number("report.lapsed.epoch", lapse.getEpoch()),
-        Enums.cause("report.lapsed.cause", lapse.getCause()),
-        shorten(lapse.getDetail().isEmpty() ? seen(lapse.getCause()) : lapse.getDetail()));
+        Checks.number(field + ".slot", lapse.getSlot()),
+        Checks.number(field + ".epoch", lapse.getEpoch()),
+        failed ? Cause.SERVICE_FAILED : cause,
+        shorten(
+            lapse.getDetail().isEmpty() && !failed ? seen(lapse.getCause()) : lapse.getDetail()));
   }
 
   /** What the cause of the state machine does not say. */

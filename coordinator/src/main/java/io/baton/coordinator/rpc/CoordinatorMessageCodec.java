@@ -108,6 +108,7 @@ public final class CoordinatorMessageCodec {
             .setTtlMillis(assignment.ttlMillis())
             .setPromoteMillis(assignment.promoteMillis())
             .setDemoteMillis(assignment.demoteMillis())
+            .setAcceptsReleasing(assignment.acceptsReleasing())
             .setOnCoordinatorLoss(Enums.loss(assignment.onCoordinatorLoss()))
             .setMembershipEnded(assignment.endedCause() != null)
             .setEndedCause(Enums.cause(assignment.endedCause()));
@@ -141,6 +142,8 @@ public final class CoordinatorMessageCodec {
         .setEpoch(order.epoch())
         .setRevokedAtRevision(order.revokedRevision())
         .setRevokeCause(Enums.cause(order.revokeCause()))
+        .setReleaseRequestedAtRevision(order.releaseRevision())
+        .setReleaseCause(Enums.cause(order.releaseCause()))
         .build();
   }
 

@@ -3,6 +3,7 @@ package io.baton.coordinator.rpc;
 import io.baton.coordinator.state.Cause;
 import io.baton.coordinator.state.FailoverPolicy;
 import io.baton.coordinator.state.Mode;
+import io.baton.coordinator.state.OnDemoteDeadline;
 import io.baton.coordinator.state.Readiness;
 import io.baton.proto.v1.CoordinatorLoss;
 import io.baton.proto.v1.Failback;
@@ -46,6 +47,8 @@ final class Enums {
       case SPEC_CHANGED -> io.baton.proto.v1.Cause.CAUSE_SPEC_CHANGED;
       case FLAPPING -> io.baton.proto.v1.Cause.CAUSE_FLAPPING;
       case DEADLINE_PASSED -> io.baton.proto.v1.Cause.CAUSE_DEADLINE_PASSED;
+      case SERVICE_FAILED -> io.baton.proto.v1.Cause.CAUSE_SERVICE_FAILED;
+      case HANDOVER_ABORTED -> io.baton.proto.v1.Cause.CAUSE_HANDOVER_ABORTED;
     };
   }
 
@@ -154,6 +157,13 @@ final class Enums {
           FailoverPolicy.CoordinatorLoss.HOLD_IF_PEERS_AGREE;
       case COORDINATOR_LOSS_UNSPECIFIED -> present;
       case UNRECOGNIZED -> throw unknown(field);
+    };
+  }
+
+  static io.baton.proto.v1.OnDemoteDeadline onDeadline(OnDemoteDeadline policy) {
+    return switch (policy) {
+      case FORCE -> io.baton.proto.v1.OnDemoteDeadline.ON_DEMOTE_DEADLINE_FORCE;
+      case ABORT -> io.baton.proto.v1.OnDemoteDeadline.ON_DEMOTE_DEADLINE_ABORT;
     };
   }
 

@@ -4,8 +4,10 @@ import io.baton.coordinator.state.Actor;
 import io.baton.coordinator.state.Candidate;
 import io.baton.coordinator.state.HandoverRecord;
 import io.baton.coordinator.state.HistoryEvent;
+import io.baton.coordinator.state.Stop;
 import io.baton.proto.v1.Event;
 import io.baton.proto.v1.Handover;
+import io.baton.proto.v1.StopKind;
 
 /** Writes events of the history. */
 final class EventCodec {
@@ -49,6 +51,11 @@ final class EventCodec {
             .setFailedAttempts(record.failedAttempts())
             .setGrantedAtMillis(record.grantedMillis())
             .setActiveAtMillis(record.activeMillis());
+    Stop stop = record.stop();
+    if (stop != null) {
+      wire.setStop(stop.forced() ? StopKind.STOP_KIND_FORCED : StopKind.STOP_KIND_CLEAN)
+          .setStopDetail(stop.detail());
+    }
     Actor operator = record.orderedBy();
     return operator == null ? wire.build() : wire.setOrderedBy(actor(operator)).build();
   }

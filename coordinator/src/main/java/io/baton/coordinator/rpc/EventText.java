@@ -53,9 +53,20 @@ public final class EventText {
               + because(event.cause())
               + ".";
       case LEASE_STARTED -> member + " is active for " + slot(event) + "." + handover(event);
+      case LEASE_RELEASE_REQUESTED -> ReleaseText.begun(event);
+      case LEASE_RELEASE_ABORTED -> ReleaseText.aborted(event);
       case LEASE_REVOKED ->
-          member + " was told to give up " + slot(event) + because(event.cause()) + ".";
-      case LEASE_ENDED -> lease(event) + " of " + member + " ended" + because(event.cause()) + ".";
+          event.details().containsKey("trigger")
+              ? ReleaseText.revoked(event)
+              : member + " was told to give up " + slot(event) + because(event.cause()) + ".";
+      case LEASE_ENDED ->
+          lease(event)
+              + " of "
+              + member
+              + " ended"
+              + because(event.cause())
+              + "."
+              + ReleaseText.stop(event);
       case GROUP_PAUSED -> "Group " + group + " is paused" + forMillis(event) + ".";
       case GROUP_RESUMED -> "Group " + group + " goes on" + because(event.cause()) + ".";
       case CLUSTER_PAUSED -> "The cluster is paused" + forMillis(event) + ".";
@@ -138,7 +149,7 @@ public final class EventText {
     return peers.isEmpty() ? "nobody" : peers.replace(",", ", ");
   }
 
-  private static String to(HistoryEvent event) {
+  static String to(HistoryEvent event) {
     String target = event.details().getOrDefault("target", "");
     return target.isEmpty() ? "" : " to " + target;
   }
@@ -155,7 +166,7 @@ public final class EventText {
     return "Epoch " + event.epoch() + " of " + slot(event);
   }
 
-  private static String slot(HistoryEvent event) {
+  static String slot(HistoryEvent event) {
     return "group " + event.group() + " slot " + event.slot();
   }
 
@@ -172,7 +183,7 @@ public final class EventText {
     return event.details().getOrDefault(name, "?");
   }
 
-  private static String because(@Nullable Cause cause) {
+  static String because(@Nullable Cause cause) {
     return cause == null ? "" : reason(cause);
   }
 
@@ -204,6 +215,8 @@ public final class EventText {
       case SPEC_CHANGED -> " because the spec has changed";
       case FLAPPING -> " because it flaps";
       case DEADLINE_PASSED -> " because its time had passed";
+      case SERVICE_FAILED -> " because the service failed";
+      case HANDOVER_ABORTED -> " after an aborted handover";
     };
   }
 }

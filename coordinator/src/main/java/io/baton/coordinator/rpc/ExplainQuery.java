@@ -11,6 +11,7 @@ import io.baton.proto.v1.ExplainRequest;
 import io.baton.proto.v1.ExplainResponse;
 import io.grpc.stub.StreamObserver;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
@@ -109,6 +110,7 @@ final class ExplainQuery {
                       .setHolder(explanation.holder())
                       .setEpoch(explanation.epoch())
                       .setChosen(explanation.chosen());
+              lease(view, group, explanation.slot()).ifPresent(response::setLease);
               Rule heldBack = explanation.heldBack();
               if (heldBack != null) {
                 response.setHeldBack(heldBack.name()).putRules(heldBack.name(), heldBack.text());
@@ -120,6 +122,12 @@ final class ExplainQuery {
               }
               return response.build();
             });
+  }
+
+  private static Optional<io.baton.proto.v1.Lease> lease(View view, String name, int slot) {
+    Group group = Objects.requireNonNull(view.state().group(name));
+    return Optional.ofNullable(group.lease(slot))
+        .map(lease -> new LeaseCodec(view).encode(group, lease));
   }
 
   private static Optional<ExplainResponse> past(View view, String group, long revision) {

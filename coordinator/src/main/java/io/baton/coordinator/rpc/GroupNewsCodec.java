@@ -77,7 +77,8 @@ final class GroupNewsCodec {
         .setMember(lease.member())
         .setJoinRevision(lease.joinRevision())
         .setStarted(lease.started())
-        .setRevoked(lease.revoked())
+        .setRevoked(lease.leaving())
+        .setReleasing(lease.pendingRelease() != null)
         .build();
   }
 

@@ -2,6 +2,7 @@ package io.baton.coordinator.rpc;
 
 import io.baton.coordinator.service.View;
 import io.baton.coordinator.state.Group;
+import io.baton.coordinator.state.GroupSpec;
 import io.baton.proto.v1.GetGroupRequest;
 import io.baton.proto.v1.GetGroupResponse;
 import io.baton.proto.v1.ListGroupsRequest;
@@ -57,5 +58,14 @@ final class GroupQueries {
   Optional<io.baton.proto.v1.Group> find(View view, String name) {
     return Optional.ofNullable(view.state().group(name))
         .map(new StateCodec(view, safeTtlMillis)::encode);
+  }
+
+  /** A group as it would be with a valid spec that is not stored. */
+  io.baton.proto.v1.Group preview(View view, String name, GroupSpec spec) {
+    return io.baton.proto.v1.Group.newBuilder()
+        .setName(name)
+        .setSpec(SpecCodec.encode(spec))
+        .addAllWarnings(SpecWarnings.of(view.state(), name, spec, safeTtlMillis))
+        .build();
   }
 }

@@ -6,8 +6,8 @@ import io.baton.coordinator.state.GroupSpec;
 import io.baton.coordinator.state.Outcome;
 import io.baton.proto.v1.Group;
 import io.grpc.stub.StreamObserver;
-import java.util.Optional;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /** What a create or an update would be answered now; nothing is done. */
 final class GroupTrial {
@@ -16,6 +16,7 @@ final class GroupTrial {
   /** Core thread. Ends the call: with the group as it would be stored, or with the refusal. */
   static <R> void run(
       Api api,
+      GroupQueries groups,
       Command command,
       String name,
       GroupSpec spec,
@@ -23,19 +24,22 @@ final class GroupTrial {
       StreamObserver<R> out) {
     api.read(
         true,
-        view -> Optional.ofNullable(view.state().refusal(command)),
-        Answer.<Optional<Outcome.Rejected>>then(
+        view -> {
+          Outcome.Rejected why = view.state().refusal(command);
+          return new Trial(
+              why, why == null ? groups.preview(view, name, spec) : Group.getDefaultInstance());
+        },
+        Answer.<Trial>then(
             out,
-            refusal ->
-                refusal.ifPresentOrElse(
-                    why -> out.onError(Errors.of(why)),
-                    () ->
-                        Answer.send(
-                            out,
-                            response.apply(
-                                Group.newBuilder()
-                                    .setName(name)
-                                    .setSpec(SpecCodec.encode(spec))
-                                    .build())))));
+            trial -> {
+              Outcome.Rejected why = trial.refusal();
+              if (why == null) {
+                Answer.send(out, response.apply(trial.group()));
+              } else {
+                out.onError(Errors.of(why));
+              }
+            }));
   }
+
+  private record Trial(Outcome.@Nullable Rejected refusal, Group group) {}
 }

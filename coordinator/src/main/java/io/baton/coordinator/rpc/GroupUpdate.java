@@ -90,6 +90,7 @@ final class GroupUpdate {
       GroupCommand.UpdateGroup command = (GroupCommand.UpdateGroup) update.command();
       GroupTrial.run(
           api,
+          groups,
           command,
           command.group(),
           command.spec(),

@@ -85,15 +85,17 @@ final class GroupsApply {
     }
     try {
       GroupSpec after = decode(wanted, before);
+      List<String> warnings = SpecWarnings.of(view.state(), wanted.getName(), after, safeTtlMillis);
       GroupCommand command = command(wanted, before, after);
       Outcome.Rejected refused = view.state().refusal(command);
       if (before != null && before.spec().equals(after) && !before.deleting()) {
-        return new GroupStep(stored(result, after), null);
+        return new GroupStep(stored(result, after, warnings), null);
       }
       if (refused != null && (request.getValidateOnly() || !mayHaveBeenDone(refused))) {
         return new GroupStep(refused(result, refused), null);
       }
-      return new GroupStep(stored(result, after), request.getValidateOnly() ? null : command);
+      return new GroupStep(
+          stored(result, after, warnings), request.getValidateOnly() ? null : command);
     } catch (InvalidRequest invalid) {
       return new GroupStep(refused(result, Errors.detail(invalid)), null);
     }
@@ -123,11 +125,9 @@ final class GroupsApply {
     return refused.code() == Outcome.Code.CONFLICT || refused.code() == Outcome.Code.ALREADY_EXISTS;
   }
 
-  private AppliedGroup stored(AppliedGroup.Builder result, GroupSpec after) {
-    return result
-        .setAfter(SpecCodec.encode(after))
-        .addAllWarnings(SpecWarnings.of(after, safeTtlMillis))
-        .build();
+  private static AppliedGroup stored(
+      AppliedGroup.Builder result, GroupSpec after, List<String> warnings) {
+    return result.setAfter(SpecCodec.encode(after)).addAllWarnings(warnings).build();
   }
 
   private static AppliedGroup refused(AppliedGroup.Builder result, Outcome.Rejected why) {

@@ -3,6 +3,7 @@ package io.baton.coordinator.rpc;
 import io.baton.coordinator.state.Actor;
 import io.baton.coordinator.state.Cause;
 import io.baton.coordinator.state.HandoverRecord;
+import io.baton.coordinator.state.Stop;
 import java.util.Locale;
 import java.util.StringJoiner;
 
@@ -48,6 +49,10 @@ final class HandoverText {
     }
     if (record.ended() != record.cause() && record.ended() != Cause.STOPPED) {
       seen.add("ended " + words(record.ended()));
+    }
+    Stop stop = record.stop();
+    if (stop != null && stop.forced()) {
+      seen.add("forced stop" + (stop.detail().isEmpty() ? "" : ": " + stop.detail()));
     }
     if (record.failedAttempts() > 0) {
       seen.add("failed attempts: " + record.failedAttempts());

@@ -11,11 +11,6 @@ import java.util.function.Function;
 
 /** Reads leases, in the order of group and slot. */
 final class LeaseQueries {
-  private final long safeTtlMillis;
-
-  LeaseQueries(long safeTtlMillis) {
-    this.safeTtlMillis = safeTtlMillis;
-  }
 
   /** Empty: there is no such group. */
   Function<View, Optional<ListLeasesResponse>> list(ListLeasesRequest request) {
@@ -31,7 +26,7 @@ final class LeaseQueries {
 
   private ListLeasesResponse list(
       View view, String only, String afterGroup, int afterSlot, int limit) {
-    StateCodec codec = new StateCodec(view, safeTtlMillis);
+    LeaseCodec codec = new LeaseCodec(view);
     ListLeasesResponse.Builder page =
         ListLeasesResponse.newBuilder().setRevision(view.state().revision());
     for (Group group : GroupRange.of(view, only, afterGroup)) {

@@ -48,6 +48,8 @@ final class Permissions {
             "Failover",
             "Revoke",
             "Drain",
+            "ForceHandover",
+            "AbortHandover",
             "Pause",
             "Acknowledge")
         .forEach(name -> needed.put(ADMIN + name, Account.Role.OPERATOR));

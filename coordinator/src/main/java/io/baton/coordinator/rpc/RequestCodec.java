@@ -5,16 +5,19 @@ import io.baton.coordinator.state.Command;
 import io.baton.coordinator.state.Coordinator;
 import io.baton.coordinator.state.GroupCommand;
 import io.baton.coordinator.state.GroupSpec;
+import io.baton.coordinator.state.HandoverSelector;
 import io.baton.coordinator.state.Limits;
 import io.baton.coordinator.state.OperatorCommand;
 import io.baton.coordinator.state.Request;
 import io.baton.coordinator.state.RequestId;
+import io.baton.proto.v1.AbortHandoverRequest;
 import io.baton.proto.v1.AcknowledgeRequest;
 import io.baton.proto.v1.AddCoordinatorRequest;
 import io.baton.proto.v1.CreateGroupRequest;
 import io.baton.proto.v1.DeleteGroupRequest;
 import io.baton.proto.v1.DrainRequest;
 import io.baton.proto.v1.FailoverRequest;
+import io.baton.proto.v1.ForceHandoverRequest;
 import io.baton.proto.v1.PauseRequest;
 import io.baton.proto.v1.RevokeRequest;
 import io.baton.proto.v1.SwitchoverRequest;
@@ -53,7 +56,8 @@ final class RequestCodec {
             Checks.number("slot", request.getSlot()),
             Checks.nameOrEmpty("from", request.getFrom()),
             Checks.nameOrEmpty("to", request.getTo()),
-            Checks.number("wait_millis", request.getWaitMillis()));
+            Checks.number("wait_millis", request.getWaitMillis()),
+            request.getForce());
     return request(request.getId(), request.getActor(), command);
   }
 
@@ -91,6 +95,37 @@ final class RequestCodec {
           case WHAT_NOT_SET -> throw InvalidRequest.field("what", "is missing: member or host");
         };
     return request(request.getId(), request.getActor(), command);
+  }
+
+  static Request force(ForceHandoverRequest request) {
+    return request(
+        request.getId(),
+        request.getActor(),
+        new OperatorCommand.ForceHandover(selector(request.getSelector())));
+  }
+
+  static Request abort(AbortHandoverRequest request) {
+    return request(
+        request.getId(),
+        request.getActor(),
+        new OperatorCommand.AbortHandover(selector(request.getSelector())));
+  }
+
+  private static HandoverSelector selector(io.baton.proto.v1.HandoverSelector selector) {
+    return switch (selector.getLeasesCase()) {
+      case SLOT ->
+          new HandoverSelector.OfSlot(
+              Checks.name("selector.slot.group", selector.getSlot().getGroup()),
+              Checks.number("selector.slot.slot", selector.getSlot().getSlot()));
+      case MEMBER ->
+          new HandoverSelector.OfMember(
+              Checks.name("selector.member.group", selector.getMember().getGroup()),
+              Checks.name("selector.member.member", selector.getMember().getMember()));
+      case HOST ->
+          new HandoverSelector.OfHost(Checks.textThatIsThere("selector.host", selector.getHost()));
+      case LEASES_NOT_SET ->
+          throw InvalidRequest.field("selector", "is missing: slot, member or host");
+    };
   }
 
   static Request pause(PauseRequest request) {

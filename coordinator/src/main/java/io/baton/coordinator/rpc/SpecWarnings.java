@@ -1,5 +1,6 @@
 package io.baton.coordinator.rpc;
 
+import io.baton.coordinator.state.ClusterState;
 import io.baton.coordinator.state.FailoverPolicy;
 import io.baton.coordinator.state.GroupSpec;
 import java.util.ArrayList;
@@ -9,7 +10,8 @@ import java.util.List;
 final class SpecWarnings {
   private SpecWarnings() {}
 
-  static List<String> of(GroupSpec spec, long safeTtlMillis) {
+  /** The warnings about the spec itself, followed by the {@link MemberWarnings} of that group. */
+  static List<String> of(ClusterState state, String group, GroupSpec spec, long safeTtlMillis) {
     FailoverPolicy failover = spec.failover();
     List<String> warnings = new ArrayList<>();
     if (spec.ttlMillis() < safeTtlMillis) {
@@ -31,6 +33,7 @@ final class SpecWarnings {
           "two may be at work for a while: an active that no coordinator answers works on; only a"
               + " fence keeps the older one out");
     }
+    warnings.addAll(MemberWarnings.of(state, group, spec));
     return warnings;
   }
 }

@@ -1,11 +1,11 @@
 package io.baton.coordinator.rpc;
 
+
 import io.baton.coordinator.service.View;
 import io.baton.coordinator.state.Agreement;
 import io.baton.coordinator.state.Explanation;
 import io.baton.coordinator.state.Group;
 import io.baton.coordinator.state.GroupInfo;
-import io.baton.coordinator.state.HostDrains;
 import io.baton.coordinator.state.Lease;
 import io.baton.coordinator.state.Member;
 import io.baton.coordinator.state.OperatingState;
@@ -25,18 +25,16 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
-import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /** Writes groups, members and leases as they are. For one query, on the core thread. */
 final class StateCodec {
   private final View view;
-  private final HostDrains hostDrains;
+  private final LeaseCodec leases;
   private final long safeTtlMillis;
 
   StateCodec(View view, long safeTtlMillis) {
     this.view = view;
-    this.hostDrains = new HostDrains(view.state());
+    this.leases = new LeaseCodec(view);
     this.safeTtlMillis = safeTtlMillis;
   }
 
@@ -52,8 +50,8 @@ final class StateCodec {
             .setMembersPresent(group.members().size())
             .setMembersReady(ready(group))
             .setCandidates(candidates(group));
-    leases(group).forEach(lease -> wire.addLeases(encode(group, lease)));
-    wire.addAllWarnings(SpecWarnings.of(info.spec(), safeTtlMillis));
+    group.leases().forEach(lease -> wire.addLeases(leases.encode(group, lease)));
+    wire.addAllWarnings(SpecWarnings.of(view.state(), info.name(), info.spec(), safeTtlMillis));
     encode(info.operating(), wire);
     heldBack(group).forEach(wire::addHeldBack);
     Agreement agreement = view.state().agreement(info.name());
@@ -119,38 +117,6 @@ final class StateCodec {
         group.members().values().stream().filter(m -> excluding.apply(m).isEmpty()).count();
   }
 
-  static Stream<Lease> leases(Group group) {
-    return group.slots().values().stream().map(Slot::lease).filter(Objects::nonNull);
-  }
-
-  io.baton.proto.v1.Lease encode(Group group, Lease lease) {
-    io.baton.proto.v1.Lease.Builder wire =
-        io.baton.proto.v1.Lease.newBuilder()
-            .setGroup(lease.group())
-            .setSlot(lease.slot())
-            .setMember(lease.member())
-            .setEpoch(lease.epoch())
-            .setSession(lease.session())
-            .setStarted(lease.started())
-            .setOrdered(lease.ordered())
-            .setGrantedAtMillis(lease.grantedAtMillis())
-            .setRenewedMillisAgo(view.silentMillis(lease.session()).orElse(0))
-            .setTtlMillis(group.info().spec().ttlMillis());
-    Lease.Revocation revocation = lease.revocation();
-    if (revocation != null) {
-      wire.setRevokedAtRevision(revocation.revision())
-          .setRevokeCause(Enums.cause(revocation.cause()));
-    }
-    String before = hostDrains.waitsFor(group, lease);
-    if (before != null) {
-      wire.setDrainWaitsFor(before);
-    }
-    Member holder = group.member(lease.member());
-    return holder != null && holder.session() == lease.session()
-        ? wire.setAddress(holder.address()).build()
-        : wire.build();
-  }
-
   /** Encodes members of a group, present and gone. */
   Function<Member, io.baton.proto.v1.Member> members(Group group) {
     Function<Member, Optional<Rule>> excluding = Explanation.excluding(view.state(), group);
@@ -159,20 +125,24 @@ final class StateCodec {
   }
 
   private io.baton.proto.v1.Member encode(Group group, Member member, Optional<Rule> excludedBy) {
-    Lease lease = leaseOf(group, member);
+    List<Lease> held = leasesOf(group, member);
+    boolean started = held.stream().anyMatch(Lease::started);
+    boolean stopping = !held.isEmpty() && held.stream().allMatch(Lease::leaving);
     io.baton.proto.v1.Member.Builder wire =
         io.baton.proto.v1.Member.newBuilder()
             .setGroup(member.group())
             .setId(member.id())
             .setPresence(member.present() ? Presence.PRESENCE_PRESENT : Presence.PRESENCE_GONE)
             .setReadiness(Enums.readiness(member.readiness()))
-            .setRole(lease == null ? Role.ROLE_PASSIVE : Role.ROLE_ACTIVE)
+            .setRole(started ? Role.ROLE_ACTIVE : Role.ROLE_PASSIVE)
+            .setStarting(!held.isEmpty() && !started && !stopping)
+            .setStopping(stopping)
             .setAddress(member.address())
             .putAllMetadata(member.metadata())
             .setSession(member.session())
             .setIncarnation(member.incarnation())
             .setJoinRevision(member.joinRevision())
-            .setEpoch(lease == null ? 0 : lease.epoch())
+            .setEpoch(held.isEmpty() ? 0 : held.get(0).epoch())
             .setRenewedMillisAgo(view.silentMillis(member.session()).orElse(0));
     wire.setSite(
             Site.newBuilder()
@@ -213,10 +183,14 @@ final class StateCodec {
   }
 
   /** A lease belongs to a session: a restarted member does not hold its predecessor's. */
-  private static @Nullable Lease leaseOf(Group group, Member member) {
-    return leases(group)
-        .filter(l -> l.member().equals(member.id()) && l.session() == member.session())
-        .findFirst()
-        .orElse(null);
+  private List<Lease> leasesOf(Group group, Member member) {
+    Session session = view.state().session(member.session());
+    return session == null
+        ? List.of()
+        : session.slotsIn(member.group()).stream()
+            .map(group::lease)
+            .filter(Objects::nonNull)
+            .filter(lease -> lease.member().equals(member.id()))
+            .toList();
   }
 }

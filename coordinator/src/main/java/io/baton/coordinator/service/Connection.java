@@ -226,7 +226,7 @@ final class Connection implements Api.AgentConnection {
   }
 
   private void join(FromAgent.Join join) {
-    AgentCommand.Join command = join.command(session);
+    AgentCommand.Join command = join.command(session, core.state().cluster().hasReleases());
     takeovers.consider(
         command, core.state(), takeover -> proposeJoin(join.joinId(), command, takeover));
   }

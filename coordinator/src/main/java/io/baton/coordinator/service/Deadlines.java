@@ -54,10 +54,17 @@ final class Deadlines {
   private void waits(ClusterState state, long leaseNanos, List<Command> due) {
     for (Wait wait : state.waits()) {
       if (leaseNanos - notes.waited(wait, leaseNanos) > wait.millis() * 1_000_000) {
-        due.add(
-            new DutyCommand.WaitOver(wait.group(), wait.kind(), wait.number(), wait.revision()));
+        due.add(passed(state, wait));
       }
     }
+  }
+
+  private static Command passed(ClusterState state, Wait wait) {
+    Group group = state.group(wait.group());
+    return wait.kind() == Wait.Kind.RELEASE && group != null
+        ? new DutyCommand.ReleaseOverdue(
+            wait.group(), (int) wait.number(), wait.revision(), group.info().specRevision())
+        : new DutyCommand.WaitOver(wait.group(), wait.kind(), wait.number(), wait.revision());
   }
 
   /** Rule 19: only where a group's spec says that a broken connection means something. */

@@ -1,5 +1,6 @@
 package io.baton.coordinator.service;
 
+
 import io.baton.coordinator.state.AgentCommand;
 import io.baton.coordinator.state.Cause;
 import io.baton.coordinator.state.LockCommand;
@@ -35,11 +36,49 @@ public sealed interface FromAgent {
       boolean sharesOut,
       boolean runsChecks,
       Readiness readiness,
-      long stoppedEpoch)
+      long stoppedEpoch,
+      boolean handlesReleaseRequests)
       implements FromAgent {
 
-    /** The command that this asks for, in the name of a session. */
+    /** The join of an agent from before feature level 3. */
+    public Join(
+        long joinId,
+        String group,
+        String member,
+        String incarnation,
+        String directory,
+        List<String> deadIncarnations,
+        String address,
+        Map<String, String> metadata,
+        Site site,
+        boolean sharesOut,
+        boolean runsChecks,
+        Readiness readiness,
+        long stoppedEpoch) {
+      this(
+          joinId,
+          group,
+          member,
+          incarnation,
+          directory,
+          deadIncarnations,
+          address,
+          metadata,
+          site,
+          sharesOut,
+          runsChecks,
+          readiness,
+          stoppedEpoch,
+          false);
+    }
+
+    /** The command that this asks for, in the name of a session, as every feature level logs it. */
     public AgentCommand.Join command(long session) {
+      return command(session, false);
+    }
+
+    /** The same, with what feature level 3 adds if the cluster {@code hasReleases}. */
+    AgentCommand.Join command(long session, boolean hasReleases) {
       return new AgentCommand.Join(
           session,
           group,
@@ -53,7 +92,8 @@ public sealed interface FromAgent {
           sharesOut,
           runsChecks,
           readiness,
-          stoppedEpoch);
+          stoppedEpoch,
+          handlesReleaseRequests && hasReleases);
     }
   }
 
@@ -66,6 +106,7 @@ public sealed interface FromAgent {
    * @param peersRevision the list of peers that it asks; 0: none
    * @param stoppedEpoch all that this process had up to that epoch has stopped; 0: not said
    * @param returns it is closing, and comes back
+   * @param releases what it reports about graceful releases
    */
   record Report(
       String group,
@@ -77,8 +118,47 @@ public sealed interface FromAgent {
       List<SlotEpoch> stopped,
       long peersRevision,
       long stoppedEpoch,
-      boolean returns)
-      implements FromAgent {}
+      boolean returns,
+      Releases releases)
+      implements FromAgent {
+    /** The report of an agent from before feature level 3. */
+    public Report(
+        String group,
+        long joinRevision,
+        Readiness readiness,
+        String readinessDetail,
+        List<SlotEpoch> started,
+        List<Lapse> lapsed,
+        List<SlotEpoch> stopped,
+        long peersRevision,
+        long stoppedEpoch,
+        boolean returns) {
+      this(
+          group,
+          joinRevision,
+          readiness,
+          readinessDetail,
+          started,
+          lapsed,
+          stopped,
+          peersRevision,
+          stoppedEpoch,
+          returns,
+          Releases.NONE);
+    }
+  }
+
+  /**
+   * The part of a report that needs feature level 3.
+   *
+   * @param handlesRequests whether the agent obeys release requests
+   * @param releasing leases that it is still stopping without a pending request
+   * @param forced the reason for each stop that was forced
+   */
+  record Releases(boolean handlesRequests, List<Lapse> releasing, Map<SlotEpoch, String> forced) {
+    /** What an agent from before feature level 3 reports. */
+    public static final Releases NONE = new Releases(false, List.of(), Map.of());
+  }
 
   /** Asks for a lock; see {@link LockCommand.Acquire}. */
   record Acquire(

@@ -2,6 +2,7 @@ package io.baton.coordinator.service;
 
 import io.baton.coordinator.state.ClusterState;
 import io.baton.coordinator.state.HistoryEvent;
+import io.baton.coordinator.state.Wait;
 import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 
@@ -32,6 +33,13 @@ record NodeView(
     return note == null
         ? OptionalLong.empty()
         : OptionalLong.of(TimeUnit.NANOSECONDS.toMillis(clock.nanos() - note.atNanos));
+  }
+
+  @Override
+  public long remainingMillis(Wait wait) {
+    long now = clock.nanos();
+    return Math.max(
+        0, wait.millis() - TimeUnit.NANOSECONDS.toMillis(now - notes.waited(wait, now)));
   }
 
   /** A snapshot tells of no round, but its newest event had one. */

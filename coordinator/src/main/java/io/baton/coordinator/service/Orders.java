@@ -11,6 +11,7 @@ import io.baton.coordinator.state.GroupSpec;
 import io.baton.coordinator.state.Lease;
 import io.baton.coordinator.state.Member;
 import io.baton.coordinator.state.PeerList;
+import io.baton.coordinator.state.Release;
 import io.baton.coordinator.state.Session;
 import io.baton.coordinator.state.Slot;
 import java.util.ArrayList;
@@ -72,7 +73,8 @@ final class Orders {
         peers(state.agreement(groupName), group, sessionId),
         orders,
         member != null ? null : endedCause(group, sessionId),
-        member != null ? spec.checks() : List.of());
+        member != null ? spec.checks() : List.of(),
+        state.cluster().hasReleases());
   }
 
   private static ToAgent.PeerLists peers(
@@ -106,11 +108,18 @@ final class Orders {
     return Cause.SESSION_EXPIRED;
   }
 
+  /** A release that the holder started itself is only named once the holder must cut it short. */
   private static ToAgent.Order order(Lease lease) {
     Lease.Revocation revocation = lease.revocation();
-    return revocation == null
-        ? new ToAgent.Order(lease.slot(), lease.epoch(), 0, null)
-        : new ToAgent.Order(lease.slot(), lease.epoch(), revocation.revision(), revocation.cause());
+    Release release = lease.release();
+    Release ordered = release != null && (release.isRequest() || lease.revoked()) ? release : null;
+    return new ToAgent.Order(
+        lease.slot(),
+        lease.epoch(),
+        revocation == null ? 0 : revocation.revision(),
+        revocation == null ? null : revocation.cause(),
+        ordered == null ? 0 : ordered.revision(),
+        ordered == null ? null : ordered.cause());
   }
 
   /**
@@ -150,7 +159,7 @@ final class Orders {
       for (Slot slot : group.slots().values()) {
         Lease lease = slot.lease();
         Member member = lease == null ? null : group.member(lease.member());
-        if (lease != null && member != null && !lease.revoked()) {
+        if (lease != null && member != null && !lease.leaving()) {
           active.add(
               new ToAgent.Active(
                   lease.slot(),

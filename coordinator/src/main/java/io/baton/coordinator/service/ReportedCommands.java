@@ -2,6 +2,7 @@ package io.baton.coordinator.service;
 
 import io.baton.coordinator.state.AgentCommand;
 import io.baton.coordinator.state.Agreement;
+import io.baton.coordinator.state.Cause;
 import io.baton.coordinator.state.ClusterState;
 import io.baton.coordinator.state.Command;
 import io.baton.coordinator.state.FeatureLevel;
@@ -9,6 +10,7 @@ import io.baton.coordinator.state.Group;
 import io.baton.coordinator.state.Lease;
 import io.baton.coordinator.state.Member;
 import io.baton.coordinator.state.Session;
+import io.baton.coordinator.state.Stop;
 import io.baton.coordinator.state.Wait;
 import java.util.ArrayList;
 import java.util.List;
@@ -55,9 +57,14 @@ final class ReportedCommands {
     if (report.returns() && isNews(name)) {
       commands.add(new AgentCommand.Returns(session, name, report.joinRevision()));
     }
+    boolean graceful = state.cluster().hasReleases();
+    FromAgent.Releases releases = graceful ? report.releases() : FromAgent.Releases.NONE;
+    if (releases.handlesRequests() && member != null && !member.handlesReleaseRequests()) {
+      commands.add(new AgentCommand.EnableReleaseRequests(session, name, report.joinRevision()));
+    }
     for (FromAgent.SlotEpoch started : report.started()) {
       Lease lease = held(started.slot(), started.epoch());
-      if (lease != null && !lease.started()) {
+      if (lease != null && !lease.started() && lease.release() == null) {
         commands.add(new AgentCommand.Started(session, name, started.slot(), started.epoch()));
       }
     }
@@ -66,12 +73,22 @@ final class ReportedCommands {
           new AgentCommand.AcknowledgePeers(
               session, name, agreement.epoch(), report.peersRevision()));
     }
+    for (FromAgent.Lapse own : releases.releasing()) {
+      Lease lease = held(own.slot(), own.epoch());
+      if (lease != null && lease.acceptsRelease(own.cause())) {
+        commands.add(
+            new AgentCommand.Releasing(
+                session, name, own.slot(), own.epoch(), own.cause(), own.detail()));
+      }
+    }
     for (FromAgent.Lapse lapse : report.lapsed()) {
       Lease lease = held(lapse.slot(), lapse.epoch());
       if (lease != null && !lease.revoked()) {
+        Cause cause =
+            lapse.cause() == Cause.SERVICE_FAILED && !graceful ? Cause.LAPSED : lapse.cause();
         commands.add(
             new AgentCommand.Lapsed(
-                session, name, lapse.slot(), lapse.epoch(), lapse.cause(), lapse.detail()));
+                session, name, lapse.slot(), lapse.epoch(), cause, lapse.detail()));
       }
     }
     commands.add(
@@ -79,13 +96,26 @@ final class ReportedCommands {
             session, name, report.joinRevision(), report.readiness(), report.readinessDetail()));
     for (FromAgent.SlotEpoch stopped : report.stopped()) {
       if (held(stopped.slot(), stopped.epoch()) != null) {
-        commands.add(new AgentCommand.Stopped(session, name, stopped.slot(), stopped.epoch()));
+        commands.add(
+            new AgentCommand.Stopped(
+                session, name, stopped.slot(), stopped.epoch(), stop(releases, stopped)));
       }
     }
     if (agreement != null && hasStopped(report.stoppedEpoch())) {
       commands.add(new AgentCommand.Stopped(session, name, 0, agreement.epoch()));
     }
     return commands;
+  }
+
+  /** An older agent cannot report a forced stop, so its stops are not known to be clean. */
+  private @Nullable Stop stop(FromAgent.Releases releases, FromAgent.SlotEpoch stopped) {
+    String reason = releases.forced().get(stopped);
+    if (reason != null) {
+      return Stop.forcedBecause(reason);
+    }
+    return releases.handlesRequests() || (member != null && member.handlesReleaseRequests())
+        ? Stop.CLEAN
+        : null;
   }
 
   /** Whether that a member comes back changes anything, and has not been said. */

@@ -43,6 +43,7 @@ public sealed interface ToAgent {
    * @param peers on whom the holder may rely
    * @param endedCause null: the membership lives
    * @param checks what the group has its members look at; none once the membership has ended
+   * @param acceptsReleasing whether the cluster is at feature level 3 or higher
    */
   record Assignment(
       long session,
@@ -57,8 +58,41 @@ public sealed interface ToAgent {
       PeerLists peers,
       List<Order> leases,
       @Nullable Cause endedCause,
-      List<GroupCheck> checks)
-      implements ToAgent {}
+      List<GroupCheck> checks,
+      boolean acceptsReleasing)
+      implements ToAgent {
+    /** An assignment in a cluster below feature level 3. */
+    public Assignment(
+        long session,
+        long revision,
+        String group,
+        long joinRevision,
+        long ttlMillis,
+        long keepaliveMillis,
+        long promoteMillis,
+        long demoteMillis,
+        FailoverPolicy.CoordinatorLoss onCoordinatorLoss,
+        PeerLists peers,
+        List<Order> leases,
+        @Nullable Cause endedCause,
+        List<GroupCheck> checks) {
+      this(
+          session,
+          revision,
+          group,
+          joinRevision,
+          ttlMillis,
+          keepaliveMillis,
+          promoteMillis,
+          demoteMillis,
+          onCoordinatorLoss,
+          peers,
+          leases,
+          endedCause,
+          checks,
+          false);
+    }
+  }
 
   /**
    * On whom an active may rely while no coordinator confirms it.
@@ -71,8 +105,23 @@ public sealed interface ToAgent {
     public static final PeerLists NONE = new PeerLists(PeerList.NONE, PeerList.NONE, false);
   }
 
-  /** One lease: hold it, or, once {@code revokedRevision} is not 0, stop. */
-  record Order(int slot, long epoch, long revokedRevision, @Nullable Cause revokeCause) {}
+  /**
+   * One lease: hold it, or, once {@code revokedRevision} is not 0, stop.
+   *
+   * @param releaseRevision if not 0, finish the work and then stop; at once if it is also revoked
+   */
+  record Order(
+      int slot,
+      long epoch,
+      long revokedRevision,
+      @Nullable Cause revokeCause,
+      long releaseRevision,
+      @Nullable Cause releaseCause) {
+    /** An order without a release request. */
+    public Order(int slot, long epoch, long revokedRevision, @Nullable Cause revokeCause) {
+      this(slot, epoch, revokedRevision, revokeCause, 0, null);
+    }
+  }
 
   /** The renewal that was packed under {@code number} is applied. */
   record Ack(long session, long revision, long number, List<Coverage> covered) implements ToAgent {}

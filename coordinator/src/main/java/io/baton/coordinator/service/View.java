@@ -1,6 +1,7 @@
 package io.baton.coordinator.service;
 
 import io.baton.coordinator.state.ClusterState;
+import io.baton.coordinator.state.Wait;
 import java.util.OptionalLong;
 
 /**
@@ -22,6 +23,11 @@ public interface View {
    * unknown session.
    */
   OptionalLong silentMillis(long session);
+
+  /** Milliseconds of lease time until a wait is over, by this coordinator's clock; at least 0. */
+  default long remainingMillis(Wait wait) {
+    return wait.millis();
+  }
 
   /** Who leads. */
   LeaderHint leader();

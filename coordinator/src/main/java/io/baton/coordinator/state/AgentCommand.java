@@ -2,6 +2,7 @@ package io.baton.coordinator.state;
 
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /** What an agent says. */
 public sealed interface AgentCommand extends Command {
@@ -38,6 +39,7 @@ public sealed interface AgentCommand extends Command {
    * @param sharesOut whether the agent can hold several slots of a group
    * @param runsChecks whether the agent runs the checks of the group's spec
    * @param stoppedEpoch all that this process had up to that epoch has stopped; 0: it does not say
+   * @param handlesReleaseRequests whether the agent obeys release requests; since feature level 3
    */
   record Join(
       long session,
@@ -52,11 +54,49 @@ public sealed interface AgentCommand extends Command {
       boolean sharesOut,
       boolean runsChecks,
       Readiness readiness,
-      long stoppedEpoch)
+      long stoppedEpoch,
+      boolean handlesReleaseRequests)
       implements AgentCommand {
     public Join {
       deadIncarnations = List.copyOf(deadIncarnations);
       metadata = Map.copyOf(metadata);
+    }
+
+    /** The join of an agent that does not handle release requests. */
+    public Join(
+        long session,
+        String group,
+        String member,
+        String incarnation,
+        String directory,
+        List<String> deadIncarnations,
+        String address,
+        Map<String, String> metadata,
+        Site site,
+        boolean sharesOut,
+        boolean runsChecks,
+        Readiness readiness,
+        long stoppedEpoch) {
+      this(
+          session,
+          group,
+          member,
+          incarnation,
+          directory,
+          deadIncarnations,
+          address,
+          metadata,
+          site,
+          sharesOut,
+          runsChecks,
+          readiness,
+          stoppedEpoch,
+          false);
+    }
+
+    @Override
+    public int neededLevel() {
+      return handlesReleaseRequests ? FeatureLevel.THIRD : FeatureLevel.FIRST;
     }
 
     /**
@@ -128,13 +168,33 @@ public sealed interface AgentCommand extends Command {
   record Lapsed(long session, String group, int slot, long epoch, Cause cause, String detail)
       implements AgentCommand {
     @Override
+    public int neededLevel() {
+      return cause == Cause.SERVICE_FAILED ? FeatureLevel.THIRD : FeatureLevel.FIRST;
+    }
+
+    @Override
     public <R> R accept(Handler<R> handler) {
       return handler.lapsed(this);
     }
   }
 
-  /** The holder runs nothing under this epoch any more, nor ever will (rule 16). */
-  record Stopped(long session, String group, int slot, long epoch) implements AgentCommand {
+  /**
+   * The holder runs nothing under this epoch any more, nor ever will (rule 16).
+   *
+   * @param stop how its work ended; null: not reported. Since feature level 3
+   */
+  record Stopped(long session, String group, int slot, long epoch, @Nullable Stop stop)
+      implements AgentCommand {
+    /** A stop that is not reported as clean or forced. */
+    public Stopped(long session, String group, int slot, long epoch) {
+      this(session, group, slot, epoch, null);
+    }
+
+    @Override
+    public int neededLevel() {
+      return stop == null ? FeatureLevel.FIRST : FeatureLevel.THIRD;
+    }
+
     @Override
     public <R> R accept(Handler<R> handler) {
       return handler.stopped(this);
@@ -147,6 +207,39 @@ public sealed interface AgentCommand extends Command {
     @Override
     public <R> R accept(Handler<R> handler) {
       return handler.acknowledgePeers(this);
+    }
+  }
+
+  /** A member that joined below feature level 3 reports that it obeys release requests. */
+  record EnableReleaseRequests(long session, String group, long joinRevision)
+      implements AgentCommand {
+    @Override
+    public int neededLevel() {
+      return FeatureLevel.THIRD;
+    }
+
+    @Override
+    public <R> R accept(Handler<R> handler) {
+      return handler.enableReleaseRequests(this);
+    }
+  }
+
+  /**
+   * The holder is finishing its work without a pending request, and will report {@link Stopped}.
+   *
+   * @param cause {@code LEFT}, {@code RESIGNED}, or {@code HANDOVER_ABORTED} if it had begun to
+   *     stop before a request was withdrawn
+   */
+  record Releasing(long session, String group, int slot, long epoch, Cause cause, String detail)
+      implements AgentCommand {
+    @Override
+    public int neededLevel() {
+      return FeatureLevel.THIRD;
+    }
+
+    @Override
+    public <R> R accept(Handler<R> handler) {
+      return handler.releasing(this);
     }
   }
 
@@ -171,5 +264,9 @@ public sealed interface AgentCommand extends Command {
     R stopped(Stopped command);
 
     R acknowledgePeers(AcknowledgePeers command);
+
+    R enableReleaseRequests(EnableReleaseRequests command);
+
+    R releasing(Releasing command);
   }
 }

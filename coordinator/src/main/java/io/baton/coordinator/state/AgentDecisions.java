@@ -9,10 +9,12 @@ import org.jspecify.annotations.Nullable;
 final class AgentDecisions implements AgentCommand.Handler<Decision> {
   private final ClusterState state;
   private final AgreementDecisions agreements;
+  private final ReleaseDecisions releases;
 
   AgentDecisions(ClusterState state) {
     this.state = state;
     this.agreements = new AgreementDecisions(state);
+    this.releases = new ReleaseDecisions(state);
   }
 
   // ------------------------------------------------------------------ sessions and memberships
@@ -93,7 +95,8 @@ final class AgentDecisions implements AgentCommand.Handler<Decision> {
             command.address(),
             command.metadata(),
             command.site(),
-            readiness(command, group)));
+            readiness(command, group),
+            command.handlesReleaseRequests()));
     return Decision.accept(new Outcome.Joined(state.revision() + events.size()), locks, events);
   }
 
@@ -227,7 +230,7 @@ final class AgentDecisions implements AgentCommand.Handler<Decision> {
     if (lease == null) {
       return noLease(command.epoch());
     }
-    return lease.started() || lease.revoked()
+    return lease.started() || lease.leaving()
         ? Decision.nothing()
         : Decision.accept(
             new LeaseEvent.LeaseStarted(
@@ -246,7 +249,7 @@ final class AgentDecisions implements AgentCommand.Handler<Decision> {
     }
     return lease.revoked()
         ? Decision.nothing()
-        : Decision.accept(LeaseEndings.revoke(lease, command.cause(), "", command.detail()));
+        : Decision.accept(LeaseEndings.revokeLost(lease, command.cause(), command.detail()));
   }
 
   /** Rule 16: an exact match of session, slot and epoch, and the lease moves. */
@@ -254,7 +257,7 @@ final class AgentDecisions implements AgentCommand.Handler<Decision> {
   public Decision stopped(AgentCommand.Stopped command) {
     Lease lease = find(command.group(), command.slot(), command.session(), command.epoch());
     if (lease != null) {
-      return Decision.accept(LeaseEndings.end(lease, Cause.STOPPED));
+      return Decision.accept(Outcome.Done.DONE, releases.stopped(lease, command.stop()));
     }
     Event known = agreements.stopped(command);
     return known == null ? noLease(command.epoch()) : Decision.accept(known);
@@ -263,6 +266,23 @@ final class AgentDecisions implements AgentCommand.Handler<Decision> {
   @Override
   public Decision acknowledgePeers(AgentCommand.AcknowledgePeers command) {
     return agreements.acknowledge(command);
+  }
+
+  @Override
+  public Decision enableReleaseRequests(AgentCommand.EnableReleaseRequests command) {
+    Member member = state.member(command.session(), command.group(), command.joinRevision());
+    if (member == null) {
+      return noMembership(command.group());
+    }
+    return member.handlesReleaseRequests()
+        ? Decision.nothing()
+        : Decision.accept(new ReleaseEvent.RequestsEnabled(member));
+  }
+
+  @Override
+  public Decision releasing(AgentCommand.Releasing command) {
+    Lease lease = find(command.group(), command.slot(), command.session(), command.epoch());
+    return lease == null ? noLease(command.epoch()) : releases.releasing(lease, command);
   }
 
   private @Nullable Lease find(String groupName, int slot, long session, long epoch) {

@@ -53,7 +53,11 @@ public enum Cause {
   /** The group's flap budget is used up. */
   FLAPPING,
   /** It could not begin in time. */
-  DEADLINE_PASSED;
+  DEADLINE_PASSED,
+  /** The holder reported that its service crashed or failed. Since feature level 3. */
+  SERVICE_FAILED(true),
+  /** A handover was aborted after the holder had begun to stop. Since feature level 3. */
+  HANDOVER_ABORTED;
 
   private final boolean failure;
 
@@ -71,7 +75,15 @@ public enum Cause {
    */
   public boolean isHandover() {
     return switch (this) {
-      case SWITCHOVER, REVOKED, FAILOVER, DRAINED, FAILBACK, REBALANCED, SPEC_CHANGED, UNHEALTHY ->
+      case SWITCHOVER,
+          REVOKED,
+          FAILOVER,
+          DRAINED,
+          FAILBACK,
+          REBALANCED,
+          SPEC_CHANGED,
+          UNHEALTHY,
+          HANDOVER_ABORTED ->
           true;
       default -> false;
     };

@@ -27,6 +27,7 @@ public record Chronicle(String group, List<Page> pages) implements Entity {
           HistoryEvent.Type.PEERS_OFFERED,
           HistoryEvent.Type.PEERS_ACKNOWLEDGED,
           HistoryEvent.Type.PEER_SUCCEEDED,
+          HistoryEvent.Type.RELEASE_REQUESTS_ENABLED,
           HistoryEvent.Type.HISTORY_FORGOTTEN);
 
   public Chronicle {
@@ -57,7 +58,8 @@ public record Chronicle(String group, List<Page> pages) implements Entity {
           group.slots().values().stream()
               .filter(slot -> slot.withheldRevision() != 0)
               .noneMatch(slot -> holder(slot).equals(event.details().get("previous")));
-      case LEASE_STARTED, LEASE_REVOKED, LEASE_ENDED -> false;
+      case LEASE_STARTED, LEASE_RELEASE_REQUESTED, LEASE_REVOKED, LEASE_ENDED -> false;
+      case LEASE_RELEASE_ABORTED -> !event.details().containsKey("queued");
       default -> !PASSING.contains(event.type());
     };
   }

@@ -5,11 +5,13 @@ final class ClusterChanges {
   private final ClusterState state;
   private final Changes changes;
   private final LockChanges locks;
+  private final ReleaseChanges releases;
 
-  ClusterChanges(ClusterState state, Changes changes, LockChanges locks) {
+  ClusterChanges(ClusterState state, Changes changes, LockChanges locks, ReleaseChanges releases) {
     this.state = state;
     this.changes = changes;
     this.locks = locks;
+    this.releases = releases;
   }
 
   void clusterFounded(ClusterEvent.ClusterFounded event) {
@@ -56,13 +58,21 @@ final class ClusterChanges {
     state.put(drain);
     changes.touch(drain.key());
     state.groups().values().forEach(locks::dropWaitingOfDrained);
+    hostDrainChanged(event.host(), true);
     changes.unsettleAllGroups();
   }
 
   void hostUndrained(ClusterEvent.HostUndrained event) {
     state.removeHostDrain(event.host());
     changes.touch(HostDrain.keyOf(event.host()));
+    hostDrainChanged(event.host(), false);
     changes.unsettleAllGroups();
+  }
+
+  private void hostDrainChanged(String host, boolean drained) {
+    for (Group group : state.groups().values()) {
+      releases.drainChanged(group, member -> member.site().host().equals(host), drained);
+    }
   }
 
   void historyForgotten(ClusterEvent.HistoryForgotten event) {
@@ -107,5 +117,11 @@ final class ClusterChanges {
   void levelRaised(ClusterEvent.LevelRaised event) {
     state.cluster(state.cluster().raised(event.level(), event.version()));
     state.answers().order();
+    if (state.cluster().hasReleases()) {
+      // Agents learn from their assignments that the cluster now accepts graceful releases.
+      for (Session session : state.sessions()) {
+        session.memberships().keySet().forEach(group -> changes.order(session.id(), group));
+      }
+    }
   }
 }

@@ -42,6 +42,11 @@ public record ClusterInfo(
     return KEY;
   }
 
+  /** Whether the cluster's feature level has graceful releases. */
+  public boolean hasReleases() {
+    return featureLevel >= FeatureLevel.THIRD;
+  }
+
   ClusterInfo founded(String clusterId, long maxTtl, long defaultTtl, long first) {
     return new ClusterInfo(
         clusterId,

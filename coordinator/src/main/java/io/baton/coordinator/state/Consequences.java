@@ -55,6 +55,10 @@ final class Consequences {
       return List.of();
     }
     GroupRules rules = new GroupRules(state, group, hostOnTurn);
+    List<Event> withdrawals = ObsoleteRequests.withoutReason(rules);
+    if (!withdrawals.isEmpty()) {
+      return withdrawals;
+    }
     if (rules.spec().mode().sharesOut()) {
       return new SlotSharing(rules).next();
     }

@@ -115,6 +115,23 @@ public sealed interface DutyCommand extends Command {
     }
   }
 
+  /**
+   * The holder has not released its lease within {@code demote-deadline}. Rejected if that release
+   * is over, or if the spec, and so possibly the deadline, has changed.
+   */
+  record ReleaseOverdue(String group, int slot, long waitRevision, long specRevision)
+      implements DutyCommand {
+    @Override
+    public int neededLevel() {
+      return FeatureLevel.THIRD;
+    }
+
+    @Override
+    public <R> R accept(Handler<R> handler) {
+      return handler.releaseOverdue(this);
+    }
+  }
+
   /** One method a command, so that javac finds the forgotten one. */
   interface Handler<R> {
     R suspectSelf(SuspectSelf command);
@@ -134,5 +151,7 @@ public sealed interface DutyCommand extends Command {
     R waitOver(WaitOver command);
 
     R forget(Forget command);
+
+    R releaseOverdue(ReleaseOverdue command);
   }
 }

@@ -71,7 +71,7 @@ final class DutyDecisions implements DutyCommand.Handler<Decision> {
     if (session.renewalNumber() != renewalNumber || group.info().specRevision() != specRevision) {
       return Decision.overtaken("renewed since, or another spec");
     }
-    List<Event> events = LeaseEndings.endLeases(session, group, cause, silentMillis);
+    List<Event> events = LeaseEndings.endLeases(state, session, group, cause, silentMillis);
     String member = session.memberships().get(groupName);
     if (member != null) {
       events.add(new MemberEvent.MemberGone(groupName, member, cause));
@@ -107,7 +107,7 @@ final class DutyDecisions implements DutyCommand.Handler<Decision> {
     for (String name : session.groups()) {
       for (Lease lease : LeaseEndings.leasesOf(session, state.groupThatExists(name))) {
         if (!lease.revoked()) {
-          events.add(LeaseEndings.revoke(lease, Cause.SUPERSEDED, "", ""));
+          events.add(LeaseEndings.revokeLost(lease, Cause.SUPERSEDED, ""));
         }
       }
     }
@@ -132,14 +132,14 @@ final class DutyDecisions implements DutyCommand.Handler<Decision> {
         || group.info().specRevision() != command.specRevision()) {
       return Decision.overtaken("the lease has moved, or another spec");
     }
-    return Decision.accept(LeaseEndings.end(lease, Cause.FORCED));
+    return Decision.accept(Outcome.Done.DONE, LeaseEndings.take(state, lease, Cause.FORCED, 0));
   }
 
   /** Void where the wait is over already, or another one stands under its name. */
   @Override
   public Decision waitOver(DutyCommand.WaitOver command) {
     Wait wait = state.waitOf(Wait.keyOf(command.group(), command.kind(), command.number()));
-    if (wait == null || wait.revision() != command.revision()) {
+    if (wait == null || wait.revision() != command.revision() || wait.kind() == Wait.Kind.RELEASE) {
       return Decision.overtaken("no such wait");
     }
     return Decision.accept(Outcome.Done.DONE, events(wait));
@@ -153,10 +153,17 @@ final class DutyDecisions implements DutyCommand.Handler<Decision> {
         : Decision.accept(new ClusterEvent.HistoryForgotten(command.group()));
   }
 
+  @Override
+  public Decision releaseOverdue(DutyCommand.ReleaseOverdue command) {
+    return new ReleaseDecisions(state).overdue(command);
+  }
+
   private List<Event> events(Wait wait) {
     Event passed = new GroupEvent.WaitPassed(wait);
     return switch (wait.kind()) {
-      case LOCK_DELAY, COOL_DOWN, FLAP, CALM, GATHER, RETURN, RESTORE, OLD_COPY -> List.of(passed);
+      case LOCK_DELAY, COOL_DOWN, FLAP, CALM, GATHER, RETURN, RESTORE, OLD_COPY, RECOVERY ->
+          List.of(passed);
+      case RELEASE -> throw new IllegalStateException("only ReleaseOverdue ends " + wait);
       case PAUSE ->
           List.of(
               wait.group().isEmpty()

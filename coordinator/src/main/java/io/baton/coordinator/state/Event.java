@@ -5,7 +5,8 @@ package io.baton.coordinator.state;
  * is named by its revision (a session, a membership, an epoch), the name is the revision at which
  * the event stands.
  */
-sealed interface Event permits ClusterEvent, GroupEvent, MemberEvent, LeaseEvent, AgreementEvent {
+sealed interface Event
+    permits ClusterEvent, GroupEvent, MemberEvent, LeaseEvent, ReleaseEvent, AgreementEvent {
   /** How history tells it. Reads the state as it was before the event. */
   HistoryLine line(ClusterState before);
 

@@ -16,6 +16,7 @@ final class Evolution {
   private final GroupChanges groups;
   private final MemberChanges members;
   private final LeaseChanges leases;
+  private final ReleaseChanges releases;
   private final AgreementChanges agreements;
   private final LockChanges locks;
 
@@ -24,11 +25,12 @@ final class Evolution {
     this.changes = new Changes(state, atMillis);
     Failovers failovers = new Failovers(changes);
     this.locks = new LockChanges(state, changes);
-    this.cluster = new ClusterChanges(state, changes, locks);
-    this.groups = new GroupChanges(state, changes, locks);
-    this.members = new MemberChanges(state, changes, failovers, locks);
+    this.releases = new ReleaseChanges(state, changes);
+    this.cluster = new ClusterChanges(state, changes, locks, releases);
+    this.groups = new GroupChanges(state, changes, locks, releases);
+    this.members = new MemberChanges(state, changes, failovers, locks, releases);
     this.agreements = new AgreementChanges(state, changes);
-    this.leases = new LeaseChanges(state, changes, failovers, agreements);
+    this.leases = new LeaseChanges(state, changes, failovers, agreements, releases);
   }
 
   /** The next command, in whose name its events stand. */
@@ -159,6 +161,10 @@ final class Evolution {
 
   LeaseChanges leases() {
     return leases;
+  }
+
+  ReleaseChanges releases() {
+    return releases;
   }
 
   LockChanges locks() {

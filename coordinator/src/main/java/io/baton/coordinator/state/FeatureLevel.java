@@ -14,10 +14,13 @@ public final class FeatureLevel {
   /** What version 0.2.0 brings; docs/upgrading.md says what that is. */
   public static final int SECOND = 2;
 
-  /** The highest that this version knows. */
-  public static final int LATEST = SECOND;
+  /** What version 0.3.0 adds: planned handovers that wait for the holder. */
+  public static final int THIRD = 3;
 
-  private static final List<String> VERSIONS = List.of("0.1.0", "0.2.0");
+  /** The highest that this version knows. */
+  public static final int LATEST = THIRD;
+
+  private static final List<String> VERSIONS = List.of("0.1.0", "0.2.0", "0.3.0");
 
   private FeatureLevel() {}
 

@@ -3,8 +3,10 @@ package io.baton.coordinator.state;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.LinkedHashMap;
+import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -62,6 +64,17 @@ public final class Group {
   @Nullable Lease lease(int slot, long session, long epoch) {
     Lease lease = lease(slot);
     return lease != null && lease.is(session, epoch) ? lease : null;
+  }
+
+  /** The member that holds a lease; null if its membership has ended. */
+  public @Nullable Member holder(Lease lease) {
+    Member holder = members.get(lease.member());
+    return holder != null && holder.session() == lease.session() ? holder : null;
+  }
+
+  /** Its leases, in the order of their slots. */
+  public Stream<Lease> leases() {
+    return slots.values().stream().map(Slot::lease).filter(Objects::nonNull);
   }
 
   /** Whether any slot is held. */

@@ -7,11 +7,13 @@ final class GroupChanges {
   private final ClusterState state;
   private final Changes changes;
   private final LockChanges locks;
+  private final ReleaseChanges releases;
 
-  GroupChanges(ClusterState state, Changes changes, LockChanges locks) {
+  GroupChanges(ClusterState state, Changes changes, LockChanges locks, ReleaseChanges releases) {
     this.state = state;
     this.changes = changes;
     this.locks = locks;
+    this.releases = releases;
   }
 
   void groupCreated(GroupEvent.GroupCreated event) {
@@ -44,6 +46,7 @@ final class GroupChanges {
     }
     shortenWaits(event.group(), Wait.Kind.GATHER, Setting.GATHER, before, event.spec());
     shortenWaits(event.group(), Wait.Kind.RETURN, Setting.RETURN_GRACE, before, event.spec());
+    releases.specChanged(group, before);
     addSlots(group);
     dropFreeSlots(group);
     changes.unsettle(event.group());

@@ -1,5 +1,6 @@
 package io.baton.coordinator.state;
 
+import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
@@ -15,6 +16,7 @@ final class GroupRules {
   private final MemberRules members;
   private @Nullable Set<Long> begun;
   private @Nullable Boolean gathering;
+  private @Nullable List<Lease> releasing;
 
   GroupRules(ClusterState state, Group group) {
     this(state, group, "");
@@ -75,6 +77,9 @@ final class GroupRules {
    * Others wait until it is known what those count that have begun before.
    */
   boolean mayMoveForHealth(Lease unhealthy) {
+    if (isRecovering(unhealthy)) {
+      return false;
+    }
     if (hasCounted(unhealthy.session(), unhealthy.epoch())) {
       return spec.failover().kind() == FailoverPolicy.Kind.AUTOMATIC
           && !paused()
@@ -89,8 +94,30 @@ final class GroupRules {
   /** Whether one that may not be moved for want of health is what stops the group. */
   boolean stopsForHealth(Lease unhealthy) {
     return mayMoveByItself()
+        && !isRecovering(unhealthy)
         && !hasCounted(unhealthy.session(), unhealthy.epoch())
         && flapBudgetUsedUp();
+  }
+
+  /** Whether the holder's failing checks may still be the effect of an aborted handover. */
+  boolean isRecovering(Lease lease) {
+    return waits(Wait.Kind.RECOVERY, lease.slot());
+  }
+
+  /** The leases whose holders are finishing their work. That can take hours. */
+  List<Lease> releasing() {
+    if (releasing == null) {
+      releasing =
+          state.cluster().hasReleases()
+              ? group.leases().filter(lease -> lease.pendingRelease() != null).toList()
+              : List.of();
+    }
+    return releasing;
+  }
+
+  /** Whether the spec no longer has this slot. */
+  boolean isSurplus(int slot) {
+    return slot >= spec.slots() && !spec.mode().growsWithMembers();
   }
 
   /** Failovers of others that have begun and do not count yet. */
@@ -233,7 +260,7 @@ final class GroupRules {
   /** A free slot that nobody can have waits for somebody, and is not on its way. */
   private boolean isOnTheMove(Slot slot) {
     Lease lease = slot.lease();
-    if (lease != null && lease.revoked()) {
+    if (lease != null && lease.leaving()) {
       return true;
     }
     if (!slot.isUnderWay()) {
@@ -275,16 +302,16 @@ final class GroupRules {
 
   private boolean needsHolder(Slot slot) {
     Lease lease = slot.lease();
-    return (lease == null ? heldBackForLonger(slot) == null : lease.revoked())
+    return (lease == null ? heldBackForLonger(slot) == null : lease.goesToAnother())
         && slot.index() < spec.slots();
   }
 
-  /** Members that are active and were not told to stop. */
+  /** Members that are active and are not stopping. */
   int actives() {
     int actives = 0;
     for (Slot slot : group.slots().values()) {
       Lease lease = slot.lease();
-      actives += lease != null && lease.started() && !lease.revoked() ? 1 : 0;
+      actives += lease != null && lease.started() && !lease.leaving() ? 1 : 0;
     }
     return actives;
   }

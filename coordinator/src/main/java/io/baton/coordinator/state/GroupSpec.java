@@ -217,6 +217,8 @@ public record GroupSpec(
   int level() {
     return settings.keySet().stream()
         .mapToInt(Setting::level)
-        .reduce(FeatureLevel.FIRST, Math::max);
+        .reduce(
+            demoteMillis > Limits.MAX_CALLBACK_MILLIS ? FeatureLevel.THIRD : FeatureLevel.FIRST,
+            Math::max);
   }
 }

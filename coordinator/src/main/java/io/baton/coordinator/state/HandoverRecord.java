@@ -20,13 +20,14 @@ import org.jspecify.annotations.Nullable;
  * @param silentMillis how long at least nothing was heard from the session, by the leader's lease
  *     clock; 0: it did not fall silent
  * @param detectedMillis the cluster learnt of it
- * @param decidedMillis the lease was revoked, or ended at once
+ * @param decidedMillis the release began, or the lease was revoked, or ended at once
  * @param ended how the lease ended: its holder stopped, or it was taken
  * @param freedMillis the lease ended
  * @param failedAttempts leases that were granted after it and ended before their holders were
  *     active, unless an operator took them
  * @param grantedMillis the lease was granted under which the slot is active again
  * @param activeMillis that one's holder was active
+ * @param stop how the former holder's work ended; null: not known
  */
 public record HandoverRecord(
     String from,
@@ -43,7 +44,44 @@ public record HandoverRecord(
     long freedMillis,
     int failedAttempts,
     long grantedMillis,
-    long activeMillis) {
+    long activeMillis,
+    @Nullable Stop stop) {
+
+  /** A record that does not say how the former holder's work ended. */
+  public HandoverRecord(
+      String from,
+      long session,
+      long epoch,
+      Cause cause,
+      String detail,
+      @Nullable Actor orderedBy,
+      long position,
+      long silentMillis,
+      long detectedMillis,
+      long decidedMillis,
+      Cause ended,
+      long freedMillis,
+      int failedAttempts,
+      long grantedMillis,
+      long activeMillis) {
+    this(
+        from,
+        session,
+        epoch,
+        cause,
+        detail,
+        orderedBy,
+        position,
+        silentMillis,
+        detectedMillis,
+        decidedMillis,
+        ended,
+        freedMillis,
+        failedAttempts,
+        grantedMillis,
+        activeMillis,
+        null);
+  }
 
   /** The record of a lease that ends now. */
   static HandoverRecord begin(
@@ -64,7 +102,8 @@ public record HandoverRecord(
         atMillis,
         0,
         0,
-        0);
+        0,
+        how.stop());
   }
 
   /** Whether the former holder failed, or an operator said so; any other handover is planned. */
@@ -103,6 +142,7 @@ public record HandoverRecord(
         freedMillis,
         failed,
         granted,
-        active);
+        active,
+        stop);
   }
 }

@@ -118,7 +118,12 @@ public record HistoryEvent(
         "Somebody knows revision {witnessed}, so the data is an older copy; groups that grant nothing now: {groups}."),
     ACCESS_GRANTED("Account {account} has the role {role}."),
     ACCESS_REVOKED("Account {account} was removed."),
-    ACCESS_SWITCHED("Access control was switched {to}.");
+    ACCESS_SWITCHED("Access control was switched {to}."),
+    LEASE_RELEASE_REQUESTED(PicturePart.SLOT),
+    LEASE_RELEASE_ABORTED(PicturePart.SLOT),
+    RELEASE_REQUESTS_ENABLED(
+        PicturePart.MEMBER,
+        "Planned handovers now wait for member {member} of group {group} to finish its work.");
 
     private final PicturePart picture;
     private final String sentence;

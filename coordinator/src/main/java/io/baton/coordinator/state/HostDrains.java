@@ -102,10 +102,9 @@ public final class HostDrains {
         && holder.readiness() != Readiness.UNHEALTHY;
   }
 
-  /** Whoever holds a lease that is to be held, and is a member still. */
+  /** The member that holds a lease which a drain could take; null if there is none. */
   private static @Nullable Member holder(Group group, @Nullable Lease lease) {
-    Member holder = lease == null || lease.revoked() ? null : group.member(lease.member());
-    return holder != null && lease != null && holder.session() == lease.session() ? holder : null;
+    return lease == null || lease.leaving() || lease.pinned() ? null : group.holder(lease);
   }
 
   private static String hostOf(Group group, String id) {

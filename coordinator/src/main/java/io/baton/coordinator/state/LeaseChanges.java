@@ -8,13 +8,19 @@ final class LeaseChanges {
   private final Changes changes;
   private final Failovers failovers;
   private final AgreementChanges agreements;
+  private final ReleaseChanges releases;
 
   LeaseChanges(
-      ClusterState state, Changes changes, Failovers failovers, AgreementChanges agreements) {
+      ClusterState state,
+      Changes changes,
+      Failovers failovers,
+      AgreementChanges agreements,
+      ReleaseChanges releases) {
     this.state = state;
     this.changes = changes;
     this.failovers = failovers;
     this.agreements = agreements;
+    this.releases = releases;
   }
 
   void leaseGranted(LeaseEvent.LeaseGranted event) {
@@ -25,6 +31,7 @@ final class LeaseChanges {
     }
     Slot before = group.slots().get(event.slot());
     Slot slot = before == null ? Slot.fresh(event.group(), event.slot()) : before;
+    Lease former = event.regained();
     Lease lease =
         new Lease(
             event.group(),
@@ -34,9 +41,15 @@ final class LeaseChanges {
             member.joinRevision(),
             state.revision(),
             changes.atMillis(),
-            slot.isOrdered(),
+            former == null ? slot.isOrdered() : former.ordered(),
             false,
-            null);
+            null,
+            null,
+            false,
+            former == null ? 0 : former.abortedRevision());
+    if (former != null) {
+      releases.regained(lease);
+    }
     if (slot.countsAsFailover()) {
       failovers.count(group, slot);
     }
@@ -57,25 +70,35 @@ final class LeaseChanges {
     }
     failovers.end(group);
     agreements.started(started);
+    releases.started(started);
     changes.view(event.group());
   }
 
   void leaseRevoked(LeaseEvent.LeaseRevoked event) {
     Group group = state.groupThatExists(event.group());
     Slot slot = changes.slot(event.group(), event.slot());
-    Lease.Revocation order =
-        new Lease.Revocation(
-            state.revision(),
-            changes.atMillis(),
-            event.cause(),
-            event.target(),
-            event.detail(),
-            detectedMillis(group, event),
-            orderedBy(group, slot, event));
-    Lease revoked = changes.lease(event.group(), event.slot()).revoke(order);
-    changes.put(group, slot.revoke(revoked));
+    Lease lease = changes.lease(event.group(), event.slot());
+    Lease revoked = lease.revoke(revocation(group, lease, event));
+    changes.put(group, slot.leave(revoked));
+    releases.endTimers(lease);
     changes.endWait(Wait.keyOf(event.group(), Wait.Kind.SWITCHOVER, event.slot()));
     changes.changed(revoked);
+  }
+
+  /** A revocation that continues a graceful release keeps its start time and its operator. */
+  private Lease.Revocation revocation(Group group, Lease lease, LeaseEvent.LeaseRevoked event) {
+    Release release = event.trigger() == null ? null : lease.release();
+    return new Lease.Revocation(
+        state.revision(),
+        release == null ? changes.atMillis() : release.atMillis(),
+        event.cause(),
+        event.target(),
+        event.detail(),
+        release == null ? detectedMillis(group, event) : release.atMillis(),
+        release == null
+            ? Orderers.of(state, lease, event.cause(), event.target(), changes.actor())
+            : release.orderedBy(),
+        event.trigger());
   }
 
   /** A check may have failed long before somebody was there to take over. */
@@ -86,26 +109,6 @@ final class LeaseChanges {
     }
     boolean forHealth = event.cause() == Cause.UNHEALTHY || event.cause() == Cause.FAILOVER;
     return forHealth ? holder.readinessMillis() : changes.atMillis();
-  }
-
-  /** What was ordered before, and is carried out now, is still that operator's. */
-  private @Nullable Actor orderedBy(Group group, Slot slot, LeaseEvent.LeaseRevoked event) {
-    return switch (event.cause()) {
-      case SWITCHOVER -> {
-        Slot.Planned planned = slot.planned();
-        yield planned != null && planned.isFor(event.target()) ? planned.actor() : changes.actor();
-      }
-      case DRAINED -> drainedBy(group, event.member());
-      case REVOKED, FAILOVER, GROUP_DELETED -> changes.actor();
-      default -> null;
-    };
-  }
-
-  private @Nullable Actor drainedBy(Group group, String id) {
-    Drain own = group.info().operating().drained().get(id);
-    Member member = group.member(id);
-    HostDrain host = member == null ? null : state.hostDrains().get(member.site().host());
-    return own != null ? own.actor() : host == null ? null : host.drain().actor();
   }
 
   void leaseEnded(LeaseEvent.LeaseEnded event) {
@@ -121,6 +124,7 @@ final class LeaseChanges {
       changes.put(group, slot.free(handover(slot, lease, event)));
     }
     changes.endWait(Wait.keyOf(event.group(), Wait.Kind.SWITCHOVER, event.slot()));
+    releases.endTimers(lease);
     beginLockDelay(group, event);
     agreements.ended(lease, event.cause());
     Session session = state.session(lease.session());
@@ -159,7 +163,8 @@ final class LeaseChanges {
         && cause.isFailure()
         && !spec.mode().sharesOut()
         && !spec.mode().growsWithMembers()) {
-      boolean lives = cause == Cause.LAPSED || cause == Cause.PROMOTION_FAILED;
+      boolean lives =
+          cause == Cause.LAPSED || cause == Cause.PROMOTION_FAILED || cause == Cause.SERVICE_FAILED;
       changes.operating(event.group(), s -> s.fail(lease.member(), lives ? 2 : 1));
       changes.beginWait(event.group(), Wait.Kind.CALM, 0, spec.failover().flapWindowMillis());
     }
@@ -178,7 +183,7 @@ final class LeaseChanges {
     return member.startFailed()
         || (member.session() == lease.session()
             && !lease.started()
-            && cause == Cause.PROMOTION_FAILED);
+            && (cause == Cause.PROMOTION_FAILED || cause == Cause.SERVICE_FAILED));
   }
 
   /** What the next holder, and whoever asks why, has to know of the lease that ended. */
@@ -228,7 +233,8 @@ final class LeaseChanges {
     Slot slot = changes.slot(event.group(), event.slot());
     changes.put(
         state.groupThatExists(event.group()),
-        slot.plan(new Slot.Planned(event.target(), state.revision(), changes.actor())));
+        slot.plan(
+            new Slot.Planned(event.target(), state.revision(), changes.actor(), event.force())));
     changes.endWait(Wait.keyOf(event.group(), Wait.Kind.SWITCHOVER, event.slot()));
     changes.beginWait(event.group(), Wait.Kind.SWITCHOVER, event.slot(), event.millis());
   }

@@ -3,6 +3,7 @@ package io.baton.coordinator.state;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /** What ends leases, and sessions with all that they have. */
 final class LeaseEndings {
@@ -10,23 +11,75 @@ final class LeaseEndings {
 
   static LeaseEvent.LeaseRevoked revoke(Lease lease, Cause cause, String target, String detail) {
     return new LeaseEvent.LeaseRevoked(
-        lease.group(), lease.slot(), lease.member(), lease.epoch(), cause, target, detail);
+        lease.group(), lease.slot(), lease.member(), lease.epoch(), cause, target, detail, null);
   }
 
-  static LeaseEvent.LeaseEnded end(Lease lease, Cause cause) {
-    return end(lease, cause, 0);
+  /** Begins a planned move: with a release request if the holder can obey one, else by revoking. */
+  static Event move(Group group, Lease lease, Cause cause, String target) {
+    Member holder = group.holder(lease);
+    return holder != null && holder.handlesReleaseRequests() && lease.started()
+        ? new ReleaseEvent.ReleaseBegun(lease, cause, target, "")
+        : revoke(lease, cause, target, "");
   }
 
-  static LeaseEvent.LeaseEnded end(Lease lease, Cause cause, long silentMillis) {
+  static Event switchover(Group group, Lease lease, Member target, boolean force) {
+    return force
+        ? revoke(lease, Cause.SWITCHOVER, target.id(), "")
+        : move(group, lease, Cause.SWITCHOVER, target.id());
+  }
+
+  /** Stops waiting for a graceful release. The move keeps its cause and its target. */
+  static LeaseEvent.LeaseRevoked revokeReleasing(Lease lease, Release release, Cause trigger) {
+    return continuing(lease, release, trigger, release.detail());
+  }
+
+  private static LeaseEvent.LeaseRevoked continuing(
+      Lease lease, Release release, Cause trigger, String detail) {
+    return new LeaseEvent.LeaseRevoked(
+        lease.group(),
+        lease.slot(),
+        lease.member(),
+        lease.epoch(),
+        release.cause(),
+        release.target(),
+        detail,
+        trigger);
+  }
+
+  /** Revokes a lease that its holder has lost. A planned move that was under way continues. */
+  static LeaseEvent.LeaseRevoked revokeLost(Lease lease, Cause cause, String detail) {
+    Release move = pendingMove(lease);
+    return move == null ? revoke(lease, cause, "", detail) : continuing(lease, move, cause, detail);
+  }
+
+  /**
+   * Ends a lease whose holder has not reported a stop. A lease that is being released is revoked
+   * first, so that every planned move has the revocation event by which released clients follow it.
+   */
+  static List<Event> take(ClusterState state, Lease lease, Cause cause, long silentMillis) {
+    Release move = pendingMove(lease);
+    Event ended =
+        ended(lease, cause, silentMillis, Stops.unreported(state.cluster(), lease, cause));
+    return move == null ? List.of(ended) : List.of(revokeReleasing(lease, move, cause), ended);
+  }
+
+  static LeaseEvent.LeaseEnded ended(
+      Lease lease, Cause cause, long silentMillis, @Nullable Stop stop) {
     return new LeaseEvent.LeaseEnded(
-        lease.group(), lease.slot(), lease.member(), lease.epoch(), cause, silentMillis);
+        lease.group(), lease.slot(), lease.member(), lease.epoch(), cause, silentMillis, stop);
+  }
+
+  /** After an abort no move is under way, so the loss of the holder is an ordinary failure. */
+  private static @Nullable Release pendingMove(Lease lease) {
+    Release release = lease.pendingRelease();
+    return release == null || release.followsAbort() ? null : release;
   }
 
   /** Ends a session with everything it has, at once. */
   static List<Event> end(ClusterState state, Session session, Cause cause) {
     List<Event> events = new ArrayList<>();
     for (String name : session.groups()) {
-      events.addAll(endLeases(session, state.groupThatExists(name), cause, 0));
+      events.addAll(endLeases(state, session, state.groupThatExists(name), cause, 0));
     }
     for (Map.Entry<String, String> membership : session.memberships().entrySet()) {
       events.add(new MemberEvent.MemberGone(membership.getKey(), membership.getValue(), cause));
@@ -35,10 +88,11 @@ final class LeaseEndings {
     return events;
   }
 
-  static List<Event> endLeases(Session session, Group group, Cause cause, long silentMillis) {
+  static List<Event> endLeases(
+      ClusterState state, Session session, Group group, Cause cause, long silentMillis) {
     List<Event> events = new ArrayList<>();
     for (Lease lease : leasesOf(session, group)) {
-      events.add(end(lease, cause, silentMillis));
+      events.addAll(take(state, lease, cause, silentMillis));
     }
     return events;
   }

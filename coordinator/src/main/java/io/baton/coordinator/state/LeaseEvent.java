@@ -1,6 +1,7 @@
 package io.baton.coordinator.state;
 
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** A change of a lease, or of where it goes next. */
 sealed interface LeaseEvent extends Event {
@@ -12,6 +13,11 @@ sealed interface LeaseEvent extends Event {
     change(evolution.leases());
   }
 
+  /**
+   * A slot gets a holder.
+   *
+   * @param regained the lease that this one replaces after an aborted handover; null: none
+   */
   record LeaseGranted(
       String group,
       int slot,
@@ -19,7 +25,8 @@ sealed interface LeaseEvent extends Event {
       String previous,
       Cause cause,
       List<Candidate> candidates,
-      int candidatesOmitted)
+      int candidatesOmitted,
+      @Nullable Lease regained)
       implements LeaseEvent {
     @Override
     public HistoryLine line(ClusterState before) {
@@ -56,8 +63,20 @@ sealed interface LeaseEvent extends Event {
     }
   }
 
+  /**
+   * A lease is no longer renewed.
+   *
+   * @param trigger what ended the graceful release that this continues; null: it continues none
+   */
   record LeaseRevoked(
-      String group, int slot, String member, long epoch, Cause cause, String target, String detail)
+      String group,
+      int slot,
+      String member,
+      long epoch,
+      Cause cause,
+      String target,
+      String detail,
+      @Nullable Cause trigger)
       implements LeaseEvent {
     @Override
     public HistoryLine line(ClusterState before) {
@@ -67,7 +86,8 @@ sealed interface LeaseEvent extends Event {
           .lease(slot, epoch)
           .cause(cause)
           .detail("target", target)
-          .detail("detail", detail);
+          .detail("detail", detail)
+          .detail("trigger", trigger == null ? "" : trigger.name());
     }
 
     @Override
@@ -80,9 +100,16 @@ sealed interface LeaseEvent extends Event {
    * A lease is over.
    *
    * @param silentMillis how long its session was silent, where it ended for that; 0: it did not
+   * @param stop how the holder's work ended; null: not known
    */
   record LeaseEnded(
-      String group, int slot, String member, long epoch, Cause cause, long silentMillis)
+      String group,
+      int slot,
+      String member,
+      long epoch,
+      Cause cause,
+      long silentMillis,
+      @Nullable Stop stop)
       implements LeaseEvent {
     @Override
     public HistoryLine line(ClusterState before) {
@@ -91,7 +118,9 @@ sealed interface LeaseEvent extends Event {
           .member(member)
           .lease(slot, epoch)
           .cause(cause)
-          .detail("silent_millis", silentMillis == 0 ? "" : Long.toString(silentMillis));
+          .detail("silent_millis", silentMillis == 0 ? "" : Long.toString(silentMillis))
+          .detail("stop", stop == null ? "" : stop.kind())
+          .detail("stop_detail", stop == null ? "" : stop.detail());
     }
 
     @Override
@@ -101,7 +130,7 @@ sealed interface LeaseEvent extends Event {
   }
 
   record SwitchoverPlanned(
-      String group, int slot, String member, long epoch, String target, long millis)
+      String group, int slot, String member, long epoch, String target, long millis, boolean force)
       implements LeaseEvent {
     @Override
     public HistoryLine line(ClusterState before) {

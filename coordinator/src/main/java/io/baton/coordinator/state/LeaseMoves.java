@@ -19,9 +19,27 @@ final class LeaseMoves {
 
   /** The next move, or null. What an operator has ordered comes before what can wait for it. */
   @Nullable Event next() {
-    Event move = first(this::surplus);
+    Event move = withdrawal();
+    move = move != null ? move : first(this::surplus);
     move = move != null ? move : first(this::planned);
-    return move != null || rules.onTheMove() > 0 ? move : first(this::leaving);
+    if (move != null) {
+      return move;
+    }
+    int moving = rules.onTheMove();
+    if (moving == 0) {
+      return first(this::leaving);
+    }
+    // A graceful release can take hours, and must not delay the failover of another slot.
+    return moving == rules.releasing().size() ? first(this::failing) : null;
+  }
+
+  /** One at a time, because each withdrawal makes one more member active. */
+  private @Nullable Event withdrawal() {
+    boolean tooFew =
+        !rules.releasing().isEmpty()
+            && rules.actives() < rules.spec().minActive()
+            && !rules.members().anyoneFit();
+    return tooFew ? ObsoleteRequests.withoutSuccessor(rules).findFirst().orElse(null) : null;
   }
 
   /** Why a lease is taken from a slot, or null. */
@@ -32,7 +50,7 @@ final class LeaseMoves {
   private @Nullable Event first(Reason reason) {
     for (Slot slot : rules.group().slots().values()) {
       Lease lease = slot.lease();
-      Event move = lease == null || lease.revoked() ? null : reason.of(slot, lease);
+      Event move = lease == null || lease.leaving() ? null : reason.of(slot, lease);
       if (move != null) {
         return move;
       }
@@ -41,15 +59,15 @@ final class LeaseMoves {
   }
 
   private @Nullable Event leaving(Slot slot, Lease lease) {
-    Member holder = holder(lease);
-    if (holder == null) {
-      return null;
+    Member holder = rules.group().holder(lease);
+    if (holder == null || lease.pinned()) {
+      return failing(slot, lease);
     }
     if (rules.members().mayBeTakenByDrain(holder)) {
-      return mayGo(slot) ? LeaseEndings.revoke(lease, Cause.DRAINED, "", "") : null;
+      return mayGo(slot) ? evict(lease, holder, Cause.DRAINED) : null;
     }
     if (rules.preference().priority(holder) < 0) {
-      return mayGo(slot) ? LeaseEndings.revoke(lease, Cause.SPEC_CHANGED, "", "") : null;
+      return mayGo(slot) ? evict(lease, holder, Cause.SPEC_CHANGED) : null;
     }
     if (holder.readiness() == Readiness.UNHEALTHY) {
       return unhealthy(slot, lease, holder);
@@ -57,21 +75,31 @@ final class LeaseMoves {
     return failback(slot, lease, holder);
   }
 
+  private @Nullable Event failing(Slot slot, Lease lease) {
+    Member holder = rules.group().holder(lease);
+    return holder != null && holder.readiness() == Readiness.UNHEALTHY
+        ? unhealthy(slot, lease, holder)
+        : null;
+  }
+
+  /** A holder that would lose its lease for ill health anyway is not waited for. */
+  private Event evict(Lease lease, Member holder, Cause cause) {
+    return holder.readiness() == Readiness.UNHEALTHY && rules.mayMoveForHealth(lease)
+        ? LeaseEndings.revoke(lease, cause, "", "")
+        : LeaseEndings.move(rules.group(), lease, cause, "");
+  }
+
   /** Where there are fewer slots than before, the others have to be enough first. */
   private @Nullable Event surplus(Slot slot, Lease lease) {
-    return isSurplus(slot) && (!lease.started() || enoughOthers())
-        ? LeaseEndings.revoke(lease, Cause.SPEC_CHANGED, "", "")
+    return isSurplus(slot)
+            && !lease.pinned()
+            && ((!lease.started() && !rules.isRecovering(lease)) || enoughOthers())
+        ? LeaseEndings.move(rules.group(), lease, Cause.SPEC_CHANGED, "")
         : null;
   }
 
   private boolean isSurplus(Slot slot) {
-    return slot.index() >= rules.spec().slots() && !rules.spec().mode().growsWithMembers();
-  }
-
-  /** A holder whose membership has ended is about to lose its lease by other rules. */
-  private @Nullable Member holder(Lease lease) {
-    Member holder = rules.group().member(lease.member());
-    return holder != null && holder.session() == lease.session() ? holder : null;
+    return rules.isSurplus(slot.index());
   }
 
   private @Nullable Event planned(Slot slot, Lease lease) {
@@ -82,7 +110,7 @@ final class LeaseMoves {
     Member best = placement.bestToSpare(slot.index());
     Member target = planned.to().isEmpty() ? best : rules.group().member(planned.to());
     return best != null && target != null && rules.members().fit(target)
-        ? LeaseEndings.revoke(lease, Cause.SWITCHOVER, target.id(), "")
+        ? LeaseEndings.switchover(rules.group(), lease, target, planned.force())
         : null;
   }
 
@@ -111,7 +139,7 @@ final class LeaseMoves {
   /** Where every member is active nobody takes over: enough others have to be. */
   private @Nullable Event unhealthy(Slot slot, Lease lease, Member holder) {
     boolean better = rules.spec().mode().growsWithMembers() ? enoughOthers() : hasSuccessor(slot);
-    if (!better) {
+    if (!better || rules.isRecovering(lease)) {
       return null;
     }
     if (rules.mayMoveForHealth(lease)) {
@@ -136,7 +164,7 @@ final class LeaseMoves {
     }
     Member preferred = placement.mostPreferred(slot.index());
     return preferred != null && placement.comparePreference(preferred, holder) < 0
-        ? LeaseEndings.revoke(lease, Cause.FAILBACK, preferred.id(), "")
+        ? LeaseEndings.move(rules.group(), lease, Cause.FAILBACK, preferred.id())
         : null;
   }
 }

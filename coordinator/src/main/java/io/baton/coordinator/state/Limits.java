@@ -26,6 +26,9 @@ public final class Limits {
 
   static final long DAY_MILLIS = 24L * 3_600_000;
 
+  /** Longest {@code demote-deadline} from feature level 3 on. */
+  public static final long MAX_DEMOTE_MILLIS = DAY_MILLIS;
+
   /** Longest time an operator's pause may be given an end. */
   public static final long MAX_PAUSE_MILLIS = 30 * DAY_MILLIS;
 

@@ -15,6 +15,8 @@ import org.jspecify.annotations.Nullable;
  * @param startFailed whether a lease that it was given since it joined could not be started, and
  *     none was since; such a member gets none back for being preferred
  * @param gone null: PRESENT
+ * @param handlesReleaseRequests whether its agent obeys release requests; false below feature level
+ *     3
  */
 public record Member(
     String group,
@@ -31,10 +33,47 @@ public record Member(
     long readinessMillis,
     long yieldedRevision,
     boolean startFailed,
-    @Nullable Gone gone)
+    @Nullable Gone gone,
+    boolean handlesReleaseRequests)
     implements Entity {
   public Member {
     metadata = java.util.Collections.unmodifiableMap(new TreeMap<>(metadata));
+  }
+
+  /** A member whose agent does not handle release requests. */
+  public Member(
+      String group,
+      String id,
+      long session,
+      String incarnation,
+      String directory,
+      long joinRevision,
+      String address,
+      Map<String, String> metadata,
+      Site site,
+      Readiness readiness,
+      String readinessDetail,
+      long readinessMillis,
+      long yieldedRevision,
+      boolean startFailed,
+      @Nullable Gone gone) {
+    this(
+        group,
+        id,
+        session,
+        incarnation,
+        directory,
+        joinRevision,
+        address,
+        metadata,
+        site,
+        readiness,
+        readinessDetail,
+        readinessMillis,
+        yieldedRevision,
+        startFailed,
+        gone,
+        false);
   }
 
   /** When and why the member went. */
@@ -71,6 +110,26 @@ public record Member(
     return copy(readiness, readinessDetail, readinessMillis, yieldedRevision, false, gone);
   }
 
+  Member enableReleaseRequests() {
+    return new Member(
+        group,
+        id,
+        session,
+        incarnation,
+        directory,
+        joinRevision,
+        address,
+        metadata,
+        site,
+        readiness,
+        readinessDetail,
+        readinessMillis,
+        yieldedRevision,
+        startFailed,
+        gone,
+        true);
+  }
+
   /** Whether it was given a lease since it joined, and gave it up. */
   boolean hasYieldedSinceItJoined() {
     return yieldedRevision > joinRevision;
@@ -98,6 +157,7 @@ public record Member(
         nextMillis,
         nextYielded,
         nextFailed,
-        nextGone);
+        nextGone,
+        handlesReleaseRequests);
   }
 }

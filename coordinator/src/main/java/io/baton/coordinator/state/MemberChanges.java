@@ -5,12 +5,19 @@ final class MemberChanges {
   private final ClusterState state;
   private final Changes changes;
   private final LockChanges locks;
+  private final ReleaseChanges releases;
   private final Failovers failovers;
 
-  MemberChanges(ClusterState state, Changes changes, Failovers failovers, LockChanges locks) {
+  MemberChanges(
+      ClusterState state,
+      Changes changes,
+      Failovers failovers,
+      LockChanges locks,
+      ReleaseChanges releases) {
     this.state = state;
     this.changes = changes;
     this.locks = locks;
+    this.releases = releases;
     this.failovers = failovers;
   }
 
@@ -51,7 +58,8 @@ final class MemberChanges {
             changes.atMillis(),
             before == null ? 0 : before.yieldedRevision(),
             false,
-            null);
+            null,
+            event.handlesReleaseRequests());
     changes.put(group, member);
     if (first) {
       gather(group.info());
@@ -124,10 +132,14 @@ final class MemberChanges {
   void memberDrained(MemberEvent.MemberDrained event) {
     Drain drain = new Drain(state.revision(), changes.actor());
     changes.operating(event.group(), s -> s.drain(event.member(), drain));
-    locks.dropWaitingOfDrained(state.groupThatExists(event.group()));
+    Group group = state.groupThatExists(event.group());
+    locks.dropWaitingOfDrained(group);
+    releases.drainChanged(group, member -> member.id().equals(event.member()), true);
   }
 
   void memberUndrained(MemberEvent.MemberUndrained event) {
     changes.operating(event.group(), s -> s.drain(event.member(), null));
+    releases.drainChanged(
+        state.groupThatExists(event.group()), member -> member.id().equals(event.member()), false);
   }
 }

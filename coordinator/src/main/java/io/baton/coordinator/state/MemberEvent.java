@@ -61,7 +61,8 @@ sealed interface MemberEvent extends Event {
       String address,
       Map<String, String> metadata,
       Site site,
-      Readiness readiness)
+      Readiness readiness,
+      boolean handlesReleaseRequests)
       implements MemberEvent {
     @Override
     public HistoryLine line(ClusterState before) {

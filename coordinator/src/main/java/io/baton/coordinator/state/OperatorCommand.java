@@ -16,9 +16,22 @@ public sealed interface OperatorCommand extends Command {
    *
    * @param waitMillis how long to wait for {@code to} to become a candidate; 0: it has to be one
    *     now
+   * @param force revoke the lease instead of requesting a release; since feature level 3
    */
-  record Switchover(String group, int slot, String from, String to, long waitMillis)
+  record Switchover(String group, int slot, String from, String to, long waitMillis, boolean force)
       implements OperatorCommand {
+    /**
+     * A switchover that waits for the holder if the cluster and the holder's agent support that.
+     */
+    public Switchover(String group, int slot, String from, String to, long waitMillis) {
+      this(group, slot, from, to, waitMillis, false);
+    }
+
+    @Override
+    public int neededLevel() {
+      return force ? FeatureLevel.THIRD : FeatureLevel.FIRST;
+    }
+
     @Override
     public <R> R accept(Handler<R> handler) {
       return handler.switchover(this);
@@ -92,6 +105,32 @@ public sealed interface OperatorCommand extends Command {
     }
   }
 
+  /** Stops waiting for the selected holders to release their leases, and revokes those leases. */
+  record ForceHandover(HandoverSelector selector) implements OperatorCommand {
+    @Override
+    public int neededLevel() {
+      return FeatureLevel.THIRD;
+    }
+
+    @Override
+    public <R> R accept(Handler<R> handler) {
+      return handler.forceHandover(this);
+    }
+  }
+
+  /** Withdraws the release requests of the selected leases. */
+  record AbortHandover(HandoverSelector selector) implements OperatorCommand {
+    @Override
+    public int neededLevel() {
+      return FeatureLevel.THIRD;
+    }
+
+    @Override
+    public <R> R accept(Handler<R> handler) {
+      return handler.abortHandover(this);
+    }
+  }
+
   /** One method a command, so that javac finds the forgotten one. */
   interface Handler<R> {
     R switchover(Switchover command);
@@ -109,5 +148,9 @@ public sealed interface OperatorCommand extends Command {
     R resume(Resume command);
 
     R acknowledge(Acknowledge command);
+
+    R forceHandover(ForceHandover command);
+
+    R abortHandover(AbortHandover command);
   }
 }

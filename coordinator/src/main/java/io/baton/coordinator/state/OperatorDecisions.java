@@ -3,6 +3,7 @@ package io.baton.coordinator.state;
 import io.baton.coordinator.state.Outcome.Code;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -52,6 +53,20 @@ final class OperatorDecisions implements OperatorCommand.Handler<Decision> {
     if (wrongHolder != null) {
       return wrongHolder;
     }
+    Release release = lease.release();
+    if (release != null && !release.followsAbort()) {
+      if (!command.force()) {
+        return precondition(
+            "group",
+            "a handover is waiting for "
+                + lease.member()
+                + " to finish its work; wait for it, force it or abort it");
+      }
+      if (command.to().isEmpty() || command.to().equals(release.target())) {
+        return handover(
+            lease, release.target(), LeaseEndings.revokeReleasing(lease, release, Cause.REQUESTED));
+      }
+    }
     GroupRules rules = new GroupRules(state, group);
     Decision wrongTarget = wrongTarget(rules, command, lease);
     if (wrongTarget != null) {
@@ -60,6 +75,11 @@ final class OperatorDecisions implements OperatorCommand.Handler<Decision> {
     Member best = new Placement(rules).bestToSpare(command.slot());
     Member target = command.to().isEmpty() ? best : group.member(command.to());
     if (best == null || target == null || !rules.members().fit(target)) {
+      if (release != null) {
+        return precondition(
+            "to",
+            lease.member() + " is already stopping, so the switchover cannot wait for a candidate");
+      }
       return handover(
           lease,
           command.to(),
@@ -69,7 +89,8 @@ final class OperatorDecisions implements OperatorCommand.Handler<Decision> {
               lease.member(),
               lease.epoch(),
               command.to(),
-              command.waitMillis()));
+              command.waitMillis(),
+              command.force()));
     }
     List<Event> events = new ArrayList<>();
     Slot.Planned planned = slotThatExists(group, command.slot()).planned();
@@ -78,7 +99,7 @@ final class OperatorDecisions implements OperatorCommand.Handler<Decision> {
           new LeaseEvent.SwitchoverDropped(
               lease.group(), lease.slot(), planned.to(), Cause.SWITCHOVER));
     }
-    events.add(LeaseEndings.revoke(lease, Cause.SWITCHOVER, target.id(), ""));
+    events.add(LeaseEndings.switchover(group, lease, target, command.force()));
     return handover(lease, target.id(), events);
   }
 
@@ -278,6 +299,11 @@ final class OperatorDecisions implements OperatorCommand.Handler<Decision> {
     }
     Group group = state.groupThatExists(command.group());
     boolean drained = group.info().operating().drained().containsKey(command.member());
+    if (drained
+        && command.drained()
+        && hasPinnedLease(group, holder -> holder.id().equals(command.member()))) {
+      return Decision.accept(new MemberEvent.MemberDrained(command.group(), command.member()));
+    }
     if (drained == command.drained()) {
       return Decision.nothing();
     }
@@ -299,6 +325,14 @@ final class OperatorDecisions implements OperatorCommand.Handler<Decision> {
       return new Decision.Refuse(wrong);
     }
     boolean drained = state.hostDrains().containsKey(command.host());
+    if (drained
+        && command.drained()
+        && state.groups().values().stream()
+            .anyMatch(
+                group ->
+                    hasPinnedLease(group, holder -> holder.site().host().equals(command.host())))) {
+      return Decision.accept(new ClusterEvent.HostDrained(command.host()));
+    }
     if (drained == command.drained()) {
       return Decision.nothing();
     }
@@ -308,6 +342,21 @@ final class OperatorDecisions implements OperatorCommand.Handler<Decision> {
     return state.hostDrains().size() >= Limits.MAX_DRAINED
         ? precondition("host", "more than " + Limits.MAX_DRAINED + " hosts are drained")
         : Decision.accept(new ClusterEvent.HostDrained(command.host()));
+  }
+
+  /** Whether repeating a drain has something to try again, because a handover was aborted. */
+  private static boolean hasPinnedLease(Group group, Predicate<Member> holders) {
+    return HandoverControl.leasesOf(group, holders).anyMatch(Lease::pinned);
+  }
+
+  @Override
+  public Decision forceHandover(OperatorCommand.ForceHandover command) {
+    return new HandoverControl(state).force(command.selector());
+  }
+
+  @Override
+  public Decision abortHandover(OperatorCommand.AbortHandover command) {
+    return new HandoverControl(state).abort(command.selector());
   }
 
   // ------------------------------------------------------------------ groups and the cluster

@@ -42,6 +42,9 @@ public sealed interface Outcome {
   /** The group's spec revision after the command. */
   record GroupStored(long specRevision) implements Result {}
 
+  /** How many pending handovers were forced or aborted. */
+  record HandoversChanged(int count) implements Result {}
+
   /** The handover that began; {@code to} is empty where the best candidate will be chosen. */
   record HandoverBegun(long revokedRevision, String from, String to, long epoch)
       implements Result {}

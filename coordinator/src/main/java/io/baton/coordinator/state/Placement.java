@@ -129,12 +129,13 @@ final class Placement {
     return others.isEmpty() ? all : others;
   }
 
-  /** Whether an operator took it from that member, or from level 2 on it could not be started. */
+  /** Whether an operator took it from that member, or from level 2 on its service failed. */
   private boolean gaveItUp(Member member, Slot.Handover handover) {
     return member.id().equals(handover.from())
         && (handover.cause() == Cause.REVOKED
             || handover.cause() == Cause.SWITCHOVER
-            || (handover.cause() == Cause.PROMOTION_FAILED
+            || ((handover.cause() == Cause.PROMOTION_FAILED
+                    || handover.cause() == Cause.SERVICE_FAILED)
                 && rules.members().looksFurther()
                 && member.hasYieldedSinceItJoined()));
   }

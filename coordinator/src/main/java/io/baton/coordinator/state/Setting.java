@@ -38,7 +38,9 @@ public enum Setting {
       30 * Limits.DAY_MILLIS,
       3_600_000,
       3_650 * Limits.DAY_MILLIS,
-      EnumSet.allOf(Mode.class));
+      EnumSet.allOf(Mode.class)),
+  /** What happens if a holder has not released its lease in time, an {@link OnDemoteDeadline}. */
+  ON_DEMOTE_DEADLINE("on_demote_deadline", FeatureLevel.THIRD, 1, 1, 2, EnumSet.allOf(Mode.class));
 
   private final String field;
   private final int level;

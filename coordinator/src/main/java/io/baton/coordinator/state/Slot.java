@@ -61,8 +61,12 @@ public record Slot(
     }
   }
 
-  /** A switchover that begins when {@code to} is fit; empty: when anybody is. */
-  public record Planned(String to, long revision, Actor actor) {
+  /**
+   * A switchover that begins when {@code to} is fit; empty: when anybody is.
+   *
+   * @param force it revokes the lease instead of requesting a release
+   */
+  public record Planned(String to, long revision, Actor actor, boolean force) {
     boolean isFor(String member) {
       return to.isEmpty() || to.equals(member);
     }
@@ -78,6 +82,10 @@ public record Slot(
     Lease.Revocation revocation = lease == null ? null : lease.revocation();
     if (revocation != null) {
       return revocation.target();
+    }
+    Release release = lease == null ? null : lease.release();
+    if (release != null) {
+      return release.target();
     }
     if (planned != null) {
       return planned.to();
@@ -100,8 +108,7 @@ public record Slot(
 
   /** From whom a drain has taken it, until the next one is active; or null. */
   @Nullable String drainedFrom() {
-    Lease.Revocation revocation = lease == null ? null : lease.revocation();
-    if (lease != null && revocation != null && revocation.cause() == Cause.DRAINED) {
+    if (lease != null && lease.leavingCause() == Cause.DRAINED) {
       return lease.member();
     }
     boolean ongoing = lease == null || !lease.started();
@@ -128,8 +135,13 @@ public record Slot(
     return new Slot(group, index, started, null, planned, withheldRevision);
   }
 
-  Slot revoke(Lease revoked) {
-    return new Slot(group, index, revoked, handover, null, 0);
+  /** Its lease has been revoked, or is being released. */
+  Slot leave(Lease leaving) {
+    return new Slot(group, index, leaving, handover, null, 0);
+  }
+
+  Slot with(Lease changed) {
+    return new Slot(group, index, changed, handover, planned, withheldRevision);
   }
 
   Slot free(Handover how) {

@@ -27,7 +27,8 @@ final class SlotGrant {
         handover == null ? "" : handover.from(),
         handover == null ? Cause.FREE_SLOT : handover.cause(),
         choice.candidates(),
-        choice.omitted());
+        choice.omitted(),
+        null);
   }
 
   /** A decision that is left to an operator is recorded once, when it could be taken. */

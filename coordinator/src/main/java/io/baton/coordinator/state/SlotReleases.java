@@ -5,6 +5,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -16,15 +17,29 @@ import org.jspecify.annotations.Nullable;
  */
 final class SlotReleases {
   private final GroupRules rules;
+  private final Set<Long> releasing;
   private final Set<String> leaving;
 
   SlotReleases(GroupRules rules) {
     this.rules = rules;
+    this.releasing = rules.releasing().stream().map(Lease::session).collect(Collectors.toSet());
     this.leaving = leaving();
   }
 
   boolean allows(Lease lease) {
-    return cause(lease) != null;
+    return !lease.leaving() && cause(lease) != null;
+  }
+
+  /**
+   * Whether the lease is revoked at once because of ill health. A drained member that is already
+   * releasing slots may fail its checks for that very reason, and is waited for.
+   */
+  boolean isUrgent(Lease lease) {
+    Member holder = holder(lease);
+    return holder != null
+        && holder.readiness() == Readiness.UNHEALTHY
+        && rules.mayMoveForHealth(lease)
+        && !(isTakenByDrain(holder, lease) && releasing.contains(holder.session()));
   }
 
   /** The order to give a slot up to another member, or null: it has to stay. */
@@ -33,6 +48,9 @@ final class SlotReleases {
     Member holder = holder(lease);
     if (cause == null || holder == null) {
       return null;
+    }
+    if (!isUrgent(lease)) {
+      return LeaseEndings.move(rules.group(), lease, cause, target);
     }
     String seen = cause == Cause.UNHEALTHY ? holder.readinessDetail() : "";
     return LeaseEndings.revoke(lease, cause, target, seen);
@@ -44,19 +62,33 @@ final class SlotReleases {
       return null;
     }
     boolean leaves = leaving.contains(holder.id());
-    if (rules.members().mayBeTakenByDrain(holder)) {
+    if (isTakenByDrain(holder, lease)) {
       return leaves ? Cause.DRAINED : null;
     }
     if (holder.readiness() == Readiness.UNHEALTHY) {
       return leaves && rules.mayMoveForHealth(lease) ? Cause.UNHEALTHY : null;
     }
-    return mayBeMoved(holder) && (leaves || !isUnwanted(holder)) ? Cause.REBALANCED : null;
+    return !lease.pinned() && mayBeMoved(holder) && (leaves || !isUnwanted(holder))
+        ? Cause.REBALANCED
+        : null;
+  }
+
+  private boolean isTakenByDrain(Member holder, Lease lease) {
+    return !lease.pinned() && waitsForDrain(holder);
+  }
+
+  /** An unhealthy member does not wait for its turn behind another member's graceful release. */
+  private boolean waitsForDrain(Member member) {
+    boolean failsOver =
+        member.readiness() == Readiness.UNHEALTHY
+            && !releasing.isEmpty()
+            && !releasing.contains(member.session());
+    return !failsOver && rules.members().mayBeTakenByDrain(member);
   }
 
   /** A holder whose membership has ended is about to lose its leases by other rules. */
   private @Nullable Member holder(Lease lease) {
-    Member holder = rules.group().member(lease.member());
-    return holder != null && holder.session() == lease.session() ? holder : null;
+    return rules.group().holder(lease);
   }
 
   /** Who has fallen behind is no candidate for more, and keeps what it has. */
@@ -88,11 +120,11 @@ final class SlotReleases {
 
   /** As long as no drain may take it. */
   private boolean isUnhealthyAndLeaving(Lease lease) {
-    Member holder = lease.revoked() ? null : holder(lease);
+    Member holder = lease.leaving() || rules.isRecovering(lease) ? null : holder(lease);
     return holder != null
         && holder.readiness() == Readiness.UNHEALTHY
         && leaving.contains(holder.id())
-        && !rules.members().mayBeTakenByDrain(holder);
+        && !isTakenByDrain(holder, lease);
   }
 
   private boolean observes() {
@@ -107,7 +139,8 @@ final class SlotReleases {
    */
   private Set<String> leaving() {
     Map<Long, Lease> kept = kept();
-    Set<Long> givingUp = givingUp();
+    Set<Long> givingUp = sessionsWith(Lease::leaving);
+    Set<Long> movable = sessionsWith(lease -> !lease.pinned());
     List<String> drained = new ArrayList<>();
     List<String> begun = new ArrayList<>();
     List<String> others = new ArrayList<>();
@@ -116,9 +149,12 @@ final class SlotReleases {
     for (Member member : rules.group().members().values()) {
       Lease lease = kept.get(member.session());
       spare += lease != null || rules.members().fit(member) ? 1 : 0;
-      if (rules.members().mayBeTakenByDrain(member) && rules.members().holdsLease(member)) {
+      boolean isMovable = movable.contains(member.session());
+      if (isMovable && waitsForDrain(member)) {
+        // Once all its slots are being released it is not counted above, so it needs no spare.
+        spare += drained.isEmpty() && lease == null && releasing.contains(member.session()) ? 1 : 0;
         drained.add(member.id());
-      } else if (lease != null && mayLeave(member, lease, anyoneFit)) {
+      } else if (lease != null && mayLeave(member, lease, anyoneFit, isMovable)) {
         boolean goesOn = rules.hasCounted(lease) || givingUp.contains(member.session());
         (goesOn ? begun : others).add(member.id());
       }
@@ -134,7 +170,7 @@ final class SlotReleases {
     Map<Long, Lease> kept = new HashMap<>();
     for (Slot slot : rules.group().slots().values()) {
       Lease lease = slot.lease();
-      if (lease != null && !lease.revoked()) {
+      if (lease != null && !lease.leaving()) {
         kept.merge(lease.session(), lease, (one, two) -> one.epoch() < two.epoch() ? one : two);
       }
     }
@@ -142,20 +178,16 @@ final class SlotReleases {
   }
 
   /** Whether it is to have no slots at all, as things are, and may begin to give them up now. */
-  private boolean mayLeave(Member member, Lease kept, boolean anyoneFit) {
+  private boolean mayLeave(Member member, Lease kept, boolean anyoneFit, boolean isMovable) {
     if (member.readiness() == Readiness.UNHEALTHY) {
       return anyoneFit
           && (rules.mayMoveForHealth(kept) || rules.stopsForHealth(kept) || observes());
     }
-    return isUnwanted(member) && mayBeMoved(member);
+    return isMovable && isUnwanted(member) && mayBeMoved(member);
   }
 
-  /** The sessions that were told to give up slots, and still hold them. */
-  private Set<Long> givingUp() {
-    return rules.group().slots().values().stream()
-        .map(Slot::lease)
-        .filter(lease -> lease != null && lease.revoked())
-        .map(Lease::session)
-        .collect(Collectors.toSet());
+  /** The sessions that hold at least one such lease. */
+  private Set<Long> sessionsWith(Predicate<Lease> which) {
+    return rules.group().leases().filter(which).map(Lease::session).collect(Collectors.toSet());
   }
 }

@@ -56,8 +56,11 @@ final class SlotSharing {
       }
     }
     events.addAll(observed());
-    if (members.isEmpty() || !events.isEmpty()) {
+    if (!events.isEmpty()) {
       return events;
+    }
+    if (members.isEmpty()) {
+      return ObsoleteRequests.withoutSuccessor(rules).toList();
     }
     int[] plan = plan(pool.stream().mapToInt(this::owner));
     List<Event> grants = grants(pool, plan);
@@ -133,7 +136,12 @@ final class SlotSharing {
       Slot slot = pool.get(i);
       Lease lease = slot.lease();
       Member owner = members.get(plan[i]);
-      if (lease != null && !lease.revoked() && !lease.member().equals(owner.id()) && moves > 0) {
+      // Graceful releases can take hours, so they do not count against moves for ill health.
+      boolean mayMove =
+          lease != null
+              && !lease.leaving()
+              && (moves > 0 || (moves + rules.releasing().size() > 0 && releases.isUrgent(lease)));
+      if (lease != null && mayMove && !lease.member().equals(owner.id())) {
         Event release = releases.release(lease, owner.id());
         if (release != null) {
           events.add(release);
@@ -157,12 +165,12 @@ final class SlotSharing {
     if (lease == null) {
       return rules.heldBack(slot) == null;
     }
-    return lease.revoked() || places.containsKey(lease.member()) || releases.allows(lease);
+    return lease.goesToAnother() || places.containsKey(lease.member()) || releases.allows(lease);
   }
 
   private int owner(Slot slot) {
     Lease lease = slot.lease();
-    if (lease != null && !lease.revoked()) {
+    if (lease != null && !lease.goesToAnother()) {
       return place(lease.member());
     }
     return place(slot.target().isEmpty() ? restarted(slot) : slot.target());

@@ -1,7 +1,7 @@
 package io.baton.coordinator.state;
 
 /** Over what a group's actives are spread, where there is a choice. */
-enum Spread {
+public enum Spread {
   /** Nothing: each member counts for itself. */
   NONE,
   /** Hosts. */
@@ -10,12 +10,12 @@ enum Spread {
   ZONE;
 
   /** What the group's {@link Setting#SPREAD} says; its numbers are the wire's. */
-  static Spread of(GroupSpec spec) {
+  public static Spread of(GroupSpec spec) {
     return values()[(int) spec.setting(Setting.SPREAD) - 1];
   }
 
   /** What members have in common that are not spread; empty: nothing. */
-  String placeOf(Member member) {
+  public String placeOf(Member member) {
     return switch (this) {
       case NONE -> "";
       case HOST -> member.site().host();

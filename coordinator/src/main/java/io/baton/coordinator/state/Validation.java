@@ -29,7 +29,7 @@ public final class Validation {
     if (promote != null) {
       return promote;
     }
-    Rejected demote = callback("spec.demote_millis", spec.demoteMillis());
+    Rejected demote = demote(spec.demoteMillis(), cluster.featureLevel());
     if (demote != null) {
       return demote;
     }
@@ -112,6 +112,19 @@ public final class Validation {
     return address.isEmpty() || Limits.ADDRESS.matcher(address).matches()
         ? site("peer_address", address)
         : invalid("peer_address", "'" + address + "' is not host:port");
+  }
+
+  private static @Nullable Rejected demote(long millis, int level) {
+    String field = "spec.demote_millis";
+    if (level >= FeatureLevel.THIRD) {
+      return SpecValidation.range(field, millis, 1, Limits.MAX_DEMOTE_MILLIS);
+    }
+    return millis > Limits.MAX_CALLBACK_MILLIS && millis <= Limits.MAX_DEMOTE_MILLIS
+        ? invalid(
+            field,
+            "%d is not between 1 and %d; a longer deadline needs feature level %d"
+                .formatted(millis, Limits.MAX_CALLBACK_MILLIS, FeatureLevel.THIRD))
+        : callback(field, millis);
   }
 
   private static @Nullable Rejected callback(String field, long millis) {

@@ -36,7 +36,13 @@ public record Wait(String group, Kind kind, long number, long revision, long mil
     /** Every lease from before a restore has run out. */
     RESTORE,
     /** The group's data is an older copy; no time ends that, but an operator or a restore. */
-    OLD_COPY
+    OLD_COPY,
+    /** The holder of a slot has used up {@code demote-deadline} to release its lease. */
+    RELEASE,
+    /**
+     * The holder of a slot has had time to recover from an aborted handover: health counts again.
+     */
+    RECOVERY
   }
 
   @Override

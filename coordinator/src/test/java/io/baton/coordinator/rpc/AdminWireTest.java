@@ -253,13 +253,20 @@ class AdminWireTest extends AdminTest {
   }
 
   @Test
-  void aMembersRoleComesFromTheLeases() {
+  void aMemberIsActiveOnlyOnceItsLeaseHasStarted() {
     groupWithTwoMembers("g");
+    Member starting =
+        admin.listMembers(ListMembersRequest.newBuilder().setGroup("g").build()).getMembers(0);
+    assertThat(starting.getRole()).isEqualTo(Role.ROLE_PASSIVE);
+    assertThat(starting.getStarting()).isTrue();
+    api.apply(
+        Request.of(new AgentCommand.Started(starting.getSession(), "g", 0, starting.getEpoch())));
 
     List<Member> members =
         admin.listMembers(ListMembersRequest.newBuilder().setGroup("g").build()).getMembersList();
 
     assertThat(members.get(0).getRole()).isEqualTo(Role.ROLE_ACTIVE);
+    assertThat(members.get(0).getStarting()).isFalse();
     assertThat(members.get(0).getEpoch()).isPositive();
     assertThat(members.get(0).getMetadataMap()).containsEntry("zone", "x");
     assertThat(members.get(0).getRenewedMillisAgo()).isEqualTo(12);

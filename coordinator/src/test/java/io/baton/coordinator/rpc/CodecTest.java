@@ -357,6 +357,7 @@ class CodecTest {
     details.put("millis", "1500");
     details.put("failovers", "3");
     details.put("level", "2");
+    details.put("reason", "operator");
     return new HistoryEvent(
         9,
         1_000,

@@ -21,7 +21,7 @@ final class LevelRaiseTest extends AdminTest {
 
   @Test
   void theLevelIsRaisedOnceAllKnowTheNext() {
-    know(Map.of("n1", 2, "n2", 2, "n3", 2));
+    know(Map.of("n1", 3, "n2", 3, "n3", 3));
 
     RaiseLevelResponse raised = admin.raiseLevel(RaiseLevelRequest.getDefaultInstance());
 
@@ -42,6 +42,15 @@ final class LevelRaiseTest extends AdminTest {
     assertThat(failure.status()).isEqualTo(Status.Code.FAILED_PRECONDITION);
     assertThat(failure.description()).contains("n2 knows level 1", "n3 does not answer");
     assertThat(api.state.cluster().featureLevel()).isEqualTo(FeatureLevel.FIRST);
+  }
+
+  @Test
+  void theLevelIsRaisedOnlyAsFarAsTheOldestCoordinatorKnows() {
+    know(Map.of("n1", 3, "n2", 2, "n3", 3));
+
+    admin.raiseLevel(RaiseLevelRequest.getDefaultInstance());
+
+    assertThat(api.state.cluster().featureLevel()).isEqualTo(FeatureLevel.SECOND);
   }
 
   @Test

@@ -18,6 +18,7 @@ final class JoinBuilder {
   private boolean runsChecks = true;
   private Readiness readiness = Readiness.READY;
   private long stoppedEpoch;
+  private boolean handlesReleaseRequests;
 
   private JoinBuilder(long session, String group, String member) {
     this.session = session;
@@ -80,6 +81,11 @@ final class JoinBuilder {
     return this;
   }
 
+  JoinBuilder handlingReleaseRequests(boolean handles) {
+    handlesReleaseRequests = handles;
+    return this;
+  }
+
   AgentCommand.Join build() {
     return new AgentCommand.Join(
         session,
@@ -94,6 +100,7 @@ final class JoinBuilder {
         sharesOut,
         runsChecks,
         readiness,
-        stoppedEpoch);
+        stoppedEpoch,
+        handlesReleaseRequests);
   }
 }

@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.StringJoiner;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Plays a transcript: takes its comments and its command lines ({@code > switchover orders
@@ -31,16 +32,20 @@ import java.util.StringJoiner;
  * > over G COOL_DOWN number=0  > disconnected A G
  * > peers A G                  acknowledges the list that is offered to it
  * > returns A G                says that it leaves and comes back
- * > raise                      the cluster's feature level, to 2
+ * > raise level=3              the cluster's feature level; 2 by default
+ * > enable A G                 its agent handles release requests (a join: releases=1)
+ * > releasing A G because=LEFT > overdue G                    demote-deadline has passed
+ * > force-handover G           > abort-handover G member=M    > abort-handover host=H
+ * > lease G                    the state of its lease
  * > progress A G position=7     > explain G                > withheld G
  * </pre>
  *
- * <p>A spec's options: mode slots min-active ttl failover grace lock-delay cool-down flap-budget
- * failback zones max-lag max-moves, {@code priority.M} and {@code weight.M} of member M, and {@code
- * set.SPREAD=2} of a {@link Setting}. A join's: host zone weight, peer (its address) and stopped
- * (an epoch), and detail for a readiness; a failover's: holder-is-dead=1. Anybody's: by and why.
- * Rounds are a second apart; below an event that ends a handover stands its record, its times
- * counted from the first.
+ * <p>A spec's options: mode slots min-active ttl demote failover grace lock-delay cool-down
+ * flap-budget failback zones max-lag max-moves, {@code priority.M} and {@code weight.M} of member
+ * M, and {@code set.SPREAD=2} of a {@link Setting}. A join's: host zone weight, peer (its address)
+ * and stopped (an epoch), and detail for a readiness; a failover's: holder-is-dead=1. Anybody's: by
+ * and why. Rounds are a second apart; below an event that ends a handover stands its record, its
+ * times counted from the first.
  */
 final class Scenario {
   /** What no scenario is about. */
@@ -77,6 +82,9 @@ final class Scenario {
     }
     if (words.verb().equals("explain")) {
       return explain(words);
+    }
+    if (words.verb().equals("lease")) {
+      return List.of(lease(words));
     }
     if (words.verb().equals("withheld")) {
       WithheldFailovers withheld = cluster.group(words.word(1)).info().operating().withheld();
@@ -139,7 +147,8 @@ final class Scenario {
               slot(words),
               words.option("from", ""),
               words.option("to", ""),
-              words.option("wait", 0));
+              words.option("wait", 0),
+              words.option("force", 0) == 1);
       case "failover" ->
           new OperatorCommand.Failover(
               words.word(1),
@@ -161,7 +170,13 @@ final class Scenario {
       case "witness" -> new ClusterCommand.Witness(words.option("revision", 0), List.of("*"));
       case "hold-over" ->
           new DutyCommand.WaitOver("", Wait.Kind.RESTORE, 0, words.option("revision", 0));
-      case "raise" -> new ClusterCommand.RaiseLevel(FeatureLevel.SECOND, "0.2.0");
+      case "raise" -> {
+        int level = (int) words.option("level", FeatureLevel.SECOND);
+        yield new ClusterCommand.RaiseLevel(level, FeatureLevel.version(level));
+      }
+      case "force-handover" -> new OperatorCommand.ForceHandover(selector(words));
+      case "abort-handover" -> new OperatorCommand.AbortHandover(selector(words));
+      case "overdue" -> overdue(words);
       case "force" -> force(words);
       case "expire-session" ->
           new DutyCommand.ExpireSession(session(words), words.option("renewal", renewal(words)));
@@ -184,7 +199,18 @@ final class Scenario {
               Readiness.valueOf(words.word(3)),
               words.option("detail", ""));
       case "started" -> new AgentCommand.Started(session, group, slot(words), epoch(words, group));
-      case "stopped" -> new AgentCommand.Stopped(session, group, slot(words), epoch(words, group));
+      case "stopped" ->
+          new AgentCommand.Stopped(session, group, slot(words), epoch(words, group), stop(words));
+      case "enable" ->
+          new AgentCommand.EnableReleaseRequests(session, group, joinRevision(session, group));
+      case "releasing" ->
+          new AgentCommand.Releasing(
+              session,
+              group,
+              slot(words),
+              epoch(words, group),
+              Cause.valueOf(words.option("because", "HANDOVER_ABORTED")),
+              "");
       case "peers" ->
           new AgentCommand.AcknowledgePeers(
               session,
@@ -217,6 +243,51 @@ final class Scenario {
     };
   }
 
+  /** From level 3 on a stop is clean, unless the line says {@code forced=reason}. */
+  private @Nullable Stop stop(ScenarioWords words) {
+    if (!cluster.state().cluster().hasReleases()) {
+      return null;
+    }
+    String forced = words.option("forced", "");
+    return forced.isEmpty() ? Stop.CLEAN : Stop.forcedBecause(forced);
+  }
+
+  private static HandoverSelector selector(ScenarioWords words) {
+    String host = words.option("host", "");
+    String member = words.option("member", "");
+    if (!host.isEmpty()) {
+      return new HandoverSelector.OfHost(host);
+    }
+    return member.isEmpty()
+        ? new HandoverSelector.OfSlot(words.word(1), slot(words))
+        : new HandoverSelector.OfMember(words.word(1), member);
+  }
+
+  private Command overdue(ScenarioWords words) {
+    String group = words.word(1);
+    Wait wait = cluster.state().waitOf(Wait.keyOf(group, Wait.Kind.RELEASE, slot(words)));
+    return new DutyCommand.ReleaseOverdue(
+        group,
+        slot(words),
+        words.option("revision", wait == null ? 0 : wait.revision()),
+        words.option("spec", cluster.group(group).info().specRevision()));
+  }
+
+  private String lease(ScenarioWords words) {
+    Lease lease = cluster.lease(words.word(1), slot(words));
+    Release release = lease.pendingRelease();
+    Wait deadline =
+        cluster.state().waitOf(Wait.keyOf(lease.group(), Wait.Kind.RELEASE, lease.slot()));
+    return "  "
+        + lease.member()
+        + " epoch="
+        + lease.epoch()
+        + (lease.revoked() ? " revoked" : " valid")
+        + (release == null ? "" : " releasing=" + release.cause())
+        + (deadline == null ? "" : " deadline=" + deadline.millis())
+        + (lease.pinned() ? " pinned" : "");
+  }
+
   private Agreement agreement(String group) {
     return Objects.requireNonNull(cluster.state().agreement(group), "no agreement");
   }
@@ -234,6 +305,7 @@ final class Scenario {
                 words.option("zone", ""),
                 (int) words.option("weight", 1),
                 words.option("peer", "")))
+        .handlingReleaseRequests(words.option("releases", 0) == 1)
         .stoppedThrough(words.option("stopped", 0))
         .declaringDead(dead.isEmpty() ? new String[0] : dead.split(","))
         .build();
@@ -338,6 +410,10 @@ final class Scenario {
     Actor operator = record.orderedBy();
     if (operator != null) {
       line.add(("by=" + operator.name() + " " + operator.reason()).strip());
+    }
+    Stop stop = record.stop();
+    if (stop != null) {
+      line.add("stop=" + stop.kind());
     }
     if (record.position() != 0) {
       line.add("@" + record.position());

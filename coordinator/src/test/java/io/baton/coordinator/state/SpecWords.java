@@ -20,7 +20,7 @@ final class SpecWords {
         words.option("ttl", base.ttlMillis()),
         base.keepaliveMillis(),
         base.promoteMillis(),
-        base.demoteMillis(),
+        words.option("demote", base.demoteMillis()),
         (int) words.option("max-moves", base.maxMoves()),
         failover(words, base.failover()),
         preference(words, base.preference()),

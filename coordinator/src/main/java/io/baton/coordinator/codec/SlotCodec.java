@@ -1,0 +1,172 @@
+package io.baton.coordinator.codec;
+
+import io.baton.coordinator.state.Actor;
+import io.baton.coordinator.state.Cause;
+import io.baton.coordinator.state.HandoverRecord;
+import io.baton.coordinator.state.Lease;
+import io.baton.coordinator.state.Release;
+import io.baton.coordinator.state.Slot;
+import io.baton.disk.v1.Noted;
+import io.baton.disk.v1.SlotImage;
+
+/** Encodes and decodes the stored form of a slot and its lease. */
+final class SlotCodec {
+  private SlotCodec() {}
+
+  static SlotImage encode(Slot slot) {
+    SlotImage.Builder image = SlotImage.newBuilder().setGroup(slot.group()).setIndex(slot.index());
+    Lease lease = slot.lease();
+    if (lease != null) {
+      image.setLease(encode(lease));
+    }
+    Slot.Handover handover = slot.handover();
+    if (handover != null) {
+      image.setHandover(encode(handover));
+    }
+    Slot.Planned planned = slot.planned();
+    if (planned != null) {
+      image.setPlanned(
+          SlotImage.Planned.newBuilder()
+              .setTo(planned.to())
+              .setForce(planned.force())
+              .setOrder(ImageCodec.noted(planned.revision(), planned.actor())));
+    }
+    return image.setWithheldRevision(slot.withheldRevision()).build();
+  }
+
+  private static SlotImage.Handover encode(Slot.Handover handover) {
+    SlotImage.Handover.Builder image =
+        SlotImage.Handover.newBuilder()
+            .setFrom(handover.from())
+            .setSession(handover.session())
+            .setEpoch(handover.epoch())
+            .setCause(Types.CAUSE.encode(handover.cause()))
+            .setTarget(handover.target())
+            .setPosition(handover.position())
+            .setApproved(handover.approved())
+            .setResumed(handover.resumed());
+    HandoverRecord record = handover.record();
+    return record == null ? image.build() : image.setRecord(Types.encode(record)).build();
+  }
+
+  private static SlotImage.Lease encode(Lease lease) {
+    SlotImage.Lease.Builder image =
+        SlotImage.Lease.newBuilder()
+            .setMember(lease.member())
+            .setSession(lease.session())
+            .setJoinRevision(lease.joinRevision())
+            .setEpoch(lease.epoch())
+            .setGrantedAtMillis(lease.grantedAtMillis())
+            .setOrdered(lease.ordered())
+            .setStarted(lease.started())
+            .setWithdrawn(lease.withdrawn())
+            .setAbortedRevision(lease.abortedRevision());
+    Release release = lease.release();
+    if (release != null) {
+      image.setRelease(encode(release));
+    }
+    Lease.Revocation revocation = lease.revocation();
+    if (revocation != null) {
+      image.setRevocation(encode(revocation));
+    }
+    return image.build();
+  }
+
+  private static SlotImage.Revocation encode(Lease.Revocation revocation) {
+    SlotImage.Revocation.Builder image =
+        SlotImage.Revocation.newBuilder()
+            .setRevision(revocation.revision())
+            .setCause(Types.CAUSE.encode(revocation.cause()))
+            .setTarget(revocation.target())
+            .setAtMillis(revocation.atMillis())
+            .setDetail(revocation.detail())
+            .setDetectedMillis(revocation.detectedMillis());
+    Cause trigger = revocation.trigger();
+    if (trigger != null) {
+      image.setTrigger(Types.CAUSE.encode(trigger));
+    }
+    Actor orderedBy = revocation.orderedBy();
+    return orderedBy == null ? image.build() : image.setOrderedBy(Types.encode(orderedBy)).build();
+  }
+
+  private static SlotImage.Release encode(Release release) {
+    SlotImage.Release.Builder image =
+        SlotImage.Release.newBuilder()
+            .setRevision(release.revision())
+            .setAtMillis(release.atMillis())
+            .setCause(Types.CAUSE.encode(release.cause()))
+            .setTarget(release.target())
+            .setDetail(release.detail());
+    Actor orderedBy = release.orderedBy();
+    return orderedBy == null ? image.build() : image.setOrderedBy(Types.encode(orderedBy)).build();
+  }
+
+  static Slot decode(SlotImage image) throws CorruptDataException {
+    return new Slot(
+        image.getGroup(),
+        image.getIndex(),
+        image.hasLease() ? decode(image, image.getLease()) : null,
+        image.hasHandover() ? decode(image.getHandover()) : null,
+        image.hasPlanned() ? decode(image.getPlanned()) : null,
+        image.getWithheldRevision());
+  }
+
+  private static Slot.Handover decode(SlotImage.Handover handover) throws CorruptDataException {
+    return new Slot.Handover(
+        handover.getFrom(),
+        handover.getSession(),
+        handover.getEpoch(),
+        Types.CAUSE.decode(handover.getCause()),
+        handover.getTarget(),
+        handover.getPosition(),
+        handover.getApproved(),
+        handover.getResumed(),
+        handover.hasRecord() ? Types.decode(handover.getRecord()) : null);
+  }
+
+  private static Slot.Planned decode(SlotImage.Planned planned) {
+    Noted order = planned.getOrder();
+    return new Slot.Planned(
+        planned.getTo(), order.getRevision(), Types.decode(order.getActor()), planned.getForce());
+  }
+
+  private static Lease decode(SlotImage slot, SlotImage.Lease lease) throws CorruptDataException {
+    return new Lease(
+        slot.getGroup(),
+        slot.getIndex(),
+        lease.getMember(),
+        lease.getSession(),
+        lease.getJoinRevision(),
+        lease.getEpoch(),
+        lease.getGrantedAtMillis(),
+        lease.getOrdered(),
+        lease.getStarted(),
+        lease.hasRevocation() ? decode(lease.getRevocation()) : null,
+        lease.hasRelease() ? decode(lease.getRelease()) : null,
+        lease.getWithdrawn(),
+        lease.getAbortedRevision());
+  }
+
+  private static Lease.Revocation decode(SlotImage.Revocation revocation)
+      throws CorruptDataException {
+    return new Lease.Revocation(
+        revocation.getRevision(),
+        revocation.getAtMillis(),
+        Types.CAUSE.decode(revocation.getCause()),
+        revocation.getTarget(),
+        revocation.getDetail(),
+        revocation.getDetectedMillis(),
+        revocation.hasOrderedBy() ? Types.decode(revocation.getOrderedBy()) : null,
+        revocation.getTriggerValue() == 0 ? null : Types.CAUSE.decode(revocation.getTrigger()));
+  }
+
+  private static Release decode(SlotImage.Release release) throws CorruptDataException {
+    return new Release(
+        release.getRevision(),
+        release.getAtMillis(),
+        Types.CAUSE.decode(release.getCause()),
+        release.getTarget(),
+        release.getDetail(),
+        release.hasOrderedBy() ? Types.decode(release.getOrderedBy()) : null);
+  }
+}

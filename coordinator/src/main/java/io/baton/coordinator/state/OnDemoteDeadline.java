@@ -1,0 +1,16 @@
+package io.baton.coordinator.state;
+
+/**
+ * What happens to a planned handover if the holder has not stopped within {@code demote-deadline}.
+ */
+public enum OnDemoteDeadline {
+  /** The lease is revoked, and the handover continues. */
+  FORCE,
+  /** The release request is withdrawn, and the holder keeps or regains its role. */
+  ABORT;
+
+  /** The group's {@link Setting#ON_DEMOTE_DEADLINE}, whose numbers are those of the gRPC enum. */
+  public static OnDemoteDeadline of(GroupSpec spec) {
+    return values()[(int) spec.setting(Setting.ON_DEMOTE_DEADLINE) - 1];
+  }
+}

@@ -1,0 +1,127 @@
+package io.baton.coordinator.state;
+
+import java.util.function.Predicate;
+
+/** Applies {@link ReleaseEvent}s, and keeps the timers and pins of graceful releases up to date. */
+final class ReleaseChanges {
+  private final ClusterState state;
+  private final Changes changes;
+
+  ReleaseChanges(ClusterState state, Changes changes) {
+    this.state = state;
+    this.changes = changes;
+  }
+
+  void releaseBegun(ReleaseEvent.ReleaseBegun event) {
+    Lease lease = event.lease();
+    Group group = state.groupThatExists(lease.group());
+    Actor operator = Orderers.of(state, lease, event.cause(), event.target(), changes.actor());
+    Release release =
+        new Release(
+            state.revision(),
+            changes.atMillis(),
+            event.cause(),
+            event.target(),
+            event.detail(),
+            operator);
+    changes.put(group, slot(lease).leave(lease.beginRelease(release)));
+    changes.endWait(Wait.keyOf(lease.group(), Wait.Kind.SWITCHOVER, lease.slot()));
+    endTimers(lease);
+    if (!Release.isVoluntary(event.cause())) {
+      changes.beginWait(
+          lease.group(), Wait.Kind.RELEASE, lease.slot(), group.info().spec().demoteMillis());
+    }
+    changes.changed(lease);
+  }
+
+  /**
+   * A holder that is already stopping fails its checks, and has not reported yet that it is
+   * stopping. Within one TTL it learns of the abort or loses the lease, so its health is ignored
+   * for that long.
+   */
+  void releaseAborted(ReleaseEvent.ReleaseAborted event) {
+    Lease lease = event.lease();
+    Group group = state.groupThatExists(lease.group());
+    if (lease.release() != null) {
+      lease = lease.withdrawRelease();
+      endTimers(lease);
+      ignoreHealth(lease, group.info().spec().ttlMillis());
+      changes.changed(lease);
+    }
+    changes.put(
+        group, slot(lease).with(event.reason().pinsLease() ? lease.pin(state.revision()) : lease));
+  }
+
+  void requestsEnabled(ReleaseEvent.RequestsEnabled event) {
+    Member member = event.member();
+    changes.put(state.groupThatExists(member.group()), member.enableReleaseRequests());
+  }
+
+  /**
+   * The former holder got a new epoch after an abort, and needs time to start its service again.
+   */
+  void regained(Lease lease) {
+    GroupSpec spec = state.groupThatExists(lease.group()).info().spec();
+    ignoreHealth(lease, spec.promoteMillis() + spec.ttlMillis());
+  }
+
+  /** The checks of a service that has been restarted after an abort get one TTL to pass again. */
+  void started(Lease lease) {
+    if (state.waitOf(Wait.keyOf(lease.group(), Wait.Kind.RECOVERY, lease.slot())) != null) {
+      ignoreHealth(lease, state.groupThatExists(lease.group()).info().spec().ttlMillis());
+    }
+  }
+
+  private void ignoreHealth(Lease lease, long millis) {
+    changes.beginWait(lease.group(), Wait.Kind.RECOVERY, lease.slot(), millis);
+  }
+
+  void endTimers(Lease lease) {
+    changes.endWait(Wait.keyOf(lease.group(), Wait.Kind.RELEASE, lease.slot()));
+    changes.endWait(Wait.keyOf(lease.group(), Wait.Kind.RECOVERY, lease.slot()));
+  }
+
+  /**
+   * A new {@code demote-deadline} applies to pending releases, counted from when each began. A new
+   * number of slots or a new preference is a new request to move leases, but does not repeat a
+   * drain.
+   */
+  void specChanged(Group group, GroupSpec before) {
+    GroupSpec spec = group.info().spec();
+    if (spec.demoteMillis() != before.demoteMillis()) {
+      for (int slot : group.slots().keySet()) {
+        Wait wait = state.waitOf(Wait.keyOf(group.info().name(), Wait.Kind.RELEASE, slot));
+        if (wait != null) {
+          state.put(
+              new Wait(wait.group(), wait.kind(), slot, wait.revision(), spec.demoteMillis()));
+          changes.touch(wait.key());
+        }
+      }
+    }
+    if (spec.slots() != before.slots() || !spec.preference().equals(before.preference())) {
+      unpin(group, holder -> !MemberRules.drained(state, group, holder));
+    }
+  }
+
+  /**
+   * A drain tries again to move the selected members' leases; an undrain returns them to normal.
+   */
+  void drainChanged(Group group, Predicate<Member> selected, boolean drained) {
+    unpin(
+        group,
+        holder -> selected.test(holder) && MemberRules.drained(state, group, holder) == drained);
+  }
+
+  private void unpin(Group group, Predicate<Member> holders) {
+    for (Lease lease : group.leases().filter(Lease::pinned).toList()) {
+      Member holder = group.holder(lease);
+      if (holder != null && holders.test(holder)) {
+        changes.put(group, slot(lease).with(lease.pin(0)));
+      }
+    }
+  }
+
+  private Slot slot(Lease lease) {
+    return changes.slot(lease.group(), lease.slot());
+  }
+}
