@@ -47,6 +47,7 @@
     <jetcd.version>0.8.7</jetcd.version>
     <jmh.version>1.37</jmh.version>
     <jackson-jq.version>1.3.0</jackson-jq.version>
+    <jna.version>5.18.1</jna.version>
     <jqwik.version>1.9.3</jqwik.version>
     <jspecify.version>1.0.1</jspecify.version>
     <junit.version>5.14.4</junit.version>
@@ -230,6 +231,11 @@
         <groupId>org.bouncycastle</groupId>
         <artifactId>bcpkix-jdk18on</artifactId>
         <version>${bouncycastle.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>net.java.dev.jna</groupId>
+        <artifactId>jna</artifactId>
+        <version>${jna.version}</version>
       </dependency>
       <dependency>
         <groupId>info.picocli</groupId>

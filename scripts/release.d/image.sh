@@ -4,8 +4,8 @@
 # most. The system is what the other two need, taken from this machine's packages.
 
 # What the launcher, "baton run" and "baton top" start, and a little for whoever looks into a container.
-image_tools=(basename cat cksum cp dash date df dirname env find grep head id ls mawk mkdir mv nice readlink rm sed
-  setsid sleep stat stty tail)
+image_tools=(base64 basename cat cksum cp dash date df dirname env find grep head id ls mawk mkdir mv nice readlink rm
+  sed sleep stat stty tail unshare)
 image_user=10001
 
 # java_modules DISTRIBUTION: those that its classes name, and those that nobody names: elliptic curves for TLS, and what

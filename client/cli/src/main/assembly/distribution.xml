@@ -36,6 +36,22 @@
         <exclude>tools.jackson*:*</exclude>
       </excludes>
     </dependencySet>
+    <!-- JNA's native library, so that "baton run" need not unpack it on a read-only or noexec file system. -->
+    <dependencySet>
+      <outputDirectory>lib/native</outputDirectory>
+      <scope>runtime</scope>
+      <useProjectArtifact>false</useProjectArtifact>
+      <includes>
+        <include>net.java.dev.jna:jna</include>
+      </includes>
+      <unpack>true</unpack>
+      <unpackOptions>
+        <includes>
+          <include>com/sun/jna/linux-x86-64/*</include>
+          <include>com/sun/jna/linux-aarch64/*</include>
+        </includes>
+      </unpackOptions>
+    </dependencySet>
     <!-- For "baton lb kubernetes" alone. -->
     <dependencySet>
       <outputDirectory>lib/kubernetes</outputDirectory>

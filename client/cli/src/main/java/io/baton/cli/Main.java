@@ -5,6 +5,9 @@ import io.baton.cli.verb.Habits;
 import io.baton.cli.verb.Shell;
 import io.baton.operator.ExitCode;
 import io.baton.operator.internal.Failure;
+import io.baton.run.os.Inheritance;
+import io.baton.run.os.NativeText;
+import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -26,8 +29,10 @@ public final class Main {
   }
 
   /** Runs one command line and ends the process. */
-  public static void main(String[] args) {
-    System.exit(new Main(Shell.ofThisProcess()).run(args));
+  public static void main(String[] args) throws IOException {
+    // The command of "baton run" must get its arguments byte for byte.
+    String[] arguments = Inheritance.wasSavedByLauncher() ? NativeText.exactArguments(args) : args;
+    System.exit(new Main(Shell.ofThisProcess()).run(arguments));
   }
 
   /** Runs one command line; blocks until it is done and returns the exit code. Never throws. */

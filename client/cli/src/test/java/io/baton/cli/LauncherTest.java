@@ -3,21 +3,23 @@ package io.baton.cli;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.baton.run.os.NativeText;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
@@ -40,16 +42,6 @@ final class LauncherTest {
       done
       """;
 
-  /** Says so when a process that nobody waits for has vanished from the table. */
-  private static final String LEAVES_AN_ORPHAN =
-      """
-      #!/bin/sh
-      orphan=$(sh -c 'sleep 0.1 >/dev/null 2>&1 & echo $!')
-      while [ -e "/proc/$orphan" ]; do sleep 0.02; done
-      echo buried
-      exit 7
-      """;
-
   @TempDir Path directory;
   private Path home;
 
@@ -58,7 +50,7 @@ final class LauncherTest {
     home = directory.resolve("baton");
     Files.createDirectories(home.resolve("lib"));
     Files.createDirectories(home.resolve("bin"));
-    for (String file : List.of("bin/baton", "lib/archive.sh", "lib/classes.txt")) {
+    for (String file : List.of("bin/baton", "lib/archive.sh", "lib/run.sh", "lib/classes.txt")) {
       Files.copy(Path.of("src/main/dist", file), home.resolve(file));
     }
     Path jdk = Files.createDirectories(directory.resolve("jdk/bin"));
@@ -202,30 +194,45 @@ final class LauncherTest {
   }
 
   @Test
-  void theFirstProcessOfAContainerBuriesWhomACommandLeavesBehind() throws Exception {
-    List<String> container =
-        List.of("unshare", "--user", "--map-root-user", "--pid", "--fork", "--mount-proc");
-    Assumptions.assumeTrue(succeeds(container, "true"), "there are no namespaces for users here");
-    Files.writeString(directory.resolve("jdk/bin/java"), LEAVES_AN_ORPHAN);
-
-    List<String> line = new ArrayList<>(container);
-    line.addAll(List.of(home.resolve("bin/baton").toString(), "run", "jobs", "--", "true"));
-    ProcessBuilder builder = new ProcessBuilder(line).redirectErrorStream(true);
-    builder.environment().put("JAVA_HOME", directory.resolve("jdk").toString());
-    Process process = builder.start();
-
-    assertThat(new String(process.getInputStream().readAllBytes(), UTF_8)).isEqualTo("buried\n");
-    assertThat(process.waitFor()).isEqualTo(7);
+  void theServerStartsHooksWithoutTheHelperProgramThatAJavaUpgradeReplaces() throws Exception {
+    assertThat(start(Map.of(), "server"))
+        .anyMatch(option -> option.matches("-Djdk.lang.Process.launchMechanism=V?FORK"));
   }
 
-  private static boolean succeeds(List<String> container, String program) throws Exception {
-    List<String> line = new ArrayList<>(container);
-    line.add(program);
-    try {
-      return new ProcessBuilder(line).redirectErrorStream(true).start().waitFor() == 0;
-    } catch (IOException noSuchProgram) {
-      return false;
-    }
+  @Test
+  @EnabledOnOs(OS.LINUX)
+  void onlyTheRunSubcommandGetsTheSupervisorsJvmOptions() throws Exception {
+    assertThat(start(Map.of(), "run", "jobs", "--", "true")).contains("-Xrs");
+    assertThat(start(Map.of(), "-e", "run", "--timeout=1s", "run", "jobs", "true"))
+        .contains("-Xrs");
+    assertThat(start(Map.of(), "-e", "run", "status")).doesNotContain("-Xrs");
+    assertThat(start(Map.of(), "members", "run")).doesNotContain("-Xrs");
+  }
+
+  @Test
+  @EnabledOnOs(OS.LINUX)
+  void theSupervisorGetsTheOriginalEnvironmentButNotTheServicesJvmOptions() throws Exception {
+    Files.writeString(directory.resolve("jdk/bin/java"), "#!/bin/sh\nenv\n");
+
+    List<String> environment =
+        start(Map.of("a.b", "c", "JAVA_TOOL_OPTIONS", "-Dx=y"), "run", "jobs", "--", "true");
+
+    assertThat(environment).noneMatch(entry -> entry.startsWith("JAVA_TOOL_OPTIONS="));
+    String prefix = "BATON_INHERITED_ENVIRONMENT_0=";
+    String saved = environment.stream().filter(e -> e.startsWith(prefix)).findAny().orElseThrow();
+    assertThat(NativeText.decodeAll(Base64.getDecoder().decode(saved.substring(prefix.length()))))
+        .contains("a.b=c", "JAVA_TOOL_OPTIONS=-Dx=y");
+  }
+
+  @Test
+  void batonJavaHomeOverridesTheJavaHomeOfTheService() throws Exception {
+    Path other = Files.createDirectories(directory.resolve("other/bin")).resolve("java");
+    Files.writeString(other, "#!/bin/sh\necho other\n");
+    assertThat(other.toFile().setExecutable(true)).isTrue();
+    Files.copy(directory.resolve("jdk/release"), directory.resolve("other/release"));
+
+    assertThat(start(Map.of("BATON_JAVA_HOME", directory.resolve("other").toString()), "status"))
+        .containsExactly("other");
   }
 
   /** The arguments of Java, in order. */

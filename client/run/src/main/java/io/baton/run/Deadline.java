@@ -1,38 +1,27 @@
 package io.baton.run;
 
-import io.baton.agent.Lease;
-import java.util.concurrent.TimeUnit;
+import java.time.Duration;
 
-/**
- * Until when a lease is sure to last, by {@link System#nanoTime}, as it was seen last: nobody says
- * it any more once the lease has ended. Guarded by its owner.
- */
-final class Deadline {
-  /** It is never exact; a lease leaves a margin of more than ten times that. */
-  private static final long EXACT_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
+/** A point in time, by {@link System#nanoTime}. */
+record Deadline(long nanos) {
+  /** Far enough ahead never to be reached. */
+  static final Deadline NONE = after(Duration.ofDays(36_500));
 
-  private final Lease lease;
-  private long until;
-
-  Deadline(Lease lease) {
-    this.lease = lease;
-    this.until = System.nanoTime();
-    boolean unused = look();
+  static Deadline after(Duration duration) {
+    return new Deadline(System.nanoTime() + duration.toNanos());
   }
 
-  /** Whether it has moved since the last look. */
-  boolean look() {
-    // The time first: what passes in between makes it earlier, not later.
-    long now = System.nanoTime();
-    long left = lease.remaining().toNanos();
-    if (left == 0 || Math.abs(now + left - until) < EXACT_NANOS) {
-      return false;
-    }
-    until = now + left;
-    return true;
+  /** Returns the time that is left, or zero if the deadline has passed. */
+  Duration remaining() {
+    return Duration.ofNanos(Math.max(0, nanos - System.nanoTime()));
   }
 
-  long until() {
-    return until;
+  boolean hasPassed() {
+    return nanos - System.nanoTime() <= 0;
+  }
+
+  /** Returns this deadline, or the end of the duration from now if that is earlier. */
+  Deadline atMost(Duration duration) {
+    return remaining().compareTo(duration) <= 0 ? this : after(duration);
   }
 }

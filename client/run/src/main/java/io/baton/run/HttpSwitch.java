@@ -5,62 +5,62 @@ import java.io.IOException;
 import java.net.ConnectException;
 import java.net.HttpURLConnection;
 import java.net.URI;
-import java.util.Map;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 
-/**
- * Sends a POST with the epoch in a header. The command has switched when it says so with 2xx; one
- * that does not listen yet is asked again.
- */
+/** Switches the command with a POST that carries the epoch, and that must get a 2xx response. */
 final class HttpSwitch implements RoleSwitch {
-  private static final long PAUSE_MILLIS = 50;
-  private static final int SUCCESS = 2;
-  private static final int CLASS = 100;
-
+  private final String option;
   private final URI uri;
 
-  HttpSwitch(URI uri) {
+  HttpSwitch(String option, URI uri) {
+    this.option = option;
     this.uri = uri;
   }
 
   @Override
-  public void tell(Child command, Map<String, String> told, long until)
+  public boolean tryApply(LeaseEnvironment environment, Deadline deadline)
       throws IOException, InterruptedException {
-    while (true) {
-      try {
-        post(told, until);
-        return;
-      } catch (ConnectException notYet) {
-        if (until - System.nanoTime() <= TimeUnit.MILLISECONDS.toNanos(PAUSE_MILLIS)
-            || !command.isAlive()) {
-          throw notYet;
-        }
-        TimeUnit.MILLISECONDS.sleep(PAUSE_MILLIS);
-      }
-    }
-  }
-
-  private void post(Map<String, String> told, long until) throws IOException {
-    long left = Math.max(1, TimeUnit.NANOSECONDS.toMillis(until - System.nanoTime()));
     HttpURLConnection connection = (HttpURLConnection) uri.toURL().openConnection();
+    // On a thread of its own, because the request cannot be interrupted.
+    FutureTask<Integer> request = new FutureTask<>(() -> post(connection, environment));
+    Thread thread = new Thread(request, "baton-role-request");
+    thread.setDaemon(true);
+    thread.start();
+    int status;
     try {
-      connection.setConnectTimeout((int) Math.min(left, Integer.MAX_VALUE));
-      connection.setReadTimeout((int) Math.min(left, Integer.MAX_VALUE));
-      connection.setRequestMethod("POST");
-      connection.setRequestProperty(
-          EpochHeader.NAME,
-          EpochHeader.of(
-              told.getOrDefault(Told.GROUP, ""),
-              Long.parseLong(told.getOrDefault(Told.EPOCH, "0"))));
-      connection.setFixedLengthStreamingMode(0);
-      connection.setDoOutput(true);
-      connection.getOutputStream().close();
-      int status = connection.getResponseCode();
-      if (status / CLASS != SUCCESS) {
-        throw new IOException(uri + " answered " + status);
+      status = request.get(deadline.remaining().toNanos(), TimeUnit.NANOSECONDS);
+    } catch (TimeoutException e) {
+      throw new IOException(this + " timed out", e);
+    } catch (ExecutionException e) {
+      if (e.getCause() instanceof ConnectException) {
+        return false;
       }
+      throw new IOException(this + " failed: " + e.getCause(), e);
     } finally {
       connection.disconnect();
     }
+    if (status < HttpURLConnection.HTTP_OK || status >= HttpURLConnection.HTTP_MULT_CHOICE) {
+      throw new IOException(this + " responded with status " + status);
+    }
+    return true;
+  }
+
+  private static int post(HttpURLConnection connection, LeaseEnvironment environment)
+      throws IOException {
+    connection.setRequestMethod("POST");
+    connection.setRequestProperty(
+        EpochHeader.NAME, EpochHeader.of(environment.group(), environment.epoch()));
+    connection.setFixedLengthStreamingMode(0);
+    connection.setDoOutput(true);
+    connection.getOutputStream().close();
+    return connection.getResponseCode();
+  }
+
+  @Override
+  public String toString() {
+    return option + " " + uri;
   }
 }

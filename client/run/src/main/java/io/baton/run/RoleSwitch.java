@@ -1,18 +1,53 @@
 package io.baton.run;
 
+import io.baton.agent.Lease;
+import io.baton.run.guard.GuardClient;
+import io.baton.run.guard.Program;
+import io.baton.run.os.Signal;
 import java.io.IOException;
-import java.util.Map;
+import java.net.URI;
+import java.time.Duration;
+import org.jspecify.annotations.Nullable;
 
-/** How a command that runs in both roles is told to become active, or passive. */
+/** A way to make a warm command active or passive: a signal, an HTTP request or a shell hook. */
 interface RoleSwitch {
   /**
-   * Returns when the command has switched; an interrupt ends the attempt.
+   * Parses the value of an option.
    *
-   * @param command the one to tell
-   * @param told group, member and epoch, as variables
-   * @param until when it has to have switched, by {@link System#nanoTime}
-   * @throws IOException it has not, as far as anybody can tell
+   * @throws IllegalArgumentException if it names an unknown signal or is a malformed URL
    */
-  void tell(Child command, Map<String, String> told, long until)
+  static RoleSwitch parse(String option, String value, GuardClient guard) {
+    if (value.matches("SIG[A-Z0-9]+([+-][0-9]+)?")) {
+      Signal signal =
+          Signal.parse(value)
+              .orElseThrow(
+                  () -> new IllegalArgumentException(option + ": unknown signal " + value));
+      return new SignalSwitch(option, signal, guard);
+    }
+    return value.matches("https?://\\S+")
+        ? new HttpSwitch(option, URI.create(value))
+        : new ShellSwitch(option, value, guard);
+  }
+
+  /**
+   * Makes one attempt to switch the command.
+   *
+   * @return false if the command cannot take the switch yet, and nothing was delivered
+   * @throws IOException if the switch failed or timed out
+   */
+  boolean tryApply(LeaseEnvironment environment, Deadline deadline)
       throws IOException, InterruptedException;
+
+  /**
+   * After a switch from active to passive, waits until it has taken effect.
+   *
+   * @param grace the value of {@code --stop-grace}, if given
+   */
+  default void awaitDemotion(Command command, Lease lease, @Nullable Duration grace)
+      throws InterruptedException {}
+
+  /** Returns this switch as a program that can run after the command's death, or null. */
+  default @Nullable Program withoutCommand(LeaseEnvironment environment) {
+    return null;
+  }
 }

@@ -1,47 +1,54 @@
 package io.baton.run;
 
+import io.baton.run.guard.Containment;
+import io.baton.run.os.Signal;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What is run, and how.
+ * What the supervisor runs, and how.
  *
- * @param endpoints of coordinators
- * @param address what clients of the service connect to; empty: not told
- * @param http where balancers ask for the member's role; empty: nowhere
- * @param warm null: the command runs only while active
- * @param linger how long the command goes on after an order to stop, so that whoever sends it work
- *     can turn away first
- * @param stopGrace how long the command may take to stop, or to become passive, when it is told to
- * @param restarts how often within the window it is started again here, before somebody else is to
- *     try
- * @param epochFile null: none
- * @param specCommands whether commands that the group's spec has its members run are run here
+ * @param forking whether the command daemonizes, and so runs on after its first process has exited
+ * @param warm null if the command runs only while the member is active
+ * @param restarts how often a failed command is restarted within {@code restartWindow} before the
+ *     member gives up its lease
+ * @param epochFile null for none
  */
 public record RunSettings(
-    List<String> endpoints,
     String group,
     String member,
-    String address,
-    String http,
     List<String> command,
+    boolean forking,
+    Containment containment,
     @Nullable Warm warm,
-    Duration linger,
-    Duration stopGrace,
+    Stop stop,
     int restarts,
     Duration restartWindow,
-    @Nullable Path epochFile,
-    boolean specCommands) {
+    @Nullable Path epochFile) {
   public RunSettings {
-    endpoints = List.copyOf(endpoints);
     command = List.copyOf(command);
   }
 
   /**
-   * How a command that always runs learns of its role: a signal ({@code SIGUSR1}), a URL that gets
-   * a POST, or a line of shell.
+   * How a command that runs in both roles is switched. Each switch is a signal ({@code SIGUSR1}), a
+   * URL that gets a POST, or a shell command line.
+   *
+   * @param startTimeout how long a switch may keep failing after the command has started
    */
-  public record Warm(String onActive, String onPassive) {}
+  public record Warm(String onActive, String onPassive, Duration startTimeout) {}
+
+  /**
+   * How the command is stopped.
+   *
+   * @param linger how long it keeps running first, so that load balancers can route away
+   * @param grace how long it may take to stop; null for the group's demote deadline
+   */
+  public record Stop(Signal signal, Duration linger, @Nullable Duration grace) {
+    /** Returns the time to stop a command that runs under no lease. */
+    Duration graceOrDefault() {
+      return grace != null ? grace : Duration.ofSeconds(10);
+    }
+  }
 }

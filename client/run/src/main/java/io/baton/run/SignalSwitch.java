@@ -1,41 +1,46 @@
 package io.baton.run;
 
-import java.io.IOException;
-import java.util.Map;
+import io.baton.agent.Lease;
+import io.baton.run.guard.GuardClient;
+import io.baton.run.os.Signal;
+import java.time.Duration;
+import org.jspecify.annotations.Nullable;
 
-/**
- * Sends a signal. Nobody can tell when that has worked: whoever has to know waits for as long as it
- * may take.
- */
+/** Switches the command with a signal, once its main process handles that signal. */
 final class SignalSwitch implements RoleSwitch {
-  private final String signal;
-  private final boolean waits;
+  /** Ends the wait before the lease's deadline, at which the command would be killed. */
+  private static final Duration HEADROOM = Duration.ofMillis(250);
 
-  /**
-   * A signal by its name, such as SIGUSR1.
-   *
-   * @param waits whether it counts as done only when its time is up
-   */
-  SignalSwitch(String signal, boolean waits) {
-    this.signal = signal.substring("SIG".length());
-    this.waits = waits;
+  private final String option;
+  private final Signal signal;
+  private final GuardClient guard;
+
+  SignalSwitch(String option, Signal signal, GuardClient guard) {
+    this.option = option;
+    this.signal = signal;
+    this.guard = guard;
   }
 
   @Override
-  public void tell(Child command, Map<String, String> told, long until)
-      throws IOException, InterruptedException {
-    int status =
-        new ProcessBuilder(
-                "/bin/sh", "-c", "kill -s \"$0\" \"$1\"", signal, Long.toString(command.pid()))
-            .redirectErrorStream(true)
-            .redirectOutput(ProcessBuilder.Redirect.DISCARD)
-            .start()
-            .waitFor();
-    if (status != 0) {
-      throw new IOException("SIG" + signal + " can't be sent");
-    }
-    if (waits) {
-      boolean unused = command.awaitEnd(until);
-    }
+  public boolean tryApply(LeaseEnvironment environment, Deadline deadline)
+      throws InterruptedException {
+    return guard.signalIfHandled(signal);
+  }
+
+  /**
+   * A signal is not acknowledged, so this waits for the whole stop grace. The default is the rest
+   * of the lease, and not the demote deadline, which may be hours.
+   */
+  @Override
+  public void awaitDemotion(Command command, Lease lease, @Nullable Duration grace)
+      throws InterruptedException {
+    Duration wait = grace != null ? grace : lease.remainingToStop().minus(HEADROOM);
+    var unused =
+        command.awaitExit(Deadline.after(wait).atMost(lease.demoteDeadline().minus(HEADROOM)));
+  }
+
+  @Override
+  public String toString() {
+    return option + " " + signal;
   }
 }

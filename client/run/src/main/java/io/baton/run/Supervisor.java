@@ -1,171 +1,227 @@
 package io.baton.run;
 
 import io.baton.agent.Agent;
+import io.baton.agent.AgentBuilder;
+import io.baton.agent.health.Check;
 import io.baton.agent.internal.runtime.AgentMeters;
-import io.baton.metrics.Meters;
+import io.baton.run.guard.Containment;
+import io.baton.run.guard.GuardClient;
+import io.baton.run.guard.GuardMonitor;
+import io.baton.run.guard.Program;
+import io.baton.run.guard.ProgramExit;
+import io.baton.run.os.Inheritance;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Optional;
-import java.util.UUID;
-import java.util.concurrent.CompletableFuture;
+import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
-/** Runs a command only where its member is active. */
+/** Joins a group, and keeps a command active only while this member holds the lease. */
 public final class Supervisor implements AutoCloseable {
-  private static final long LOOK_MILLIS = 100;
-  private static final long NOTICE_MILLIS = 1_000;
-  private static final Duration CLOSING = Duration.ofSeconds(5);
+  private static final Duration DEADLINE_REFRESH = Duration.ofMillis(100);
+  private static final Duration ONE_SECOND = Duration.ofSeconds(1);
+
+  /** What closing the agent may take in addition to the stop of the command. */
+  private static final Duration CLOSE_ALLOWANCE = Duration.ofSeconds(5);
+
+  /** One for each periodic task, since the start probe and a write to the guard can block. */
   private static final int THREADS = 4;
 
-  private final Consumer<String> output;
-  private final ScheduledExecutorService threads =
-      Executors.newScheduledThreadPool(THREADS, Supervisor::thread);
-  private final CountDownLatch done = new CountDownLatch(1);
-  private final Guard guard;
-  private final ActiveCommand command;
+  private final Consumer<String> log;
+  private final ServiceNotice systemd = new ServiceNotice(System.getenv());
+  private final CountDownLatch finished = new CountDownLatch(1);
+  private final ScheduledExecutorService timers =
+      Executors.newScheduledThreadPool(THREADS, Supervisor::daemonThread);
+  private final GuardClient guard;
+  private final AgentStatus status;
+  private final CommandRoleListener listener;
+  private final StartProbe probe;
   private final Agent agent;
-  private final boolean warm;
-  private final ServiceNotice notice = new ServiceNotice(System.getenv());
-  private String problem = "";
+  private String lastProblem = "";
+  private boolean closed;
 
-  private Supervisor(RunSettings settings, Consumer<String> output) throws IOException {
-    this.output = output;
-    this.warm = settings.warm() != null;
-    if (!notice.problem().isEmpty()) {
-      output.accept(notice.problem());
+  private Supervisor(
+      RunSettings settings,
+      AgentBuilder member,
+      @Nullable Path stateDirectory,
+      Consumer<String> log)
+      throws IOException, InterruptedException {
+    this.log = log;
+    // Notifications to systemd are the supervisor's task.
+    Inheritance inheritance = Inheritance.ofCaller().without(List.of(ServiceNotice.SOCKET));
+    SupervisorMarker marker = stateDirectory == null ? null : new SupervisorMarker(stateDirectory);
+    guard = startGuard(settings.containment(), inheritance, marker);
+    status = new AgentStatus(settings.group(), this::logStatus, finished::countDown);
+    probe = new StartProbe(settings.command().get(0), inheritance, guard);
+    CommandMetrics metrics = new CommandMetrics();
+    boolean started = false;
+    try {
+      listener = new CommandRoleListener(settings, guard, status, metrics);
+      if (marker != null) {
+        member.stateDirectory(stateDirectory).proveDeath(marker.earlierCommandsAreGone());
+      }
+      agent = configure(member, settings).start();
+      started = true;
+    } finally {
+      if (!started) {
+        guard.close();
+      }
     }
-    String name = UUID.randomUUID().toString().replace('-', '_');
-    guard = new Guard(name);
-    CompletableFuture<?> rehearsal =
-        CompletableFuture.runAsync(() -> Rehearsal.run(name + "_rehearsal"), threads);
-    guard.start();
-    rehearsal.join();
-    command = new ActiveCommand(settings, name, guard, new Voice(), threads);
-    agent =
-        Agent.builder()
-            .endpoints(settings.endpoints().toArray(new String[0]))
-            .group(settings.group())
-            .member(settings.member())
-            .address(settings.address())
-            .http(settings.http())
-            .listener(command)
-            .emergencyHook(lease -> command.kill())
-            // Only a warm command can be looked at while it is passive.
-            .checksWhileActive(!warm)
-            .allowSpecCommands(settings.specCommands())
-            .closeTimeout(CLOSING.plus(settings.stopGrace()))
-            .start();
-    AgentMeters.of(agent).orElseThrow().addToPage(meters -> describe(meters, settings));
-  }
-
-  private void describe(Meters meters, RunSettings settings) {
-    command.tally.describe(
-        meters.part("group", settings.group(), "member", settings.member()), command::runs);
+    if (marker != null) {
+      marker.deleteEarlier();
+    }
+    status.attach(agent);
+    AgentMeters.of(agent)
+        .orElseThrow()
+        .addToPage(
+            meters ->
+                metrics.register(
+                    meters.part("group", settings.group(), "member", settings.member()),
+                    listener::isCommandRunning));
+    if (Inheritance.wasSavedByLauncher()) {
+      SignalForwarder.start(inheritance, guard, finished::countDown);
+    }
   }
 
   /**
-   * Joins the group, and returns at once.
+   * Starts the guard and the agent, and returns without waiting for the coordinators.
    *
-   * @param output told what happens, a line at a time
-   * @throws IOException the guard process can't be started
+   * @param member the agent's connection and identity, with the group already named
+   * @param stateDirectory null for none
+   * @param log receives one line for each event
+   * @throws IOException if the guard cannot be started
+   * @throws IllegalArgumentException if a setting is invalid
    */
-  public static Supervisor start(RunSettings settings, Consumer<String> output) throws IOException {
-    Supervisor supervisor = new Supervisor(settings, output);
-    supervisor.notice.say("READY=1\nSTATUS=passive");
-    supervisor.tryToRun();
-    supervisor.every(LOOK_MILLIS, supervisor::look);
-    supervisor.every(LOOK_MILLIS, supervisor::lookAfterGuard);
-    supervisor.every(NOTICE_MILLIS, supervisor::tell);
+  public static Supervisor start(
+      RunSettings settings,
+      AgentBuilder member,
+      @Nullable Path stateDirectory,
+      Consumer<String> log)
+      throws IOException, InterruptedException {
+    if (!System.getProperty("os.name", "").equals("Linux")) {
+      throw new IOException("baton run needs Linux");
+    }
+    Supervisor supervisor = new Supervisor(settings, member, stateDirectory, log);
+    supervisor.begin(settings.containment());
     return supervisor;
   }
 
-  private void every(long millis, Runnable work) {
-    var unused = threads.scheduleWithFixedDelay(work, millis, millis, TimeUnit.MILLISECONDS);
+  private GuardClient startGuard(
+      Containment containment, Inheritance inheritance, @Nullable SupervisorMarker marker)
+      throws IOException, InterruptedException {
+    try {
+      return new GuardClient(
+          inheritance, containment, marker == null ? "" : marker.file().toString(), log);
+    } catch (IOException e) {
+      if (marker != null) {
+        Files.deleteIfExists(marker.file());
+      }
+      if (containment != Containment.PID_NAMESPACE) {
+        throw e;
+      }
+      throw new IOException(
+          e.getMessage()
+              + "; --containment pid-namespace needs unshare from util-linux, and either"
+              + " CAP_SYS_ADMIN or unprivileged user namespaces",
+          e);
+    }
   }
 
-  private static Thread thread(Runnable work) {
-    Thread thread = new Thread(work, "baton-run");
+  private AgentBuilder configure(AgentBuilder member, RunSettings settings) {
+    Map<String, String> variables = LeaseEnvironment.passive(settings).variables();
+    member
+        .listener(listener)
+        .emergencyHook(lease -> listener.emergencyStop())
+        // A cold command can be checked only while it runs.
+        .checksWhileActive(settings.warm() == null)
+        .specCommandRunner(arguments -> checkInGuard(new Program(arguments, variables)));
+    Duration grace = settings.stop().grace();
+    return grace == null ? member : member.closeTimeout(grace.plus(CLOSE_ALLOWANCE));
+  }
+
+  private Check checkInGuard(Program program) {
+    return () -> {
+      ProgramExit exit = guard.runCheck(program);
+      if (!exit.isSuccess()) {
+        throw new IOException(exit.describe(program.arguments().get(0)));
+      }
+    };
+  }
+
+  private void begin(Containment containment) {
+    log.accept("containment: " + containment.optionValue() + " (" + containment.guarantee() + ")");
+    if (!systemd.problem().isEmpty()) {
+      log.accept(systemd.problem());
+    }
+    systemd.say("READY=1\nSTATUS=passive");
+    probeStart();
+    every(DEADLINE_REFRESH, listener::refreshDeadline);
+    every(ONE_SECOND, new GuardMonitor(guard, log));
+    every(ONE_SECOND, this::probeStart);
+    every(ONE_SECOND, this::reportLiveness);
+    listener.start();
+  }
+
+  private void every(Duration period, Runnable task) {
+    var unused =
+        timers.scheduleWithFixedDelay(
+            task, period.toMillis(), period.toMillis(), TimeUnit.MILLISECONDS);
+  }
+
+  private static Thread daemonThread(Runnable task) {
+    Thread thread = new Thread(task, "baton-run");
     thread.setDaemon(true);
     return thread;
   }
 
-  private void look() {
-    command.look();
-  }
-
-  private void lookAfterGuard() {
+  /** An active member is not probed: its command is running, so a failover would only harm it. */
+  private void probeStart() {
     try {
-      guard.look();
-    } catch (IOException e) {
-      output.accept("nobody guards the command: " + e.getMessage());
+      String problem = listener.holdsLease() ? "" : probe.findProblem();
+      status.setStartProblem(listener.holdsLease() ? "" : problem);
+    } catch (InterruptedException closing) {
+      Thread.currentThread().interrupt();
     }
   }
 
-  private void tell() {
-    notice.say("WATCHDOG=1");
-    Optional<String> present = agent.problem();
-    if (!present.orElse("").equals(problem)) {
-      problem = present.orElse("");
-      output.accept(problem.isEmpty() ? "no problem any more" : problem);
+  private void reportLiveness() {
+    systemd.say("WATCHDOG=1");
+    String problem = agent.problem().orElse("");
+    if (!problem.equals(lastProblem)) {
+      lastProblem = problem;
+      log.accept(problem.isEmpty() ? "the problem is resolved" : problem);
     }
   }
 
-  private void tryToRun() {
-    command.start();
-    if (!warm) {
-      agent.ready();
-    }
+  private void logStatus(String line) {
+    systemd.say("STATUS=" + line);
+    log.accept(line);
   }
 
-  /** Blocks until the command has ended well: it has done what it was there for. */
+  /** Blocks until the command has completed its work, or a signal requests a shutdown. */
   public void await() throws InterruptedException {
-    done.await();
+    finished.await();
   }
 
-  /** Stops the command in good order, and hands over. */
+  /** Stops the command gracefully, hands the lease over, and waits for the command's output. */
   @Override
-  public void close() {
-    notice.say("STOPPING=1");
+  public synchronized void close() {
+    if (closed) {
+      return;
+    }
+    closed = true;
+    systemd.say("STOPPING=1");
     agent.close();
-    command.close();
+    listener.close();
+    timers.shutdownNow();
     guard.close();
-    threads.shutdownNow();
-    notice.close();
-  }
-
-  private final class Voice implements Member {
-    /** Of a warm command that does not run just now nobody can make an active one. */
-    @Override
-    public void runs(boolean now) {
-      if (warm && now) {
-        agent.ready();
-      } else if (warm) {
-        agent.syncing();
-      }
-    }
-
-    @Override
-    public void done() {
-      done.countDown();
-    }
-
-    @Override
-    public void handOver(String why, Duration absence) {
-      output.accept("hands over; no candidate for " + absence.toSeconds() + " s");
-      agent.resign(agent.groups().iterator().next(), why);
-      agent.unhealthy(why);
-      var unused =
-          threads.schedule(Supervisor.this::tryToRun, absence.toMillis(), TimeUnit.MILLISECONDS);
-    }
-
-    @Override
-    public void say(String line) {
-      notice.say("STATUS=" + line);
-      output.accept(line);
-    }
+    systemd.close();
   }
 }

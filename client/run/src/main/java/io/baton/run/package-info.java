@@ -1,6 +1,6 @@
 /**
- * Runs a command that knows nothing of Baton: only where its member is active, and not a moment
- * longer.
+ * The supervisor behind {@code baton run}: a group member that starts, stops and switches a command
+ * which knows nothing of Baton.
  */
 @NullMarked
 package io.baton.run;

@@ -4,116 +4,129 @@ import io.baton.operator.ExitCode;
 import io.baton.operator.internal.Failure;
 import io.baton.run.RunSettings;
 import io.baton.run.Supervisor;
+import io.baton.run.guard.Containment;
+import io.baton.run.os.Signal;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.List;
-import java.util.Locale;
 import java.util.concurrent.Callable;
-import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** A supervisor, in this process, until the command is done or somebody ends it. */
+/** Runs a supervisor in this process until the command has finished or a signal shuts it down. */
 @Command(
     name = "run",
     description = {
-      "Run a command only where this member of the group is active.",
+      "Run a command only while this member of the group is active.",
       "baton run GROUP -- COMMAND...",
-      "It runs on one machine at a time, and is followed on another one where it fails, or its"
-          + " machine does."
+      "The command runs on one machine at a time. If it or its machine fails, another member takes"
+          + " over. SIGHUP, SIGQUIT, SIGUSR1, SIGUSR2 and SIGWINCH are forwarded to it."
     })
 final class RunVerb implements Callable<Integer> {
   private final Context context;
 
-  @Parameters(index = "0", paramLabel = "GROUP", description = "The group; it has to exist.")
+  @Parameters(index = "0", paramLabel = "GROUP", description = "The group, which must exist.")
   String group = "";
 
   @Parameters(
       index = "1..*",
       arity = "1..*",
       paramLabel = "COMMAND",
-      description = "What to run, behind --, without a shell.")
+      description = "The program and its arguments, after --. No shell is involved.")
   List<String> command = List.of();
 
-  @Option(
-      names = "--member",
-      paramLabel = "ID",
-      description = "This member's id within the group; otherwise the host's name.")
-  String member = "";
+  @Mixin RunMemberOptions member = new RunMemberOptions();
 
   @Option(
-      names = "--address",
-      paramLabel = "HOST:PORT",
-      description = "Where clients reach the service; told to all who watch the group.")
-  String address = "";
+      names = "--forking",
+      description =
+          "The command daemonizes: it counts as running for as long as the daemon does, although"
+              + " its first process exits with status 0.")
+  boolean forking;
 
   @Option(
-      names = "--http",
-      paramLabel = "HOST:PORT",
-      description = "Where balancers ask for /active, /passive, /ready, /live and /role.")
-  String http = "";
+      names = "--containment",
+      paramLabel = "LEVEL",
+      description =
+          "subreaper, or pid-namespace, in which the kernel kills the command even if all of Baton's"
+              + " processes are dead or frozen, but the command sees different PIDs. Default:"
+              + " subreaper.")
+  String containment = Containment.SUBREAPER.optionValue();
 
   @Option(
       names = "--warm",
       description =
-          "The command always runs, and is told of its role by --on-active and --on-passive; it is "
-              + "killed, and started anew, where it does not become passive in time.")
+          "Keep the command running in both roles, and switch it with --on-active and --on-passive."
+              + " It is killed and restarted if it does not become passive in time.")
   boolean warm;
 
   @Option(
       names = "--on-active",
       paramLabel = "SIGNAL|URL|LINE",
       description =
-          "How to make a warm command active: SIGUSR1, say; a URL that gets a POST and answers 2xx; or a "
-              + "line of shell that ends with 0. It has worked when that has.")
+          "How to make a warm command active: a signal such as SIGUSR1, a URL that responds to a"
+              + " POST with 2xx, or a shell command line that exits with status 0.")
   String onActive = "";
 
   @Option(
       names = "--on-passive",
       paramLabel = "SIGNAL|URL|LINE",
       description =
-          "The same to make it passive. Nobody can tell when a signal has worked: the next member waits "
-              + "for all of --stop-grace.")
+          "How to make it passive. This also runs after each start, so it must succeed if the command"
+              + " is already passive. A signal is not acknowledged, so the next member waits for all"
+              + " of --stop-grace, or for up to one TTL without that option.")
   String onPassive = "";
 
   @Option(
-      names = "--spec-commands",
-      description = "Run commands that the group's file has its members run as checks.")
-  boolean specCommands;
+      names = "--start-timeout",
+      paramLabel = "DURATION",
+      description =
+          "How long --on-passive or --on-active is retried if it fails after the command has"
+              + " started. Default: 30s.")
+  Duration startTimeout = Duration.ofSeconds(30);
 
   @Option(
       names = "--linger",
       paramLabel = "DURATION",
       description =
-          "How long the command goes on when another member is to be active, so that balancers can turn "
-              + "away from it first: 50ms.")
+          "How long the command keeps running at the start of a handover, so that load balancers can"
+              + " route away from it. Default: 50ms.")
   Duration linger = Duration.ofMillis(50);
+
+  @Option(
+      names = "--stop-signal",
+      paramLabel = "SIGNAL",
+      description = "The signal that stops the command gracefully. Default: TERM.")
+  String stopSignal = "TERM";
 
   @Option(
       names = "--stop-grace",
       paramLabel = "DURATION",
       description =
-          "How long the command may take to end after a SIGTERM, or to become passive, before it is killed: "
-              + "10s. When the lease moves, at most as long as it would have lasted.")
-  Duration stopGrace = Duration.ofSeconds(10);
+          "How long the command may take to stop, or to become passive, before it is killed. A"
+              + " planned handover is also limited by the group's demote-deadline. Default: that"
+              + " deadline.")
+  @Nullable Duration stopGrace;
 
   @Option(
       names = "--restarts",
       paramLabel = "N",
       description =
-          "How often a command that fails is started again here, before another member is to try: "
-              + "${DEFAULT-VALUE} times "
-              + "within --restart-window. One that ends with 0 is done, and so is this.")
+          "How often a failed command is restarted within --restart-window before the group fails"
+              + " over. If the command exits with status 0, so does baton run. Default:"
+              + " ${DEFAULT-VALUE}.")
   int restarts = 3;
 
   @Option(
       names = "--restart-window",
       paramLabel = "DURATION",
-      description = "What --restarts counts within: 1m.")
+      description = "The period in which --restarts are counted. Default: 1m.")
   Duration restartWindow = Duration.ofMinutes(1);
 
   @Option(
@@ -128,49 +141,66 @@ final class RunVerb implements Callable<Integer> {
 
   @Override
   public Integer call() throws InterruptedException {
-    AtomicBoolean done = new AtomicBoolean();
-    try (Supervisor supervisor = Supervisor.start(settings(), context::notice)) {
-      Runtime.getRuntime().addShutdownHook(new Thread(() -> end(supervisor, done), "baton-end"));
+    try (Supervisor supervisor =
+        Supervisor.start(
+            settings(), member.agent(context, group), member.stateDirectory, context::notice)) {
+      // Only a JVM that the launcher script did not start runs this hook for SIGTERM.
+      Thread hook = new Thread(() -> shutDown(supervisor), "baton-shutdown");
+      Runtime.getRuntime().addShutdownHook(hook);
       supervisor.await();
-      done.set(true);
-    } catch (IOException | UncheckedIOException | IllegalArgumentException e) {
+      Runtime.getRuntime().removeShutdownHook(hook);
+    } catch (IOException
+        | UncheckedIOException
+        | IllegalArgumentException
+        | IllegalStateException e) {
       throw new Failure(ExitCode.USAGE, String.valueOf(e.getMessage()));
     }
     return ExitCode.OK.number();
   }
 
-  /** Whoever is told to end, and does so in good order, ends well. */
-  private static void end(Supervisor supervisor, AtomicBoolean done) {
-    if (!done.get()) {
-      supervisor.close();
-      Runtime.getRuntime().halt(ExitCode.OK.number());
-    }
+  private static void shutDown(Supervisor supervisor) {
+    supervisor.close();
+    Runtime.getRuntime().halt(ExitCode.OK.number());
   }
 
   private RunSettings settings() {
     if (restarts < 0) {
-      throw new Failure(ExitCode.USAGE, "--restarts: is below 0");
-    }
-    if (!address.matches("|.+:[0-9]{1,5}") || address.contains("/")) {
-      throw new Failure(ExitCode.USAGE, "--address: '" + address + "' is not HOST:PORT");
+      throw new Failure(ExitCode.USAGE, "--restarts: must not be negative");
     }
     if (warm ? onActive.isEmpty() || onPassive.isEmpty() : !(onActive + onPassive).isEmpty()) {
       throw new Failure(
           ExitCode.USAGE, "--warm, --on-active and --on-passive: give all of them, or none");
     }
     return new RunSettings(
-        List.of(context.endpoints()),
         group,
-        member.isEmpty() ? context.shell().host().toLowerCase(Locale.ROOT) : member,
-        address,
-        http,
+        member.id(context),
         command,
-        warm ? new RunSettings.Warm(onActive, onPassive) : null,
-        linger,
-        stopGrace,
+        forking,
+        containment(),
+        warm ? new RunSettings.Warm(onActive, onPassive, startTimeout) : null,
+        new RunSettings.Stop(stopSignal(), linger, stopGrace),
         restarts,
         restartWindow,
-        epochFile,
-        specCommands);
+        epochFile);
+  }
+
+  private Containment containment() {
+    return Arrays.stream(Containment.values())
+        .filter(level -> level.optionValue().equals(containment))
+        .findFirst()
+        .orElseThrow(
+            () ->
+                new Failure(
+                    ExitCode.USAGE,
+                    "--containment: '" + containment + "' is not subreaper or pid-namespace"));
+  }
+
+  private Signal stopSignal() {
+    return Signal.parse(stopSignal)
+        .orElseThrow(
+            () ->
+                new Failure(
+                    ExitCode.USAGE,
+                    "--stop-signal: '" + stopSignal + "' is not a signal, such as TERM or INT"));
   }
 }

@@ -1,0 +1,46 @@
+# shellcheck shell=sh
+# The part of bin/baton that is specific to "baton run", whose command must inherit exactly what the launcher did.
+# The shell and the JVM both change that state, so it is saved for the supervisor (see Inheritance.java).
+
+# save_inheritance SIGNAL_MASKS
+save_inheritance() {
+  BATON_INHERITED=$1
+  for descriptor in /proc/$$/fd/*; do
+    descriptor=${descriptor##*/}
+    # Only a descriptor that another program inherits counts, not one of the shell's own.
+    if [ "$descriptor" -gt 2 ] && readlink "/proc/self/fd/$descriptor" >/dev/null; then
+      BATON_INHERITED="$BATON_INHERITED $descriptor"
+    fi
+  done
+  export BATON_INHERITED
+
+  # The shell drops variables such as spring.profiles.active, but the kernel still has the original environment.
+  # It is saved in parts, since one variable cannot exceed 128 KB.
+  parts=$(base64 -w 65536 <"/proc/$$/environ") || fail "cannot read the environment from /proc/$$/environ"
+  count=0
+  for part in $parts; do
+    export "BATON_INHERITED_ENVIRONMENT_$count=$part"
+    count=$((count + 1))
+  done
+
+  # These options are meant for the service's JVM. The locale lets the supervisor use file names that are not ASCII.
+  unset JAVA_TOOL_OPTIONS JDK_JAVA_OPTIONS _JAVA_OPTIONS
+  export LC_ALL=C.UTF-8
+}
+
+# exec_supervisor JAVA CLASS_PATH JAVA_ARGUMENT...
+# The supervisor reads signals from a signalfd, so they must be blocked before the JVM starts its threads.
+exec_supervisor() {
+  java=$1 class_path=$2
+  shift 2
+  signals=HUP,INT,QUIT,TERM,USR1,USR2,WINCH
+  # The JVM would use SIGUSR2 internally.
+  export _JAVA_SR_SIGNUM=60
+  # The JVM would raise the limit on open files, and the command would inherit that.
+  options="-Xrs -XX:-MaxFDLimit -XX:-UsePerfData --enable-native-access=ALL-UNNAMED"
+  # shellcheck disable=SC2086
+  set -- "$java" $options "$@"
+  if env --block-signal=$signals env >/dev/null 2>&1; then exec env --block-signal=$signals "$@"; fi
+  # shellcheck disable=SC2086
+  exec "$java" $options -XX:+DisableAttachMechanism -cp "$class_path" io.baton.run.os.BlockSignalsMain $signals "$@"
+}

@@ -1,0 +1,92 @@
+package io.baton.run;
+
+import io.baton.agent.Agent;
+import io.baton.agent.Readiness;
+import java.time.Duration;
+import java.util.Objects;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** Reports the command's state through the agent. Thread-safe. */
+final class AgentStatus implements MemberStatus {
+  private final String group;
+  private final Consumer<String> log;
+  private final Runnable onFinished;
+  private @Nullable Agent agent;
+  private Readiness readiness = Readiness.SYNCING;
+  private String reason = "";
+  private String startProblem = "";
+
+  AgentStatus(String group, Consumer<String> log, Runnable onFinished) {
+    this.group = group;
+    this.log = log;
+    this.onFinished = onFinished;
+  }
+
+  /** Must be called before anything is reported. */
+  synchronized void attach(Agent started) {
+    agent = started;
+  }
+
+  /**
+   * Makes the member UNHEALTHY, whatever the command's state, while it cannot start a process.
+   *
+   * @param problem empty if it can
+   */
+  synchronized void setStartProblem(String problem) {
+    if (!problem.equals(startProblem)) {
+      startProblem = problem;
+      report(readiness, reason);
+    }
+  }
+
+  @Override
+  public void ready() {
+    report(Readiness.READY, "");
+  }
+
+  @Override
+  public void syncing(String why) {
+    report(Readiness.SYNCING, why);
+  }
+
+  @Override
+  public void failed(String why, Duration retryAfter) {
+    agent().fail(group, why);
+    report(Readiness.UNHEALTHY, why);
+    log("giving up on the command; this member is not a candidate for " + seconds(retryAfter));
+  }
+
+  private static String seconds(Duration duration) {
+    return duration.toSeconds() + " s";
+  }
+
+  @Override
+  public void leaseExpired(String why) {
+    agent().fail(group, why);
+  }
+
+  @Override
+  public void finished() {
+    onFinished.run();
+  }
+
+  @Override
+  public void log(String line) {
+    log.accept(line);
+  }
+
+  private synchronized void report(Readiness next, String why) {
+    readiness = next;
+    reason = why;
+    if (startProblem.isEmpty()) {
+      agent().setReadiness(group, next, why);
+    } else {
+      agent().setReadiness(group, Readiness.UNHEALTHY, startProblem);
+    }
+  }
+
+  private synchronized Agent agent() {
+    return Objects.requireNonNull(agent, "the agent has not started");
+  }
+}

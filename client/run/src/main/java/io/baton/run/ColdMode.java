@@ -1,0 +1,40 @@
+package io.baton.run;
+
+import io.baton.agent.Lease;
+import io.baton.run.guard.Program;
+import io.baton.run.guard.ProgramExit;
+import java.io.IOException;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** Runs the command only while the member is active. */
+final class ColdMode implements CommandMode {
+  private final Command command;
+  private final MemberStatus status;
+
+  ColdMode(Command command, MemberStatus status) {
+    this.command = command;
+    this.status = status;
+  }
+
+  @Override
+  public void activate(LeaseEnvironment environment) throws IOException, InterruptedException {
+    command.start(environment);
+  }
+
+  @Override
+  public void deactivate(Lease lease, LeaseEnvironment environment, Deadline deadline) {
+    command.stop(deadline);
+  }
+
+  @Override
+  public Optional<ProgramExit> standBy() {
+    status.ready();
+    return Optional.empty();
+  }
+
+  @Override
+  public @Nullable Program cleanup(LeaseEnvironment environment) {
+    return null;
+  }
+}

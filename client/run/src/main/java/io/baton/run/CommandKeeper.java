@@ -1,0 +1,179 @@
+package io.baton.run;
+
+import io.baton.run.guard.ProgramExit;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Keeps the command in its role between two role changes: it waits for the command's exit, restarts
+ * it, and gives up if it fails too often.
+ *
+ * <p>This runs on a background thread. A role change first calls {@link #pause}, so only one thread
+ * at a time acts on the command.
+ */
+final class CommandKeeper {
+  private interface Task {
+    void run() throws InterruptedException;
+  }
+
+  private final CommandMode mode;
+  private final Command command;
+  private final MemberStatus status;
+  private final CommandMetrics metrics;
+  private final Restarts restarts;
+
+  /** Until when the member is not a candidate, after it has given up. */
+  private Deadline retryAt = Deadline.after(Duration.ZERO);
+
+  private @Nullable Thread thread;
+  private boolean closed;
+
+  CommandKeeper(
+      RunSettings settings,
+      CommandMode mode,
+      Command command,
+      MemberStatus status,
+      CommandMetrics metrics) {
+    this.mode = mode;
+    this.command = command;
+    this.status = status;
+    this.metrics = metrics;
+    restarts = new Restarts(settings.restarts(), settings.restartWindow().toNanos());
+  }
+
+  /** Keeps an active command running. */
+  void keepActive(LeaseEnvironment environment) {
+    run(() -> watchActive(environment));
+  }
+
+  /** Keeps the member ready for a promotion. */
+  void keepPassive() {
+    run(this::watchPassive);
+  }
+
+  private synchronized void run(Task task) {
+    pause();
+    if (closed) {
+      return;
+    }
+    Thread next =
+        new Thread(
+            () -> {
+              try {
+                task.run();
+              } catch (InterruptedException paused) {
+                // A role change takes over.
+              }
+            },
+            "baton-command");
+    next.setDaemon(true);
+    next.start();
+    thread = next;
+  }
+
+  /** Interrupts the background thread, and returns when it has exited, even if interrupted. */
+  synchronized void pause() {
+    Thread running = thread;
+    if (running == null) {
+      return;
+    }
+    running.interrupt();
+    boolean interrupted = false;
+    while (running.isAlive()) {
+      try {
+        running.join();
+      } catch (InterruptedException e) {
+        interrupted = true;
+      }
+    }
+    thread = null;
+    if (interrupted) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  /** Pauses for good. */
+  synchronized void close() {
+    closed = true;
+    pause();
+  }
+
+  private void watchActive(LeaseEnvironment environment) throws InterruptedException {
+    // A member that gave up may be promoted all the same, if no better candidate exists.
+    retryAt = Deadline.after(Duration.ZERO);
+    status.ready();
+    while (true) {
+      ProgramExit exit = command.awaitExit();
+      if (exit.reason() == ProgramExit.Reason.LEASE_EXPIRED) {
+        status.log(exit.describe("the command"));
+        status.leaseExpired(exit.describe("the command"));
+        return;
+      }
+      if (isFinished(exit) || !awaitRestart(exit)) {
+        return;
+      }
+      try {
+        mode.activate(environment);
+      } catch (IOException e) {
+        status.log("cannot restart the command: " + e.getMessage());
+        giveUp(exit.describe("the command") + "; the restart failed: " + e.getMessage());
+        return;
+      }
+    }
+  }
+
+  private void watchPassive() throws InterruptedException {
+    while (true) {
+      TimeUnit.NANOSECONDS.sleep(retryAt.remaining().toNanos());
+      try {
+        Optional<ProgramExit> exit = mode.standBy();
+        if (exit.isEmpty() || isFinished(exit.get())) {
+          return;
+        }
+        status.syncing(exit.get().describe("the command"));
+        boolean unused = awaitRestart(exit.get());
+      } catch (IOException e) {
+        status.log("cannot start the command: " + e.getMessage());
+        giveUp("cannot start the command: " + e.getMessage());
+      }
+    }
+  }
+
+  /** Logs the exit, and ends the supervisor if the command has completed its work. */
+  private boolean isFinished(ProgramExit exit) {
+    status.log(exit.describe("the command"));
+    if (!exit.isSuccess()) {
+      metrics.failures.incrementAndGet();
+      return false;
+    }
+    if (exit.reason() == ProgramExit.Reason.LEFT_PROCESSES) {
+      status.log(
+          "warning: killed the processes that the command left running; if it is a daemon, use"
+              + " --forking or run it in the foreground");
+    }
+    status.finished();
+    return true;
+  }
+
+  /** Waits until the command may be restarted, or gives up and returns false. */
+  private boolean awaitRestart(ProgramExit exit) throws InterruptedException {
+    OptionalLong delayNanos = restarts.next(System.nanoTime());
+    if (delayNanos.isEmpty()) {
+      giveUp(exit.describe("the command"));
+      return false;
+    }
+    TimeUnit.NANOSECONDS.sleep(delayNanos.getAsLong());
+    return true;
+  }
+
+  private void giveUp(String reason) {
+    Duration absence = Duration.ofNanos(restarts.absence(System.nanoTime()));
+    retryAt = Deadline.after(absence);
+    metrics.handovers.incrementAndGet();
+    status.failed(reason, absence);
+  }
+}

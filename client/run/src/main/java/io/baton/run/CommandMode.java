@@ -1,0 +1,34 @@
+package io.baton.run;
+
+import io.baton.agent.Lease;
+import io.baton.run.guard.Program;
+import io.baton.run.guard.ProgramExit;
+import java.io.IOException;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What each role means for the command: see {@link ColdMode} and {@link WarmMode}. The methods are
+ * called by one thread at a time.
+ */
+interface CommandMode {
+  /** Makes the command active, and starts it first if it is not running. */
+  void activate(LeaseEnvironment environment) throws IOException, InterruptedException;
+
+  /**
+   * Returns when the command is no longer active. An interrupt kills it.
+   *
+   * @throws io.baton.agent.ForcedStopException if it had to be killed
+   */
+  void deactivate(Lease lease, LeaseEnvironment environment, Deadline deadline);
+
+  /**
+   * Prepares the command for a promotion, and reports the member READY.
+   *
+   * @return the command's exit, after waiting for it; empty at once if no command needs to run
+   */
+  Optional<ProgramExit> standBy() throws IOException, InterruptedException;
+
+  /** Returns what the guard runs after it has killed the active command; null for nothing. */
+  @Nullable Program cleanup(LeaseEnvironment environment);
+}

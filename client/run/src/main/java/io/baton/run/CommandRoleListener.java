@@ -1,0 +1,160 @@
+package io.baton.run;
+
+import io.baton.agent.Cause;
+import io.baton.agent.ForcedStopException;
+import io.baton.agent.Lease;
+import io.baton.agent.RoleListener;
+import io.baton.run.guard.GuardClient;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Locale;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Applies the member's role changes to the command. The guard is armed before the command becomes
+ * active, and disarmed only after it has stopped or become passive.
+ */
+final class CommandRoleListener implements RoleListener {
+  private final RunSettings settings;
+  private final MemberStatus status;
+  private final Command command;
+  private final CommandMode mode;
+  private final CommandKeeper keeper;
+  private final LeaseDeadline leaseDeadline;
+  private volatile @Nullable Lease lease;
+
+  /**
+   * Creates the listener; nothing runs before {@link #start}.
+   *
+   * @throws IllegalArgumentException if a role switch is malformed
+   */
+  CommandRoleListener(
+      RunSettings settings, GuardClient guard, MemberStatus status, CommandMetrics metrics) {
+    this.settings = settings;
+    this.status = status;
+    command = new Command(settings, guard, metrics);
+    RunSettings.Warm warm = settings.warm();
+    mode =
+        warm == null
+            ? new ColdMode(command, status)
+            : new WarmMode(settings, warm, command, guard, status);
+    keeper = new CommandKeeper(settings, mode, command, status, metrics);
+    leaseDeadline = new LeaseDeadline(guard);
+  }
+
+  /** Makes the member a standby. */
+  void start() {
+    keeper.keepPassive();
+  }
+
+  boolean holdsLease() {
+    return lease != null;
+  }
+
+  boolean isCommandRunning() {
+    return command.isRunning();
+  }
+
+  /** Passes renewals on to the guard. Call it several times a second. */
+  void refreshDeadline() {
+    leaseDeadline.refresh();
+  }
+
+  /** Kills the command at once if it runs under a lease. Any thread may call this. */
+  void emergencyStop() {
+    leaseDeadline.expireNow();
+  }
+
+  @Override
+  public void onActive(Lease granted) throws IOException, InterruptedException {
+    lease = granted;
+    keeper.pause();
+    LeaseEnvironment environment = LeaseEnvironment.of(settings, granted);
+    leaseDeadline.begin(granted, mode.cleanup(environment));
+    if (settings.epochFile() != null) {
+      new EpochFile(settings.epochFile()).write(environment.variables());
+    }
+    status.log("active under epoch " + granted.epoch());
+    mode.activate(environment);
+    keeper.keepActive(environment);
+  }
+
+  @Override
+  public void onPassive(Cause cause) {
+    Lease ending = Objects.requireNonNull(lease);
+    try {
+      if (ending.remainingToStop().isZero()) {
+        killForLostLease();
+      } else {
+        keeper.pause();
+        Deadline deadline = stopDeadline(ending, cause);
+        linger(deadline);
+        mode.deactivate(ending, LeaseEnvironment.of(settings, ending), deadline);
+      }
+    } catch (ForcedStopException e) {
+      status.log("forced stop: " + e.getMessage());
+      throw e;
+    } finally {
+      leaseDeadline.end();
+      lease = null;
+      deleteEpochFile();
+      status.log("passive: " + cause.name().toLowerCase(Locale.ROOT).replace('_', ' '));
+      if (cause != Cause.CLOSING) {
+        keeper.keepPassive();
+      }
+    }
+  }
+
+  private void killForLostLease() {
+    leaseDeadline.expireNow();
+    keeper.pause();
+    command.kill();
+    throw new ForcedStopException("the command was killed because the lease was lost");
+  }
+
+  /**
+   * In a handover that the cluster requested, the coordinators apply the demote deadline, and the
+   * agent interrupts this thread if they force the handover.
+   */
+  private Deadline stopDeadline(Lease ending, Cause cause) {
+    Duration grace = settings.stop().grace();
+    if (grace != null) {
+      return Deadline.after(grace);
+    }
+    return cause == Cause.CLOSING ? Deadline.after(ending.demoteDeadline()) : Deadline.NONE;
+  }
+
+  /** Load balancers learn of the handover at the same time, and may still send a few requests. */
+  private void linger(Deadline deadline) {
+    try {
+      if (command.isRunning()) {
+        var unused = command.awaitExit(deadline.atMost(settings.stop().linger()));
+      }
+    } catch (InterruptedException handoverWasForced) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  private void deleteEpochFile() {
+    Path file = settings.epochFile();
+    try {
+      if (file != null) {
+        new EpochFile(file).delete();
+      }
+    } catch (IOException e) {
+      status.log("cannot delete the epoch file " + file + ": " + e.getMessage());
+    }
+  }
+
+  /** Stops a warm command that is still running. Call it after the agent has been closed. */
+  void close() {
+    keeper.close();
+    try {
+      command.stop(Deadline.after(settings.stop().graceOrDefault()));
+    } catch (ForcedStopException e) {
+      status.log("forced stop: " + e.getMessage());
+    }
+  }
+}

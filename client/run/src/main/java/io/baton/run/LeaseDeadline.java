@@ -1,0 +1,67 @@
+package io.baton.run;
+
+import io.baton.agent.Lease;
+import io.baton.run.guard.GuardClient;
+import io.baton.run.guard.Program;
+import io.baton.run.os.KernelTimer;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/** Keeps the guard's deadline in step with the lease. Thread-safe. */
+final class LeaseDeadline {
+  /** Smaller differences are measuring noise, and far below the agent's safety margin. */
+  private static final long TOLERANCE_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
+
+  private final GuardClient guard;
+  private @Nullable Lease lease;
+  private @Nullable Program onExpiry;
+  private long deadlineNanos;
+
+  LeaseDeadline(GuardClient guard) {
+    this.guard = guard;
+  }
+
+  /**
+   * Arms the guard for a lease.
+   *
+   * @param cleanup what the guard runs after it has killed the command; null for nothing
+   */
+  synchronized void begin(Lease granted, @Nullable Program cleanup) {
+    lease = granted;
+    onExpiry = cleanup;
+    arm(KernelTimer.nowNanos() + granted.remainingToStop().toNanos());
+  }
+
+  /** Passes renewals on to the guard. Call it several times a second. */
+  synchronized void refresh() {
+    if (lease == null) {
+      return;
+    }
+    // The clock is read first, so that a pause in between makes the deadline earlier, not later.
+    long now = KernelTimer.nowNanos();
+    long left = lease.remainingToStop().toNanos();
+    // Zero may only mean that the agent is reconfirming the lease after the machine was suspended.
+    if (left > 0 && Math.abs(now + left - deadlineNanos) >= TOLERANCE_NANOS) {
+      arm(now + left);
+    }
+  }
+
+  /** Makes the guard act as if the lease had just expired. Does nothing without a lease. */
+  synchronized void expireNow() {
+    if (lease != null) {
+      lease = null;
+      arm(KernelTimer.nowNanos());
+    }
+  }
+
+  /** Disarms the guard. The command must no longer be active. */
+  synchronized void end() {
+    lease = null;
+    guard.disarm();
+  }
+
+  private void arm(long nanos) {
+    deadlineNanos = nanos;
+    guard.arm(nanos, onExpiry);
+  }
+}

@@ -1,0 +1,53 @@
+package io.baton.run;
+
+import io.baton.agent.Lease;
+import java.util.LinkedHashMap;
+import java.util.Map;
+
+/** The environment variables that Baton adds for the command and its hooks. */
+final class LeaseEnvironment {
+  private static final String GROUP = "BATON_GROUP";
+  private static final String MEMBER = "BATON_MEMBER";
+  private static final String EPOCH = "BATON_EPOCH";
+  private static final String EPOCH_FILE = "BATON_EPOCH_FILE";
+
+  private final Map<String, String> variables = new LinkedHashMap<>();
+  private final String group;
+  private final long epoch;
+
+  private LeaseEnvironment(RunSettings settings, long epoch) {
+    this.group = settings.group();
+    this.epoch = epoch;
+    variables.put(GROUP, group);
+    variables.put(MEMBER, settings.member());
+    if (settings.epochFile() != null) {
+      variables.put(EPOCH_FILE, settings.epochFile().toAbsolutePath().toString());
+    }
+    if (epoch != 0) {
+      variables.put(EPOCH, Long.toString(epoch));
+    }
+  }
+
+  /** Returns the variables of a member that holds no lease. */
+  static LeaseEnvironment passive(RunSettings settings) {
+    return new LeaseEnvironment(settings, 0);
+  }
+
+  /** Returns the variables under a lease. */
+  static LeaseEnvironment of(RunSettings settings, Lease lease) {
+    return new LeaseEnvironment(settings, lease.epoch());
+  }
+
+  Map<String, String> variables() {
+    return variables;
+  }
+
+  String group() {
+    return group;
+  }
+
+  /** Returns the lease's epoch, or 0 without a lease. */
+  long epoch() {
+    return epoch;
+  }
+}

@@ -1,0 +1,45 @@
+package io.baton.run;
+
+import io.baton.run.guard.GuardClient;
+import io.baton.run.os.Inheritance;
+import io.baton.run.os.Signal;
+import io.baton.run.os.SignalQueue;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+
+/**
+ * Receives the supervisor's signals. SIGTERM and SIGINT shut the supervisor down; the others are
+ * forwarded to the command. The launcher script blocks them all before the JVM starts.
+ */
+final class SignalForwarder {
+  private static final long SHUTDOWN = Signal.mask(Signal.TERM, Signal.INT);
+  private static final long FORWARDED =
+      Signal.mask(Signal.HUP, Signal.QUIT, Signal.USR1, Signal.USR2, Signal.WINCH);
+
+  private SignalForwarder() {}
+
+  /** Starts a thread that handles signals until the process exits. */
+  static void start(Inheritance inheritance, GuardClient guard, Runnable shutDown)
+      throws IOException {
+    // A shell script's background jobs ignore SIGINT, and must keep doing so.
+    SignalQueue queue = new SignalQueue(FORWARDED | (SHUTDOWN & ~inheritance.ignoredSignals()));
+    Thread thread = new Thread(() -> handle(queue, guard, shutDown), "baton-signals");
+    thread.setDaemon(true);
+    thread.start();
+  }
+
+  private static void handle(SignalQueue queue, GuardClient guard, Runnable shutDown) {
+    try {
+      while (true) {
+        Signal signal = queue.take();
+        if (signal.isIn(SHUTDOWN)) {
+          shutDown.run();
+        } else {
+          guard.forward(signal);
+        }
+      }
+    } catch (IOException e) {
+      throw new UncheckedIOException("cannot receive signals", e);
+    }
+  }
+}

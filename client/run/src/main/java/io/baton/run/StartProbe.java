@@ -1,0 +1,54 @@
+package io.baton.run;
+
+import io.baton.run.guard.GuardClient;
+import io.baton.run.guard.Program;
+import io.baton.run.guard.ProgramExit;
+import io.baton.run.os.Inheritance;
+import io.baton.run.os.Spawner;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Map;
+
+/**
+ * Tests whether a standby could start the command, so that it does not find out during a failover.
+ * Used by one thread at a time.
+ */
+final class StartProbe {
+  private static final Duration INTERVAL = Duration.ofSeconds(5);
+  private static final Program NO_OP = Program.shell(":", Map.of());
+
+  private final String program;
+  private final Inheritance inheritance;
+  private final GuardClient guard;
+  private Deadline nextProbe = Deadline.after(Duration.ZERO);
+
+  StartProbe(String program, Inheritance inheritance, GuardClient guard) {
+    this.program = program;
+    this.inheritance = inheritance;
+    this.guard = guard;
+  }
+
+  /** Returns why the command could not be started now, or an empty string. */
+  String findProblem() throws InterruptedException {
+    try {
+      String unused = Spawner.locate(program, inheritance);
+    } catch (IOException e) {
+      return String.valueOf(e.getMessage());
+    }
+    if (guard.isRunning() && !nextProbe.hasPassed()) {
+      return "";
+    }
+    nextProbe = Deadline.after(Duration.ZERO);
+    try {
+      // Also replaces a guard that has died.
+      ProgramExit exit = guard.runCheck(NO_OP);
+      if (!exit.isSuccess()) {
+        return "cannot start processes: " + exit.describe("/bin/sh");
+      }
+    } catch (IOException e) {
+      return "cannot start processes: " + e.getMessage();
+    }
+    nextProbe = Deadline.after(INTERVAL);
+    return "";
+  }
+}

@@ -1,0 +1,55 @@
+package io.baton.run;
+
+import java.io.IOException;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.UUID;
+
+/**
+ * A file in the state directory that exists for as long as a supervisor's command may be running.
+ *
+ * <p>The agent's lock in that directory only proves that the previous supervisor is dead, and its
+ * command may have outlived it. The guard deletes this marker once all processes are gone. While an
+ * earlier marker exists, the agent must not present a proof of death.
+ */
+final class SupervisorMarker {
+  private static final String PREFIX = "supervisor-";
+
+  private final Path file;
+  private final List<Path> earlier = new ArrayList<>();
+
+  /** Creates this supervisor's marker, and then looks for others. */
+  SupervisorMarker(Path stateDirectory) throws IOException {
+    Path directory = stateDirectory.toAbsolutePath();
+    file = directory.resolve(PREFIX + UUID.randomUUID());
+    try {
+      Files.createDirectories(directory);
+      Files.createFile(file);
+    } catch (IOException e) {
+      throw new IOException("--state-directory: cannot write to " + directory + ": " + e, e);
+    }
+    try (DirectoryStream<Path> markers = Files.newDirectoryStream(directory, PREFIX + "*")) {
+      markers.forEach(earlier::add);
+    }
+    earlier.remove(file);
+  }
+
+  Path file() {
+    return file;
+  }
+
+  /** Whether every process of every earlier supervisor is known to be gone. */
+  boolean earlierCommandsAreGone() {
+    return earlier.isEmpty();
+  }
+
+  /** Call this once the agent has started, and has discarded the proofs that the markers void. */
+  void deleteEarlier() throws IOException {
+    for (Path marker : earlier) {
+      Files.deleteIfExists(marker);
+    }
+  }
+}

@@ -1,0 +1,228 @@
+package io.baton.run;
+
+import io.baton.agent.ForcedStopException;
+import io.baton.agent.Lease;
+import io.baton.run.guard.GuardClient;
+import io.baton.run.guard.Program;
+import io.baton.run.guard.ProgramExit;
+import io.baton.run.os.ExitStatus;
+import io.baton.run.os.Signal;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Keeps the command running in both roles, and switches it between them.
+ *
+ * <p>The member is READY only while the command's role is known: it has been made passive, or it is
+ * not running. A command whose switch has failed or was interrupted is therefore stopped.
+ */
+final class WarmMode implements CommandMode {
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
+  private static final Duration RETRY_INTERVAL = Duration.ofMillis(500);
+
+  /** An upper bound for a restart under a lease, to which no promote deadline applies. */
+  private static final Duration ACTIVATION_TIMEOUT = Duration.ofMinutes(10);
+
+  /** For this long after a switch to passive, an orderly exit counts as an effect of the switch. */
+  private static final Duration EXIT_WINDOW = Duration.ofSeconds(10);
+
+  /** How long --on-passive may run if the command has already exited. */
+  private static final Duration CLEANUP_TIMEOUT = Duration.ofSeconds(10);
+
+  private enum Role {
+    /** Just started, or a switch is in progress or was interrupted. */
+    UNKNOWN,
+    ACTIVE,
+    /** Made passive after it had started. */
+    PASSIVE,
+    /** Made passive after it had been active. */
+    DEMOTED
+  }
+
+  private final RunSettings settings;
+  private final Duration startTimeout;
+  private final Command command;
+  private final MemberStatus status;
+  private final RoleSwitch onActive;
+  private final RoleSwitch onPassive;
+  private Role role = Role.UNKNOWN;
+  private Deadline exitWindow = Deadline.after(Duration.ZERO);
+
+  WarmMode(
+      RunSettings settings,
+      RunSettings.Warm warm,
+      Command command,
+      GuardClient guard,
+      MemberStatus status) {
+    this.settings = settings;
+    this.startTimeout = warm.startTimeout();
+    this.command = command;
+    this.status = status;
+    onActive = RoleSwitch.parse("--on-active", warm.onActive(), guard);
+    onPassive = RoleSwitch.parse("--on-passive", warm.onPassive(), guard);
+  }
+
+  @Override
+  public void activate(LeaseEnvironment environment) throws IOException, InterruptedException {
+    boolean restart = !isPassive();
+    role = Role.UNKNOWN;
+    if (restart) {
+      status.syncing("starting the command");
+      command.start(environment);
+    }
+    Deadline deadline = Deadline.after(ACTIVATION_TIMEOUT);
+    if (!apply(onActive, environment, deadline, restart ? startTimeout : Duration.ZERO)) {
+      throw new IOException(command.awaitExit().describe("the command"));
+    }
+    role = Role.ACTIVE;
+    status.ready();
+  }
+
+  @Override
+  public void deactivate(Lease lease, LeaseEnvironment environment, Deadline deadline) {
+    boolean wasActive = role == Role.ACTIVE;
+    role = Role.UNKNOWN;
+    try {
+      // After an incomplete promotion, a request or signal to become active may still be under way.
+      if (!wasActive && cleanup(environment) == null) {
+        command.kill();
+      }
+      if (apply(onPassive, environment, deadline, Duration.ZERO)) {
+        onPassive.awaitDemotion(command, lease, settings.stop().grace());
+        role = Role.DEMOTED;
+        exitWindow = Deadline.after(EXIT_WINDOW);
+      } else if (cleanup(environment) != null) {
+        // The command is gone, but the hook may also undo things outside of it.
+        boolean unused = onPassive.tryApply(environment, deadline.atMost(CLEANUP_TIMEOUT));
+      }
+    } catch (IOException e) {
+      command.kill();
+      throw new ForcedStopException("the command was killed: " + e.getMessage());
+    } catch (InterruptedException handoverWasForced) {
+      command.kill();
+      throw new ForcedStopException(
+          "the command was killed because it had not become passive in time");
+    }
+  }
+
+  @Override
+  public Optional<ProgramExit> standBy() throws IOException, InterruptedException {
+    while (true) {
+      if (!isPassive() && !startPassive()) {
+        return standByStopped("--on-passive keeps failing, so the command's role was unknown");
+      }
+      if (isPassive()) {
+        status.ready();
+      }
+      ProgramExit exit = command.awaitExit();
+      if (exitWindow.hasPassed() || !isOrderly(exit)) {
+        return Optional.of(exit);
+      }
+      if (role != Role.DEMOTED) {
+        // Another start would end in the same way.
+        return standByStopped("the command exited while it was made passive at its start");
+      }
+      status.log("the command exited when it was made passive; restarting it");
+    }
+  }
+
+  private boolean isPassive() {
+    return command.isRunning() && (role == Role.PASSIVE || role == Role.DEMOTED);
+  }
+
+  /** Whether the command exited as it would after {@code pg_ctl stop} or {@code kill}. */
+  private static boolean isOrderly(ProgramExit exit) {
+    return exit.isSuccess() || exit.status().equals(ExitStatus.killedBy(Signal.TERM));
+  }
+
+  /**
+   * Starts the command, and waits until it is passive or has exited.
+   *
+   * @return false if it had to be stopped, because it could not be made passive
+   */
+  private boolean startPassive() throws IOException, InterruptedException {
+    role = Role.UNKNOWN;
+    status.syncing("waiting for the command to become passive");
+    LeaseEnvironment environment = LeaseEnvironment.passive(settings);
+    command.start(environment);
+    try {
+      if (apply(onPassive, environment, Deadline.NONE, startTimeout)) {
+        role = Role.PASSIVE;
+      }
+    } catch (IOException e) {
+      if (command.isRunning()) {
+        stopAfterFailedSwitch();
+        return false;
+      }
+    }
+    exitWindow = Deadline.after(EXIT_WINDOW);
+    return true;
+  }
+
+  private void stopAfterFailedSwitch() throws InterruptedException {
+    command.sendStopSignal();
+    if (command.awaitExit(Deadline.after(settings.stop().graceOrDefault())).isEmpty()) {
+      command.kill();
+    }
+  }
+
+  private Optional<ProgramExit> standByStopped(String reason) {
+    status.log(
+        "warning: "
+            + reason
+            + "; this member stands by with the command stopped, and starts it when it is promoted."
+            + " --on-passive must succeed, and leave the command running, if that is already"
+            + " passive");
+    status.ready();
+    return Optional.empty();
+  }
+
+  /**
+   * Applies a switch as soon as the command can take it.
+   *
+   * @param retryFor how long to retry after the first failure, since a command that has just
+   *     started may refuse at first; without a deadline, this also limits each attempt
+   * @return false if the command exited before the switch could be applied
+   */
+  private boolean apply(
+      RoleSwitch roleSwitch, LeaseEnvironment environment, Deadline deadline, Duration retryFor)
+      throws IOException, InterruptedException {
+    Deadline retryUntil = null;
+    while (command.isRunning()) {
+      Duration pause = POLL_INTERVAL;
+      Deadline attempt =
+          deadline.equals(Deadline.NONE) && !retryFor.isZero()
+              ? Deadline.after(retryFor)
+              : deadline;
+      Deadline retryUntilIfFirst = Deadline.after(retryFor);
+      try {
+        if (roleSwitch.tryApply(environment, attempt)) {
+          return true;
+        }
+      } catch (IOException e) {
+        if (retryUntil == null) {
+          retryUntil = retryUntilIfFirst;
+          if (!retryUntil.hasPassed()) {
+            status.log(e.getMessage() + "; retrying for " + retryFor.toSeconds() + " s");
+          }
+        }
+        if (retryUntil.hasPassed()) {
+          throw e;
+        }
+        pause = RETRY_INTERVAL;
+      }
+      if (deadline.hasPassed()) {
+        throw new IOException(roleSwitch + ": the command was not ready for it in time");
+      }
+      var unused = command.awaitExit(Deadline.after(pause));
+    }
+    return false;
+  }
+
+  @Override
+  public @Nullable Program cleanup(LeaseEnvironment environment) {
+    return onPassive.withoutCommand(environment);
+  }
+}

@@ -1,0 +1,251 @@
+package io.baton.run.guard;
+
+import io.baton.run.guard.GuardConnection.Call;
+import io.baton.run.os.Inheritance;
+import io.baton.run.os.Signal;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The supervisor's interface to the guard, through which it starts, signals and kills processes. A
+ * guard that has died is replaced when the next process must be started. Thread-safe.
+ */
+public final class GuardClient implements AutoCloseable {
+  private static final Duration START_TIMEOUT = Duration.ofSeconds(30);
+  private static final Duration NO_TIMEOUT = Duration.ofDays(3_650);
+
+  /** How long the guard has for a kill before the supervisor also kills the processes itself. */
+  private static final Duration KILL_TIMEOUT = Duration.ofMillis(100);
+
+  private final Request.Configure configuration;
+  private final Consumer<String> log;
+  private final Object startLock = new Object();
+  private @Nullable GuardConnection connection;
+  private Request.@Nullable Arm armed;
+  private boolean closed;
+
+  /**
+   * Starts a guard, and waits until it is ready.
+   *
+   * @param inheritance what the command and its hooks inherit
+   * @param marker a file that the guard deletes once the supervisor and all of its processes are
+   *     gone; empty for none
+   * @throws IOException if the guard does not start
+   */
+  public GuardClient(
+      Inheritance inheritance, Containment containment, String marker, Consumer<String> log)
+      throws IOException, InterruptedException {
+    this.configuration = new Request.Configure(inheritance, containment, marker);
+    this.log = log;
+    var unused = connect();
+  }
+
+  private GuardConnection connect() throws IOException, InterruptedException {
+    synchronized (startLock) {
+      Optional<GuardConnection> current = current();
+      if (current.isPresent()) {
+        return current.get();
+      }
+      GuardConnection next =
+          new GuardConnection(
+              configuration.containment(), configuration.inheritance().descriptors());
+      boolean ready = false;
+      try {
+        Response response = await(next.send(configuration).done(), START_TIMEOUT);
+        if (response instanceof Response.Failed failed) {
+          throw new IOException("the guard process did not start: " + failed.message());
+        }
+        if (!Response.OK.equals(response)) {
+          throw new IOException("the guard process did not start");
+        }
+        install(next);
+        ready = true;
+        return next;
+      } finally {
+        if (!ready) {
+          next.process().kill();
+          next.terminated().join();
+        }
+      }
+    }
+  }
+
+  private synchronized void install(GuardConnection next) throws IOException {
+    if (closed) {
+      throw new IOException("the supervisor is shutting down");
+    }
+    if (connection != null) {
+      log.accept("the guard process had died; started a new one");
+    }
+    connection = next;
+    if (armed != null) {
+      var unused = next.send(armed);
+    }
+  }
+
+  /** Returns the connection to the guard, or empty if the guard has died. */
+  synchronized Optional<GuardConnection> current() {
+    return Optional.ofNullable(connection).filter(open -> !open.isClosed());
+  }
+
+  /** Whether a guard is running. */
+  public boolean isRunning() {
+    return current().isPresent();
+  }
+
+  /**
+   * Sets the time at which the guard kills every process. After that time, nothing can be started
+   * before {@link #disarm} is called.
+   *
+   * @param deadlineNanos by {@link io.baton.run.os.KernelTimer#nowNanos}
+   * @param onExpiry runs after that kill, also if the supervisor dies before the deadline
+   */
+  public synchronized void arm(long deadlineNanos, @Nullable Program onExpiry) {
+    Request.Arm arm = new Request.Arm(deadlineNanos, onExpiry);
+    armed = arm;
+    current().ifPresent(guard -> guard.send(arm));
+  }
+
+  /** Removes the deadline. */
+  public synchronized void disarm() {
+    armed = null;
+    current().ifPresent(guard -> guard.send(new Request.Disarm()));
+  }
+
+  /**
+   * Starts the command. If this is interrupted, the command may start nevertheless.
+   *
+   * @param forking whether the command daemonizes
+   * @return the command's exit, which is reported once none of its processes is left
+   */
+  public CompletableFuture<ProgramExit> startCommand(Program program, boolean forking)
+      throws IOException, InterruptedException {
+    Call call = send(connect(), new Request.StartCommand(program, forking));
+    if (await(call.started(), NO_TIMEOUT) instanceof Response.Failed failed) {
+      throw new IOException(failed.message());
+    }
+    return call.done().thenApply(response -> ((Response.Exited) response).exit());
+  }
+
+  /**
+   * Runs a role hook. Its background processes run until {@link #killEarlierHookJobs} is called
+   * after a later hook, or until the command exits.
+   *
+   * @throws IOException if it cannot be started, or was killed after the timeout
+   * @throws InterruptedException after the hook has been killed
+   */
+  public ProgramExit runHook(Program program, Duration timeout)
+      throws IOException, InterruptedException {
+    return run(new Request.RunHook(program, false), timeout);
+  }
+
+  /** Runs a health check, whose output is not logged. An interrupt kills it. */
+  public ProgramExit runCheck(Program program) throws IOException, InterruptedException {
+    return run(new Request.RunHook(program, true), NO_TIMEOUT);
+  }
+
+  private ProgramExit run(Request.RunHook request, Duration timeout)
+      throws IOException, InterruptedException {
+    GuardConnection guard = connect();
+    Call call = send(guard, request);
+    try {
+      Response response = await(call.done(), timeout);
+      if (response instanceof Response.Exited exited) {
+        return exited.exit();
+      }
+      throw new IOException(
+          response instanceof Response.Failed failed ? failed.message() : "timed out");
+    } finally {
+      if (!call.done().isDone()) {
+        var unused = send(guard, new Request.KillHook(call.id()));
+        call.done().join();
+      }
+    }
+  }
+
+  /** Kills the background processes of all role hooks but the latest, and waits for that. */
+  public void killEarlierHookJobs() throws InterruptedException {
+    var unused = request(new Request.KillEarlierHookJobs());
+  }
+
+  /** Sends a signal to the command's main process, if it is running. Does not wait. */
+  public void forward(Signal signal) {
+    current().ifPresent(guard -> send(guard, new Request.SendSignal(signal, false)));
+  }
+
+  /** Signals the command's main process if that is prepared for it, and returns whether it was. */
+  public boolean signalIfHandled(Signal signal) throws InterruptedException {
+    return Response.OK.equals(request(new Request.SendSignal(signal, true)));
+  }
+
+  /** Sends the stop signal to the command, and later to what it leaves behind. Does not wait. */
+  public void stopCommand(Signal signal) {
+    current().ifPresent(guard -> send(guard, new Request.StopCommand(signal)));
+  }
+
+  /** Kills the command's processes, and returns when they are gone, even if interrupted. */
+  public void killCommand() {
+    current()
+        .ifPresent(
+            guard -> {
+              CompletableFuture<Response> done = send(guard, new Request.KillCommand()).done();
+              if (!completesWithin(done, KILL_TIMEOUT)) {
+                guard.process().killDescendants();
+              }
+              done.join();
+            });
+  }
+
+  private @Nullable Response request(Request request) throws InterruptedException {
+    Optional<GuardConnection> guard = current();
+    return guard.isPresent() ? await(send(guard.get(), request).done(), NO_TIMEOUT) : null;
+  }
+
+  private static Call send(GuardConnection guard, Request request) {
+    Call call = guard.send(request);
+    guard.process().resume();
+    return call;
+  }
+
+  /** Returns null after the timeout. */
+  private static @Nullable Response await(CompletableFuture<Response> response, Duration timeout)
+      throws InterruptedException {
+    try {
+      return response.get(timeout.toNanos(), TimeUnit.NANOSECONDS);
+    } catch (TimeoutException e) {
+      return null;
+    } catch (ExecutionException e) {
+      throw new IllegalStateException("responses never complete exceptionally", e);
+    }
+  }
+
+  private static boolean completesWithin(CompletableFuture<?> future, Duration timeout) {
+    return future
+        .thenApply(result -> true)
+        .completeOnTimeout(false, timeout.toNanos(), TimeUnit.NANOSECONDS)
+        .join();
+  }
+
+  /** Kills whatever still runs, and waits until the guard has flushed the output and exited. */
+  @Override
+  public void close() {
+    synchronized (this) {
+      closed = true;
+    }
+    current()
+        .ifPresent(
+            guard -> {
+              guard.shutDown();
+              if (!completesWithin(guard.terminated(), GuardMain.FLUSH_TIMEOUT)) {
+                guard.process().kill();
+              }
+            });
+  }
+}

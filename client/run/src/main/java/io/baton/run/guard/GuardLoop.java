@@ -1,0 +1,237 @@
+package io.baton.run.guard;
+
+import io.baton.run.guard.ControlSocket.Frame;
+import io.baton.run.guard.ProgramExit.Reason;
+import io.baton.run.os.Descendants;
+import io.baton.run.os.Descriptor;
+import io.baton.run.os.ExitStatus;
+import io.baton.run.os.KernelTimer;
+import io.baton.run.os.ProcessInfo;
+import io.baton.run.os.Signal;
+import io.baton.run.os.SignalQueue;
+import io.baton.run.os.ThisProcess;
+import java.io.IOException;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The guard's event loop: it serves the supervisor's requests, reaps children and enforces the
+ * deadline. It is the only thread that reaps, so a child's PID stays valid while the loop uses it.
+ */
+final class GuardLoop {
+  private static final long NO_DEADLINE = Long.MAX_VALUE;
+  private static final int RECHECK_MILLIS = 25;
+  private static final long CLEANUP_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(10);
+
+  /** The id of the cleanup hook's response, which the supervisor never uses for a request. */
+  private static final long CLEANUP_ID = -1;
+
+  private enum State {
+    SERVING,
+    /** The deadline has passed or the supervisor is gone: every process is being killed. */
+    KILLING,
+    /** The hook for an expired lease is running. */
+    CLEANUP,
+    /** No process is left, and none starts before the supervisor removes the deadline. */
+    EXPIRED
+  }
+
+  private final ControlSocket socket;
+  private final Containment containment;
+  private final SignalQueue signals = new SignalQueue(Signal.mask(Signal.CHLD, Signal.CONT));
+  private final DeadlineTimers timers;
+  private final RunningHooks hooks;
+  private final CommandTree command;
+
+  /** A Disarm that waits for the cleanup after an expiry, and the requests that followed it. */
+  private final Deque<Frame> deferred = new ArrayDeque<>();
+
+  private State state = State.SERVING;
+  private long deadlineNanos = NO_DEADLINE;
+  private long cleanupDeadlineNanos;
+  private @Nullable Program onExpiry;
+  private boolean supervisorGone;
+
+  GuardLoop(ControlSocket socket, Containment containment, ProgramStarter starter)
+      throws IOException {
+    this.socket = socket;
+    this.containment = containment;
+    timers = new DeadlineTimers(containment);
+    hooks = new RunningHooks(starter, this::respond);
+    command = new CommandTree(starter, hooks, this::respond);
+  }
+
+  /** Returns when the supervisor is gone and no process is left. */
+  void run() throws IOException {
+    while (true) {
+      // Requests come first: a guard that was frozen may find a later deadline among them.
+      readRequests();
+      expireIfDue();
+      boolean hasChildren = ThisProcess.reapChildren(this::onExit);
+      boolean busy = hooks.advance(hasChildren);
+      busy |= command.advance(hasChildren);
+      if (advanceExpiry(hasChildren)) {
+        continue;
+      }
+      if (supervisorGone && state == State.EXPIRED) {
+        return;
+      }
+      awaitEvent(busy || state == State.KILLING || state == State.CLEANUP);
+    }
+  }
+
+  private void awaitEvent(boolean recheck) throws IOException {
+    int timeoutMillis = recheck ? RECHECK_MILLIS : -1;
+    boolean unused =
+        supervisorGone
+            ? Descriptor.awaitReadable(timeoutMillis, signals.descriptor())
+            : Descriptor.awaitReadable(timeoutMillis, signals.descriptor(), socket.descriptor());
+    while (signals.descriptor().isReadable()) {
+      var ignored = signals.take();
+    }
+  }
+
+  private void readRequests() throws IOException {
+    while (!supervisorGone && socket.descriptor().isReadable()) {
+      supervisorGone = !socket.fill();
+    }
+    for (Frame frame = socket.poll(); frame != null; frame = socket.poll()) {
+      dispatch(frame);
+    }
+  }
+
+  private void dispatch(Frame frame) throws IOException {
+    Request request = MessageCodec.decodeRequest(frame.fields());
+    boolean cleaning = state == State.KILLING || state == State.CLEANUP;
+    boolean waits = !deferred.isEmpty() || (cleaning && request instanceof Request.Disarm);
+    if (waits && !(request instanceof Request.Ping)) {
+      deferred.add(frame);
+      return;
+    }
+    try {
+      handle(frame.id(), request);
+    } catch (IOException e) {
+      respond(frame.id(), new Response.Failed(String.valueOf(e.getMessage())));
+    }
+  }
+
+  private void handle(long id, Request request) throws IOException {
+    if (request instanceof Request.StartCommand start) {
+      requireUnexpired();
+      command.start(id, start.program(), start.forking());
+    } else if (request instanceof Request.RunHook hook) {
+      requireUnexpired();
+      hooks.start(id, hook.program(), hook.check());
+    } else if (request instanceof Request.KillCommand) {
+      command.kill(id);
+    } else if (request instanceof Request.KillEarlierHookJobs) {
+      hooks.killEarlierJobs(id);
+    } else if (request instanceof Request.SendSignal send) {
+      respond(id, new Response.Done(command.signal(send.signal(), send.onlyIfHandled())));
+    } else {
+      if (request instanceof Request.Arm arm) {
+        arm(arm);
+      } else if (request instanceof Request.Disarm) {
+        disarm();
+      } else if (request instanceof Request.StopCommand stop) {
+        command.stop(stop.signal());
+      } else if (request instanceof Request.KillHook kill) {
+        hooks.kill(kill.hookId());
+      }
+      respond(id, Response.OK);
+    }
+  }
+
+  private void arm(Request.Arm arm) {
+    if (state == State.SERVING) {
+      deadlineNanos = arm.deadlineNanos();
+      onExpiry = arm.onExpiry();
+      try {
+        timers.arm(deadlineNanos);
+      } catch (IOException e) {
+        throw new IllegalStateException("cannot enforce the lease's deadline", e);
+      }
+    }
+  }
+
+  private void disarm() throws IOException {
+    state = State.SERVING;
+    deadlineNanos = NO_DEADLINE;
+    onExpiry = null;
+    timers.disarm();
+  }
+
+  private void requireUnexpired() throws IOException {
+    expireIfDue();
+    if (state != State.SERVING) {
+      throw new IOException("the lease has expired");
+    }
+  }
+
+  private void expireIfDue() throws IOException {
+    if (state == State.SERVING && (supervisorGone || KernelTimer.nowNanos() >= deadlineNanos)) {
+      state = State.KILLING;
+      command.expire();
+      if (containment == Containment.PID_NAMESPACE) {
+        ThisProcess.killNamespace();
+        timers.disarm();
+      }
+    }
+  }
+
+  /** Takes the next step after an expiry, and returns whether the state has changed. */
+  private boolean advanceExpiry(boolean hasChildren) throws IOException {
+    if (state == State.KILLING && hasChildren) {
+      for (ProcessInfo child : Descendants.childrenOf(ThisProcess.PID)) {
+        Descendants.killTree(child.pid());
+      }
+    } else if (state == State.KILLING) {
+      timers.disarm();
+      state = startCleanup() ? State.CLEANUP : State.EXPIRED;
+      return true;
+    } else if (state == State.CLEANUP
+        && (hooks.isEmpty() || KernelTimer.nowNanos() >= cleanupDeadlineNanos)) {
+      state = State.KILLING;
+      return true;
+    } else if (state == State.EXPIRED && !deferred.isEmpty() && !supervisorGone) {
+      Frame[] frames = deferred.toArray(new Frame[0]);
+      deferred.clear();
+      for (Frame frame : frames) {
+        dispatch(frame);
+      }
+      return true;
+    }
+    return false;
+  }
+
+  private boolean startCleanup() {
+    Program hook = onExpiry;
+    onExpiry = null;
+    if (hook == null) {
+      return false;
+    }
+    try {
+      hooks.start(CLEANUP_ID, hook, false);
+      cleanupDeadlineNanos = KernelTimer.nowNanos() + CLEANUP_TIMEOUT_NANOS;
+      return true;
+    } catch (IOException e) {
+      System.err.println("baton: guard: cannot run --on-passive: " + e.getMessage());
+      return false;
+    }
+  }
+
+  private void onExit(int pid, ExitStatus status) {
+    command.onExit(pid, status);
+    hooks.onExit(pid, status, state == State.KILLING ? Reason.LEASE_EXPIRED : Reason.NORMAL);
+  }
+
+  private void respond(long id, Response response) {
+    try {
+      socket.write(id, MessageCodec.encode(response));
+    } catch (IOException supervisorHasDied) {
+      supervisorGone = true;
+    }
+  }
+}

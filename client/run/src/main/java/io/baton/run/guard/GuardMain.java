@@ -1,0 +1,48 @@
+package io.baton.run.guard;
+
+import io.baton.run.guard.ControlSocket.Frame;
+import io.baton.run.os.Descriptor;
+import io.baton.run.os.ThisProcess;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+
+/** The entry point of the guard process. Only {@link GuardLauncher} starts it. */
+public final class GuardMain {
+  /** How long the guard waits at its exit for a slow reader of the command's output. */
+  static final Duration FLUSH_TIMEOUT = Duration.ofSeconds(30);
+
+  private GuardMain() {}
+
+  /** Takes the number of the control socket's descriptor. */
+  public static void main(String[] args) throws IOException {
+    ControlSocket socket = new ControlSocket(new Descriptor(Integer.parseInt(args[0])));
+    Frame first = socket.take();
+    if (first == null) {
+      return;
+    }
+    Request.Configure configuration;
+    ProgramStarter starter;
+    GuardLoop loop;
+    try {
+      configuration = (Request.Configure) MessageCodec.decodeRequest(first.fields());
+      ThisProcess.becomeSubreaper();
+      starter = new ProgramStarter(configuration.inheritance());
+      loop = new GuardLoop(socket, configuration.containment(), starter);
+    } catch (IOException e) {
+      socket.write(
+          first.id(), MessageCodec.encode(new Response.Failed(String.valueOf(e.getMessage()))));
+      return;
+    }
+    socket.write(first.id(), MessageCodec.encode(Response.OK));
+    // If the loop throws, this process exits, and the supervisor or the kernel kills the command.
+    loop.run();
+    if (!configuration.marker().isEmpty()) {
+      Files.deleteIfExists(Path.of(configuration.marker()));
+    }
+    starter.flushOutput(FLUSH_TIMEOUT);
+    // A normal exit would wait 300 ms for threads that are in native code.
+    Runtime.getRuntime().halt(0);
+  }
+}

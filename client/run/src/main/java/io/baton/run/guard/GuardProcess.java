@@ -1,0 +1,114 @@
+package io.baton.run.guard;
+
+import io.baton.run.os.Descendants;
+import io.baton.run.os.Descriptor;
+import io.baton.run.os.ProcessInfo;
+import io.baton.run.os.Signal;
+import io.baton.run.os.ThisProcess;
+import java.io.IOException;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+
+/**
+ * A guard as the supervisor's child process. If the guard dies, the command's processes become the
+ * supervisor's children, and this class kills them. Thread-safe.
+ *
+ * <p>The supervisor can have unrelated children: those of a shell that executed it, and a
+ * container's orphans if it is PID 1. They are reaped, but never signalled. While the guard lives,
+ * every child but the guard is unrelated.
+ */
+final class GuardProcess {
+  private static final long RECHECK_NANOS = TimeUnit.MILLISECONDS.toNanos(2);
+
+  private final Containment containment;
+  private final int ownSession = ProcessInfo.of(ThisProcess.PID).orElseThrow().session();
+  private final Set<String> unrelated = new HashSet<>();
+  private final int pid;
+  private boolean reaped;
+
+  GuardProcess(Containment containment, Descriptor socket, List<Integer> commandDescriptors)
+      throws IOException {
+    this.containment = containment;
+    ThisProcess.becomeSubreaper();
+    Descendants.childrenOf(ThisProcess.PID).forEach(child -> unrelated.add(child.identity()));
+    pid = GuardLauncher.launch(containment, socket, commandDescriptors);
+  }
+
+  /** Resumes the guard, in case it was stopped by a signal. */
+  synchronized void resume() {
+    if (!reaped) {
+      ThisProcess.signalChildGroup(pid, Signal.CONT);
+    }
+  }
+
+  /** Kills the guard itself. */
+  synchronized void kill() {
+    if (!reaped) {
+      ThisProcess.signalChildGroup(pid, Signal.KILL);
+    }
+  }
+
+  /** Kills the guard's descendants without its help. */
+  synchronized void killDescendants() {
+    if (reaped) {
+      return;
+    }
+    if (containment == Containment.PID_NAMESPACE) {
+      Descendants.childrenOf(pid).forEach(guard -> Descendants.killBelow(guard.pid()));
+    } else {
+      Descendants.killBelow(pid);
+    }
+  }
+
+  /** Reaps unrelated children that have exited, and records the others. */
+  synchronized void trackUnrelatedChildren() {
+    if (reaped || (unrelated.isEmpty() && ThisProcess.PID != 1)) {
+      return;
+    }
+    List<ProcessInfo> children = Descendants.childrenOf(ThisProcess.PID);
+    // The list may include the command's processes if the guard died before it was complete.
+    reaped = ThisProcess.reap(pid);
+    if (!reaped) {
+      unrelated.clear();
+      for (ProcessInfo child : children) {
+        if (child.pid() != pid && !ThisProcess.reap(child.pid())) {
+          unrelated.add(child.identity());
+        }
+      }
+    }
+  }
+
+  /** Kills the guard and all that it leaves behind, and returns when none of it is left. */
+  void killAll() {
+    while (!tryToKillAll()) {
+      LockSupport.parkNanos(RECHECK_NANOS);
+    }
+  }
+
+  private synchronized boolean tryToKillAll() {
+    if (containment == Containment.PID_NAMESPACE && !reaped) {
+      // unshare exits by itself, once the kernel has emptied the namespace.
+      Descendants.killBelow(pid);
+      resume();
+    } else {
+      kill();
+    }
+    reaped = reaped || ThisProcess.reap(pid);
+    if (!reaped) {
+      return false;
+    }
+    boolean empty = true;
+    for (ProcessInfo child : Descendants.childrenOf(ThisProcess.PID)) {
+      // The guard has its own session, so no process of the command can be in the supervisor's.
+      if (child.session() != ownSession && !unrelated.contains(child.identity())) {
+        Descendants.killTree(child.pid());
+        boolean unused = ThisProcess.reap(child.pid());
+        empty = false;
+      }
+    }
+    return empty;
+  }
+}

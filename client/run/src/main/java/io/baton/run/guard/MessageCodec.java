@@ -1,0 +1,162 @@
+package io.baton.run.guard;
+
+import io.baton.run.os.ExitStatus;
+import io.baton.run.os.Inheritance;
+import io.baton.run.os.Signal;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Converts the guard's messages to and from lists of strings: the message's name, then its fields.
+ * A list is its size followed by its elements.
+ */
+final class MessageCodec {
+  /**
+   * Part of the first request. After an upgrade, a running supervisor may start a guard of another
+   * version, so this must change whenever a message does.
+   */
+  private static final String VERSION = "1";
+
+  private MessageCodec() {}
+
+  static List<String> encode(Request request) {
+    if (request instanceof Request.Configure r) {
+      Inheritance inheritance = r.inheritance();
+      return fields(
+          "configure",
+          VERSION,
+          inheritance.environment(),
+          inheritance.blockedSignals(),
+          inheritance.ignoredSignals(),
+          inheritance.descriptors(),
+          r.containment(),
+          r.marker());
+    } else if (request instanceof Request.Arm r) {
+      Program onExpiry = r.onExpiry();
+      return onExpiry == null
+          ? fields("arm", r.deadlineNanos())
+          : fields("arm", r.deadlineNanos(), onExpiry);
+    } else if (request instanceof Request.Disarm) {
+      return fields("disarm");
+    } else if (request instanceof Request.StartCommand r) {
+      return fields("start", r.program(), r.forking());
+    } else if (request instanceof Request.RunHook r) {
+      return fields("run-hook", r.program(), r.check());
+    } else if (request instanceof Request.KillHook r) {
+      return fields("kill-hook", r.hookId());
+    } else if (request instanceof Request.KillEarlierHookJobs) {
+      return fields("kill-jobs");
+    } else if (request instanceof Request.SendSignal r) {
+      return fields("signal", r.signal().number(), r.onlyIfHandled());
+    } else if (request instanceof Request.StopCommand r) {
+      return fields("stop", r.signal().number());
+    } else if (request instanceof Request.KillCommand) {
+      return fields("kill");
+    }
+    return fields("ping");
+  }
+
+  static Request decodeRequest(List<String> fields) throws IOException {
+    Iterator<String> in = fields.iterator();
+    return switch (in.next()) {
+      case "configure" -> configure(in);
+      case "arm" -> new Request.Arm(number(in), in.hasNext() ? program(in) : null);
+      case "disarm" -> new Request.Disarm();
+      case "start" -> new Request.StartCommand(program(in), flag(in));
+      case "run-hook" -> new Request.RunHook(program(in), flag(in));
+      case "kill-hook" -> new Request.KillHook(number(in));
+      case "kill-jobs" -> new Request.KillEarlierHookJobs();
+      case "signal" -> new Request.SendSignal(new Signal((int) number(in)), flag(in));
+      case "stop" -> new Request.StopCommand(new Signal((int) number(in)));
+      case "kill" -> new Request.KillCommand();
+      case "ping" -> new Request.Ping();
+      default -> throw new IOException("unknown request " + fields.get(0));
+    };
+  }
+
+  private static Request configure(Iterator<String> in) throws IOException {
+    if (!in.next().equals(VERSION)) {
+      throw new IOException("the supervisor belongs to another version of Baton; restart it");
+    }
+    Inheritance inheritance =
+        new Inheritance(
+            list(in), number(in), number(in), list(in).stream().map(Integer::valueOf).toList());
+    return new Request.Configure(inheritance, Containment.valueOf(in.next()), in.next());
+  }
+
+  static List<String> encode(Response response) {
+    if (response instanceof Response.Done r) {
+      return fields("done", r.result());
+    } else if (response instanceof Response.Exited r) {
+      ProgramExit exit = r.exit();
+      return fields("exited", exit.status().waitStatus(), exit.reason(), exit.lastLines());
+    } else if (response instanceof Response.Failed r) {
+      return fields("failed", r.message());
+    }
+    return fields("started");
+  }
+
+  static Response decodeResponse(List<String> fields) throws IOException {
+    Iterator<String> in = fields.iterator();
+    return switch (in.next()) {
+      case "done" -> new Response.Done(flag(in));
+      case "started" -> new Response.Started();
+      case "exited" ->
+          new Response.Exited(
+              new ProgramExit(
+                  new ExitStatus((int) number(in)),
+                  ProgramExit.Reason.valueOf(in.next()),
+                  list(in)));
+      case "failed" -> new Response.Failed(in.next());
+      default -> throw new IOException("unknown response " + fields.get(0));
+    };
+  }
+
+  private static List<String> fields(Object... values) {
+    List<String> fields = new ArrayList<>();
+    for (Object value : values) {
+      if (value instanceof Program program) {
+        Map<String, String> variables = program.variables();
+        fields.addAll(fields(program.arguments(), variables.keySet(), variables.values()));
+      } else if (value instanceof Collection<?> elements) {
+        fields.add(Integer.toString(elements.size()));
+        fields.addAll(fields(elements.toArray()));
+      } else {
+        fields.add(value.toString());
+      }
+    }
+    return fields;
+  }
+
+  private static long number(Iterator<String> in) {
+    return Long.parseLong(in.next());
+  }
+
+  private static boolean flag(Iterator<String> in) {
+    return Boolean.parseBoolean(in.next());
+  }
+
+  private static List<String> list(Iterator<String> in) {
+    List<String> elements = new ArrayList<>();
+    for (long left = number(in); left > 0; left--) {
+      elements.add(in.next());
+    }
+    return elements;
+  }
+
+  private static Program program(Iterator<String> in) {
+    List<String> arguments = list(in);
+    List<String> names = list(in);
+    Iterator<String> values = list(in).iterator();
+    Map<String, String> variables = new LinkedHashMap<>();
+    for (String name : names) {
+      variables.put(name, values.next());
+    }
+    return new Program(arguments, variables);
+  }
+}

@@ -1,0 +1,96 @@
+package io.baton.run.guard;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.baton.run.os.Descriptor;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Copies a program's output to the guard's own, and keeps its last lines for the cluster's history.
+ * Each pipe is read to its end on a thread of its own, so the program never gets SIGPIPE, and a
+ * blocked log never delays the guard.
+ */
+final class OutputRelay {
+  private static final int KEPT_BYTES = 2_048;
+  private static final int KEPT_LINES = 5;
+  private static final int BUFFER_BYTES = 16_384;
+
+  private final List<Thread> threads = new ArrayList<>();
+  private final byte[] tail = new byte[KEPT_BYTES];
+  private long totalBytes;
+
+  /**
+   * Starts to read a pipe, and closes it at its end.
+   *
+   * @param target null discards the output
+   */
+  void copy(Descriptor pipe, @Nullable Descriptor target) {
+    Thread thread = new Thread(() -> copyToEnd(pipe, target), "baton-output");
+    thread.setDaemon(true);
+    thread.start();
+    threads.add(thread);
+  }
+
+  private void copyToEnd(Descriptor pipe, @Nullable Descriptor target) {
+    byte[] buffer = new byte[BUFFER_BYTES];
+    try {
+      for (int count = pipe.read(buffer); count > 0; count = pipe.read(buffer)) {
+        remember(buffer, count);
+        if (target != null) {
+          write(target, buffer, count);
+        }
+      }
+    } catch (IOException e) {
+      System.err.println("baton: guard: cannot read the command's output: " + e.getMessage());
+    }
+    pipe.close();
+  }
+
+  private static void write(Descriptor target, byte[] buffer, int count) {
+    try {
+      target.write(buffer, count);
+    } catch (IOException logIsClosedOrFull) {
+      // The output is lost, but the service keeps running.
+    }
+  }
+
+  private synchronized void remember(byte[] bytes, int count) {
+    for (int i = Math.max(0, count - KEPT_BYTES); i < count; i++) {
+      tail[(int) (totalBytes++ % KEPT_BYTES)] = bytes[i];
+    }
+  }
+
+  /** Waits until all output has been copied, and returns false after the timeout. */
+  boolean awaitEnd(Duration timeout) {
+    long deadline = System.nanoTime() + timeout.toNanos();
+    try {
+      for (Thread thread : threads) {
+        TimeUnit.NANOSECONDS.timedJoin(thread, deadline - System.nanoTime());
+        if (thread.isAlive()) {
+          return false;
+        }
+      }
+      return true;
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      return false;
+    }
+  }
+
+  /** Returns the last lines that are not blank, oldest first. */
+  synchronized List<String> lastLines() {
+    int length = (int) Math.min(totalBytes, KEPT_BYTES);
+    byte[] ordered = new byte[length];
+    for (int i = 0; i < length; i++) {
+      ordered[i] = tail[(int) ((totalBytes - length + i) % KEPT_BYTES)];
+    }
+    List<String> lines =
+        new String(ordered, UTF_8).lines().map(String::strip).filter(l -> !l.isEmpty()).toList();
+    return lines.subList(Math.max(0, lines.size() - KEPT_LINES), lines.size());
+  }
+}

@@ -1,0 +1,49 @@
+package io.baton.run.guard;
+
+import io.baton.run.os.ExitStatus;
+import java.util.List;
+
+/**
+ * How the command or a hook terminated.
+ *
+ * @param lastLines the end of its output
+ */
+public record ProgramExit(ExitStatus status, Reason reason, List<String> lastLines) {
+  /** What led to the exit. */
+  public enum Reason {
+    /** The program exited by itself or because the supervisor requested it. */
+    NORMAL,
+    /** The command exited by itself and left processes behind, which the guard has killed. */
+    LEFT_PROCESSES,
+    /** The guard killed it at the lease's deadline. */
+    LEASE_EXPIRED,
+    /** It was killed because the guard had died. */
+    GUARD_DIED
+  }
+
+  public ProgramExit {
+    lastLines = List.copyOf(lastLines);
+  }
+
+  /** Whether the program exited with status 0, and not because Baton was killing it. */
+  public boolean isSuccess() {
+    return status.isSuccess() && !wasKilledByBaton();
+  }
+
+  /** Whether it was killed because the lease expired or the guard died. */
+  public boolean wasKilledByBaton() {
+    return reason == Reason.LEASE_EXPIRED || reason == Reason.GUARD_DIED;
+  }
+
+  /** Returns a sentence for the log and the cluster's history, such as "the command exited ...". */
+  public String describe(String subject) {
+    String how =
+        switch (reason) {
+          case NORMAL, LEFT_PROCESSES -> status.toString();
+          case LEASE_EXPIRED -> "was killed because the lease expired";
+          case GUARD_DIED -> "was killed because the guard process died";
+        };
+    String output = lastLines.isEmpty() ? "" : "; last output: " + String.join(" | ", lastLines);
+    return subject + " " + how + output;
+  }
+}

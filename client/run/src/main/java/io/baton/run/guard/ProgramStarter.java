@@ -1,0 +1,110 @@
+package io.baton.run.guard;
+
+import io.baton.run.os.Descriptor;
+import io.baton.run.os.ExitStatus;
+import io.baton.run.os.Inheritance;
+import io.baton.run.os.Signal;
+import io.baton.run.os.Spawner;
+import io.baton.run.os.ThisProcess;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Starts programs in the guard, with what they would have inherited without Baton. */
+final class ProgramStarter {
+  /** How long the guard's loop may wait for the last lines of a program that failed. */
+  private static final Duration LAST_LINES_TIMEOUT = Duration.ofMillis(25);
+
+  /** SIGILL, SIGBUS, SIGFPE and SIGSEGV, which the JVM needs, and the guard's own signals. */
+  private static final long NEVER_IGNORED =
+      Signal.mask(
+          new Signal(4),
+          new Signal(7),
+          new Signal(8),
+          new Signal(11),
+          Signal.CHLD,
+          GuardLauncher.JVM_SIGNAL,
+          DeadlineTimers.EXIT_SIGNAL);
+
+  /** A program that was started. */
+  record Child(int pid, OutputRelay output) {
+    /** Describes its exit, with the last lines of output if it failed. */
+    ProgramExit exit(ExitStatus status, ProgramExit.Reason reason) {
+      if (status.isSuccess() || reason == ProgramExit.Reason.LEASE_EXPIRED) {
+        return new ProgramExit(status, reason, List.of());
+      }
+      boolean unused = output.awaitEnd(LAST_LINES_TIMEOUT);
+      return new ProgramExit(status, reason, output.lastLines());
+    }
+  }
+
+  private final Inheritance inheritance;
+  private final boolean mergeOutput = isStderrSameAsStdout();
+  private final List<OutputRelay> relays = new ArrayList<>();
+
+  ProgramStarter(Inheritance inheritance) {
+    this.inheritance = inheritance;
+    // posix_spawn can only pass on an ignored signal that its caller ignores.
+    for (int number = 1; number <= Signal.MAX; number++) {
+      Signal signal = new Signal(number);
+      if (signal.isIn(inheritance.ignoredSignals() & ~NEVER_IGNORED)) {
+        ThisProcess.ignore(signal);
+      }
+    }
+  }
+
+  /** With {@code 2>&1}, one pipe for both streams keeps their lines in order. */
+  private static boolean isStderrSameAsStdout() {
+    try {
+      return Files.isSameFile(Path.of("/proc/self/fd/1"), Path.of("/proc/self/fd/2"));
+    } catch (IOException oneIsClosed) {
+      return false;
+    }
+  }
+
+  /**
+   * Starts a program as a child of the guard.
+   *
+   * @param quiet whether to keep its output out of the log
+   */
+  Child start(Program program, boolean quiet) throws IOException {
+    List<Descriptor.Pair> pipes = new ArrayList<>();
+    int pid;
+    try {
+      pipes.add(Descriptor.pipe());
+      if (!quiet && !mergeOutput) {
+        pipes.add(Descriptor.pipe());
+      }
+      pid =
+          Spawner.spawn(
+              program.arguments(),
+              inheritance.with(program.variables()),
+              pipes.get(0).far(),
+              pipes.get(pipes.size() - 1).far());
+    } catch (IOException e) {
+      pipes.forEach(pipe -> pipe.near().close());
+      throw e;
+    } finally {
+      pipes.forEach(pipe -> pipe.far().close());
+    }
+    OutputRelay output = new OutputRelay();
+    output.copy(pipes.get(0).near(), quiet ? null : Descriptor.STDOUT);
+    if (pipes.size() > 1) {
+      output.copy(pipes.get(1).near(), Descriptor.STDERR);
+    }
+    relays.removeIf(relay -> relay.awaitEnd(Duration.ZERO));
+    relays.add(output);
+    return new Child(pid, output);
+  }
+
+  /** Waits until the output of all programs has been copied, or until the timeout. */
+  void flushOutput(Duration timeout) {
+    long deadline = System.nanoTime() + timeout.toNanos();
+    for (OutputRelay relay : relays) {
+      boolean unused = relay.awaitEnd(Duration.ofNanos(deadline - System.nanoTime()));
+    }
+  }
+}

@@ -1,0 +1,60 @@
+package io.baton.run.guard;
+
+import io.baton.run.os.Inheritance;
+import io.baton.run.os.Signal;
+import org.jspecify.annotations.Nullable;
+
+/** A message from the supervisor to the guard. Each one gets one final {@link Response}. */
+sealed interface Request {
+  /**
+   * The first request.
+   *
+   * @param marker a file to delete once the supervisor and all processes are gone; empty for none
+   */
+  record Configure(Inheritance inheritance, Containment containment, String marker)
+      implements Request {}
+
+  /**
+   * Sets the time at which everything is killed. After that time the guard starts nothing, and
+   * ignores further deadlines, until it gets a {@link Disarm}.
+   *
+   * @param onExpiry runs after that kill, also if the supervisor dies before the deadline
+   */
+  record Arm(long deadlineNanos, @Nullable Program onExpiry) implements Request {}
+
+  /** Removes the deadline. */
+  record Disarm() implements Request {}
+
+  /** Starts the command. The response is its exit, sent once none of its processes is left. */
+  record StartCommand(Program program, boolean forking) implements Request {}
+
+  /**
+   * Runs a hook. The response is its exit.
+   *
+   * @param check whether it is a health check, whose output is not passed on and whose background
+   *     processes are killed when it exits
+   */
+  record RunHook(Program program, boolean check) implements Request {}
+
+  /** Kills a running hook, which is named by the id of its request. */
+  record KillHook(long hookId) implements Request {}
+
+  /** Kills the background processes of the hooks before the latest one. */
+  record KillEarlierHookJobs() implements Request {}
+
+  /**
+   * Signals the command's main process. The response says whether the signal was sent.
+   *
+   * @param onlyIfHandled whether to hold it back if it could hit the process unprepared
+   */
+  record SendSignal(Signal signal, boolean onlyIfHandled) implements Request {}
+
+  /** Sends the stop signal to the command's main process, and later to what that leaves behind. */
+  record StopCommand(Signal signal) implements Request {}
+
+  /** Kills everything but running hooks. The response follows once those processes are gone. */
+  record KillCommand() implements Request {}
+
+  /** Tests whether the guard responds. */
+  record Ping() implements Request {}
+}

@@ -1,0 +1,118 @@
+package io.baton.run.guard;
+
+import io.baton.run.guard.ProgramStarter.Child;
+import io.baton.run.os.Descendants;
+import io.baton.run.os.ExitStatus;
+import io.baton.run.os.ProcessInfo;
+import io.baton.run.os.ThisProcess;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * The hooks and health checks that the guard runs. Used by the guard's loop only.
+ *
+ * <p>Each hook leads a session of its own, which identifies its background processes among the
+ * guard's children. A process that leaves that session counts as part of the command.
+ */
+final class RunningHooks {
+  private record Hook(long id, Child child, boolean check) {}
+
+  /** Sessions that are being killed, and the response that is due once they are empty. */
+  private record Sweep(Set<Integer> sessions, long id, Response response) {}
+
+  private final ProgramStarter starter;
+  private final Response.Sender supervisor;
+  private final Map<Integer, Hook> running = new HashMap<>();
+  private final Set<Long> killed = new HashSet<>();
+  private final List<Sweep> sweeps = new ArrayList<>();
+
+  /** The sessions of role hooks that have exited, oldest first. */
+  private final List<Integer> finishedSessions = new ArrayList<>();
+
+  RunningHooks(ProgramStarter starter, Response.Sender supervisor) {
+    this.starter = starter;
+    this.supervisor = supervisor;
+  }
+
+  void start(long id, Program program, boolean check) throws IOException {
+    Child child = starter.start(program, check);
+    running.put(child.pid(), new Hook(id, child, check));
+  }
+
+  boolean isEmpty() {
+    return running.isEmpty();
+  }
+
+  /** Whether a child of the guard belongs to a hook that is still running. */
+  boolean owns(ProcessInfo child) {
+    return running.containsKey(child.session());
+  }
+
+  /** Whether a child of the guard was left running by a role hook that has exited. */
+  boolean isBackgroundJob(ProcessInfo child) {
+    return finishedSessions.contains(child.session());
+  }
+
+  void kill(long id) {
+    for (Hook hook : running.values()) {
+      if (hook.id() == id) {
+        killed.add(id);
+        Descendants.killTree(hook.child().pid());
+      }
+    }
+  }
+
+  /** Kills the background processes of all role hooks but the latest, and then responds. */
+  void killEarlierJobs(long id) {
+    List<Integer> earlier = finishedSessions.subList(0, Math.max(0, finishedSessions.size() - 1));
+    sweeps.add(new Sweep(Set.copyOf(earlier), id, Response.OK));
+    earlier.clear();
+  }
+
+  /** Forgets the sessions of finished hooks, since their processes are gone. */
+  void forgetJobs() {
+    finishedSessions.clear();
+  }
+
+  void onExit(int pid, ExitStatus status, ProgramExit.Reason reason) {
+    Hook hook = running.remove(pid);
+    if (hook == null) {
+      return;
+    }
+    Response response = new Response.Exited(hook.child().exit(status, reason));
+    if (killed.remove(hook.id()) || hook.check() || !status.isSuccess()) {
+      sweeps.add(new Sweep(Set.of(pid), hook.id(), response));
+    } else {
+      finishedSessions.add(pid);
+      supervisor.send(hook.id(), response);
+    }
+  }
+
+  /** Continues to kill background processes, and returns whether any are left. */
+  boolean advance(boolean guardHasChildren) {
+    if (sweeps.isEmpty()) {
+      return false;
+    }
+    List<ProcessInfo> children =
+        guardHasChildren ? Descendants.childrenOf(ThisProcess.PID) : List.of();
+    for (Sweep sweep : List.copyOf(sweeps)) {
+      boolean empty = true;
+      for (ProcessInfo child : children) {
+        if (sweep.sessions().contains(child.session())) {
+          Descendants.killTree(child.pid());
+          empty = false;
+        }
+      }
+      if (empty) {
+        sweeps.remove(sweep);
+        supervisor.send(sweep.id(), sweep.response());
+      }
+    }
+    return !sweeps.isEmpty();
+  }
+}

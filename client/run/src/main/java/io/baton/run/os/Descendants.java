@@ -1,0 +1,92 @@
+package io.baton.run.os;
+
+import com.sun.jna.NativeLong;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Lists and kills the descendants of this process, by the kernel's parent links.
+ *
+ * <p>A signal never reaches a process that reused a PID. A direct child keeps its PID until this
+ * process reaps it, so the caller must not reap concurrently. Any other descendant is pinned with a
+ * pidfd first, and signalled through it after its ancestry has been verified.
+ */
+public final class Descendants {
+  private static final int SYS_PIDFD_SEND_SIGNAL = 424;
+  private static final int SYS_PIDFD_OPEN = 434;
+
+  private Descendants() {}
+
+  /** Returns the direct children of a process, including those that are not reaped yet. */
+  public static List<ProcessInfo> childrenOf(int pid) {
+    List<ProcessInfo> children = new ArrayList<>();
+    Optional<ProcessHandle> parent = ProcessHandle.of(pid);
+    if (parent.isPresent()) {
+      for (int child : pids(parent.get().children())) {
+        ProcessInfo.of(child).ifPresent(children::add);
+      }
+    }
+    return children;
+  }
+
+  /** Sends SIGKILL to a direct child, its process group and all of its descendants. */
+  public static void killTree(int child) {
+    // Listed first: once the child has exited, its children are no longer listed under it.
+    List<Integer> below = descendantsOf(child);
+    ThisProcess.signalChild(child, Signal.KILL);
+    ThisProcess.signalChildGroup(child, Signal.KILL);
+    below.forEach(Descendants::killIfDescendant);
+  }
+
+  /** Sends SIGKILL to everything below a descendant, but not to that process itself. */
+  public static void killBelow(int pid) {
+    descendantsOf(pid).forEach(Descendants::killIfDescendant);
+  }
+
+  private static List<Integer> descendantsOf(int pid) {
+    Optional<ProcessHandle> root = ProcessHandle.of(pid);
+    return root.isPresent() ? pids(root.get().descendants()) : List.of();
+  }
+
+  private static List<Integer> pids(Stream<ProcessHandle> processes) {
+    List<Integer> pids = new ArrayList<>();
+    for (Iterator<ProcessHandle> each = processes.iterator(); each.hasNext(); ) {
+      pids.add((int) each.next().pid());
+    }
+    return pids;
+  }
+
+  /**
+   * Does nothing if the kernel has no pidfds (before Linux 5.3). The process then becomes a direct
+   * child when its parent has exited, and the caller kills it in a later pass.
+   */
+  private static void killIfDescendant(int pid) {
+    int pidfd = syscall(SYS_PIDFD_OPEN, pid, 0);
+    if (pidfd >= 0) {
+      if (isDescendant(pid)) {
+        int unused = syscall(SYS_PIDFD_SEND_SIGNAL, pidfd, Signal.KILL.number());
+      }
+      Libc.close(pidfd);
+    }
+  }
+
+  private static boolean isDescendant(int pid) {
+    Optional<ProcessInfo> process = ProcessInfo.of(pid);
+    while (process.isPresent() && process.get().parent() != ThisProcess.PID) {
+      long started = process.get().startTicks();
+      // A parent that is younger than its child has only reused the real parent's PID.
+      process = ProcessInfo.of(process.get().parent()).filter(p -> p.startTicks() <= started);
+    }
+    return process.isPresent();
+  }
+
+  private static int syscall(int number, int first, int second) {
+    NativeLong zero = new NativeLong(0);
+    return Libc.syscall(
+            new NativeLong(number), new NativeLong(first), new NativeLong(second), zero, zero)
+        .intValue();
+  }
+}

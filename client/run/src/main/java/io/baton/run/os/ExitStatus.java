@@ -1,0 +1,27 @@
+package io.baton.run.os;
+
+/**
+ * How a process terminated.
+ *
+ * @param waitStatus the status that {@code waitpid} returns
+ */
+public record ExitStatus(int waitStatus) {
+  /** Returns the status of a process that the signal terminated. */
+  public static ExitStatus killedBy(Signal signal) {
+    return new ExitStatus(signal.number());
+  }
+
+  /** Whether the process exited with status 0. */
+  public boolean isSuccess() {
+    return waitStatus == 0;
+  }
+
+  /** Returns a phrase such as "exited with status 3" or "was killed by SIGSEGV". */
+  @Override
+  public String toString() {
+    int signal = waitStatus & 0x7F;
+    return signal == 0
+        ? "exited with status " + ((waitStatus >> 8) & 0xFF)
+        : "was killed by " + new Signal(signal);
+  }
+}
