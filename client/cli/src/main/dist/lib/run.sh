@@ -5,7 +5,7 @@
 # save_inheritance SIGNAL_MASKS
 save_inheritance() {
   BATON_INHERITED=$1
-  for descriptor in /proc/$$/fd/*; do
+  for descriptor in "/proc/$$/fd/"*; do
     descriptor=${descriptor##*/}
     # Only a descriptor that another program inherits counts, not one of the shell's own.
     if [ "$descriptor" -gt 2 ] && readlink "/proc/self/fd/$descriptor" >/dev/null; then

@@ -1,0 +1,83 @@
+package io.baton.run;
+
+import static io.baton.run.guard.ScriptDirectory.IDLE;
+import static io.baton.run.guard.ScriptDirectory.until;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.baton.agent.ForcedStopException;
+import java.time.Duration;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+
+@EnabledOnOs(OS.LINUX)
+final class ColdModeTest extends RealGuardTest {
+  private static final String IGNORES_TERM = "trap '' TERM; :>started; " + IDLE;
+
+  private void promote(String script, @Nullable Duration stopGrace, int restarts) throws Exception {
+    command = new SupervisedCommand(guard, scripts.line(script), null, stopGrace, restarts);
+    command.promote();
+    scripts.awaitFile("started");
+  }
+
+  @Test
+  void aDemotionWaitsUntilTheCommandHasStopped() throws Exception {
+    promote("trap 'sleep 0.2; echo $BATON_EPOCH >saved; exit' TERM; :>started; " + IDLE, null, 0);
+
+    command.demote();
+
+    assertThat(scripts.lines("saved")).containsExactly("7");
+    assertThat(command.finished).isFalse();
+  }
+
+  @Test
+  void aCommandThatExceedsTheStopGraceIsKilledAndTheStopIsForced() throws Exception {
+    promote(IGNORES_TERM, Duration.ofMillis(100), 0);
+
+    assertThatThrownBy(command::demote).isInstanceOf(ForcedStopException.class);
+    assertThat(scripts.processes()).isZero();
+  }
+
+  @Test
+  void anInterruptKillsTheCommand() throws Exception {
+    promote(IGNORES_TERM, null, 0);
+
+    Thread.currentThread().interrupt();
+
+    assertThatThrownBy(command::demote).isInstanceOf(ForcedStopException.class);
+    assertThat(scripts.processes()).isZero();
+  }
+
+  @Test
+  void aLeaseThatExpiresDuringTheStopKillsTheCommand() throws Exception {
+    promote(IGNORES_TERM, null, 0);
+    command.leaseRemaining = Duration.ofMillis(200);
+    command.listener.refreshDeadline();
+
+    assertThatThrownBy(command::demote).isInstanceOf(ForcedStopException.class);
+    assertThat(scripts.processes()).isZero();
+  }
+
+  @Test
+  void aCrashIsRestartedAndThenReportedAsAFailure() throws Exception {
+    promote("echo start >>started; exit 3", null, 1);
+
+    until(() -> !command.failures.isEmpty());
+
+    assertThat(command.failures).containsExactly("the command exited with status 3");
+    assertThat(scripts.lines("started")).hasSize(2);
+    command.demote();
+    command.awaitReady();
+  }
+
+  @Test
+  void anExitWithStatusZeroEndsTheSupervisor() throws Exception {
+    promote(":>started", null, 1);
+
+    until(() -> command.finished);
+
+    assertThat(command.metrics.starts).hasValue(1);
+  }
+}

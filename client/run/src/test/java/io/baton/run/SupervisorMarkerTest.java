@@ -1,0 +1,26 @@
+package io.baton.run;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+final class SupervisorMarkerTest {
+  @TempDir Path directory;
+
+  @Test
+  void anEarlierCommandCountsAsGoneOnlyIfItsGuardDeletedTheMarker() throws IOException {
+    Files.delete(new SupervisorMarker(directory).file());
+    assertThat(new SupervisorMarker(directory).earlierCommandsAreGone()).isTrue();
+
+    SupervisorMarker afterCrash = new SupervisorMarker(directory);
+    assertThat(afterCrash.earlierCommandsAreGone()).isFalse();
+
+    afterCrash.deleteEarlier();
+    assertThat(directory.toFile().list())
+        .containsExactly(afterCrash.file().getFileName().toString());
+  }
+}

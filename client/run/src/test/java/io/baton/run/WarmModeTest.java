@@ -1,0 +1,161 @@
+package io.baton.run;
+
+import static io.baton.run.guard.ScriptDirectory.IDLE;
+import static io.baton.run.guard.ScriptDirectory.TIMEOUT;
+import static io.baton.run.guard.ScriptDirectory.until;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.sun.net.httpserver.HttpServer;
+import io.baton.agent.ForcedStopException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.file.Files;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+
+@EnabledOnOs(OS.LINUX)
+final class WarmModeTest extends RealGuardTest {
+  private static final String SERVICE = "trap 'exit 0' TERM; echo $$ >new; mv new pid; " + IDLE;
+  private static final String LOG_ACTIVE = "echo active $BATON_EPOCH >>roles";
+  private static final String LOG_PASSIVE = "echo passive $BATON_EPOCH >>roles";
+  private static final String STOP_SERVICE =
+      "until [ -e pid ]; do sleep 0.01; done; pid=$(cat pid); rm pid; kill $pid";
+
+  private void start(String script, String onActive, String onPassive, Duration startTimeout) {
+    RunSettings.Warm warm = new RunSettings.Warm(onActive, onPassive, startTimeout);
+    command = new SupervisedCommand(guard, scripts.line(script), warm, null, 3);
+  }
+
+  private void startWithHooks(String onPassive) {
+    start(SERVICE, scripts.line(LOG_ACTIVE), scripts.line(onPassive), TIMEOUT);
+  }
+
+  @Test
+  void theCommandIsMadePassiveFirstAndKeepsRunningThroughBothRoles() throws Exception {
+    startWithHooks(LOG_PASSIVE);
+
+    command.promote();
+    command.demote();
+
+    assertThat(scripts.lines("roles")).containsExactly("passive", "active 7", "passive 7");
+    assertThat(command.listener.isCommandRunning()).isTrue();
+    assertThat(command.metrics.starts).hasValue(1);
+  }
+
+  @Test
+  void theMemberIsNotReadyWhileTheHookFails() throws Exception {
+    startWithHooks("echo try >>tries; [ -e up ]");
+
+    until(() -> scripts.lines("tries").size() >= 2);
+    assertThat(command.ready).isFalse();
+
+    Files.createFile(scripts.file("up"));
+    command.awaitReady();
+  }
+
+  @Test
+  void aCommandThatCannotBeMadePassiveIsStoppedUntilThePromotion() throws Exception {
+    start(SERVICE, scripts.line(LOG_ACTIVE), "false", Duration.ofMillis(1));
+
+    command.awaitReady();
+    assertThat(command.listener.isCommandRunning()).isFalse();
+
+    command.promote();
+    assertThat(command.listener.isCommandRunning()).isTrue();
+    assertThat(scripts.lines("roles")).containsExactly("active 7");
+  }
+
+  @Test
+  void aCommandThatItsDemotionStopsIsRestarted() throws Exception {
+    startWithHooks("[ -z \"$BATON_EPOCH\" ] || { " + STOP_SERVICE + "; }");
+    command.promote();
+
+    command.demote();
+
+    until(() -> command.metrics.starts.get() == 2 && command.ready);
+    assertThat(command.finished).isFalse();
+  }
+
+  @Test
+  void aHookThatAlwaysStopsTheCommandCausesNoRestartLoop() throws Exception {
+    startWithHooks(STOP_SERVICE);
+
+    until(() -> command.ready && !command.listener.isCommandRunning());
+    command.promote();
+
+    assertThat(command.metrics.starts).hasValue(2);
+    assertThat(command.finished).isFalse();
+  }
+
+  @Test
+  void aFailedDemotionKillsAndRestartsTheCommand() throws Exception {
+    startWithHooks("[ -z \"$BATON_EPOCH\" ]");
+    command.promote();
+
+    assertThatThrownBy(command::demote)
+        .isInstanceOf(ForcedStopException.class)
+        .hasMessage("the command was killed: --on-passive exited with status 1");
+
+    until(() -> command.metrics.starts.get() == 2 && command.ready);
+  }
+
+  @Test
+  void theHookAlsoRunsWhenTheLeaseIsLost() throws Exception {
+    startWithHooks(LOG_PASSIVE);
+    command.promote();
+    command.leaseRemaining = Duration.ZERO;
+
+    assertThatThrownBy(command::demote).isInstanceOf(ForcedStopException.class);
+
+    until(() -> scripts.lines("roles").size() == 4);
+    assertThat(scripts.lines("roles"))
+        .containsExactly("passive", "active 7", "passive 7", "passive");
+  }
+
+  @Test
+  void aCommandThatCrashesWhileActiveIsSignalledAgainOnceItHasItsHandler() throws Exception {
+    String handlers = "trap 'echo active >>roles' USR1; trap 'echo passive >>roles' USR2; ";
+    start("sleep 0.2; " + handlers + SERVICE, "SIGUSR1", "SIGUSR2", TIMEOUT);
+    until(() -> !scripts.lines("roles").isEmpty());
+    command.promote();
+    until(() -> scripts.lines("roles").size() == 2 && !scripts.lines("pid").isEmpty());
+
+    ProcessHandle.of(Long.parseLong(scripts.lines("pid").get(0))).orElseThrow().destroyForcibly();
+
+    until(() -> scripts.lines("roles").size() == 3);
+    assertThat(scripts.lines("roles")).containsExactly("passive", "active", "active");
+    assertThat(command.metrics.starts).hasValue(2);
+  }
+
+  @Test
+  void aPostCarriesTheEpochAndMustGetASuccessfulResponse() throws Exception {
+    List<String> requests = new CopyOnWriteArrayList<>();
+    HttpServer server =
+        HttpServer.create(new InetSocketAddress(InetAddress.getByName("127.0.0.1"), 0), 0);
+    server.createContext(
+        "/",
+        exchange -> {
+          String epoch = exchange.getRequestHeaders().getFirst("Baton-Epoch");
+          requests.add(exchange.getRequestMethod() + " " + exchange.getRequestURI() + " " + epoch);
+          exchange.sendResponseHeaders(requests.size() < 3 ? 204 : 500, -1);
+          exchange.close();
+        });
+    server.start();
+    try {
+      String url = "http://127.0.0.1:" + server.getAddress().getPort();
+      start(SERVICE, url + "/promote", url + "/demote", TIMEOUT);
+      command.promote();
+
+      assertThatThrownBy(command::demote).hasMessageEndingWith("responded with status 500");
+      assertThat(requests)
+          .startsWith("POST /demote jobs=0", "POST /promote jobs=7", "POST /demote jobs=7");
+    } finally {
+      server.stop(0);
+    }
+  }
+}
