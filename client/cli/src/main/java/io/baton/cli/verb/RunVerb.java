@@ -111,7 +111,7 @@ final class RunVerb implements Callable<Integer> {
       description =
           "How long the command may take to stop, or to become passive, before it is killed. A"
               + " planned handover is also limited by the group's demote-deadline. Default: that"
-              + " deadline.")
+              + " deadline, whose own default is 10s.")
   @Nullable Duration stopGrace;
 
   @Option(
