@@ -65,7 +65,7 @@ public final class Supervisor implements AutoCloseable {
     try {
       listener = new CommandRoleListener(settings, guard, status, metrics);
       if (marker != null) {
-        member.stateDirectory(stateDirectory).proveDeath(marker.earlierCommandsAreGone());
+        member.stateDirectory(marker.directory()).proveDeath(marker.earlierCommandsAreGone());
       }
       agent = configure(member, settings).start();
       started = true;

@@ -18,12 +18,13 @@ import java.util.UUID;
 final class SupervisorMarker {
   private static final String PREFIX = "supervisor-";
 
+  private final Path directory;
   private final Path file;
   private final List<Path> earlier = new ArrayList<>();
 
   /** Creates this supervisor's marker, and then looks for others. */
   SupervisorMarker(Path stateDirectory) throws IOException {
-    Path directory = stateDirectory.toAbsolutePath();
+    directory = stateDirectory.toAbsolutePath();
     file = directory.resolve(PREFIX + UUID.randomUUID());
     try {
       Files.createDirectories(directory);
@@ -35,6 +36,10 @@ final class SupervisorMarker {
       markers.forEach(earlier::add);
     }
     earlier.remove(file);
+  }
+
+  Path directory() {
+    return directory;
   }
 
   Path file() {

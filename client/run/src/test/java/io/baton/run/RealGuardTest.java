@@ -17,6 +17,8 @@ import org.junit.jupiter.api.io.TempDir;
 abstract class RealGuardTest {
   static GuardClient guard;
   ScriptDirectory scripts;
+
+  @SuppressWarnings("NullAway.Init") // Each test starts its own command.
   SupervisedCommand command;
 
   @BeforeAll
