@@ -136,7 +136,7 @@ final class WarmModeTest extends RealGuardTest {
   void aPostCarriesTheEpochAndMustGetASuccessfulResponse() throws Exception {
     List<String> requests = new CopyOnWriteArrayList<>();
     HttpServer server =
-        HttpServer.create(new InetSocketAddress(InetAddress.getByName("127.0.0.1"), 0), 0);
+        HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
     server.createContext(
         "/",
         exchange -> {

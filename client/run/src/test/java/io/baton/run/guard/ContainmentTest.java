@@ -48,7 +48,7 @@ final class ContainmentTest {
     guard = new GuardClient(Inheritance.ofCaller(), containment, marker.toString(), line -> {});
   }
 
-  private static boolean hasNamespaces() throws InterruptedException {
+  static boolean hasNamespaces() throws InterruptedException {
     try {
       return new ProcessBuilder("unshare", "-c", "-p", "-f", "--mount-proc", "true")
               .start()
