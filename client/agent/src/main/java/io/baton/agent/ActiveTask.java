@@ -5,7 +5,7 @@ package io.baton.agent;
 public interface ActiveTask {
   /**
    * Works until there is nothing to do or the thread is interrupted, which it is when the lease
-   * ends.
+   * ends or its release is requested.
    *
    * @throws Exception the lease is given back, and the member is no candidate for 1 s to 30 s; for
    *     1 s where it is a {@link NotActiveException}

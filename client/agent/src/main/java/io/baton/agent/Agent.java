@@ -49,22 +49,24 @@ public interface Agent extends AutoCloseable {
   /**
    * The leases held in that group and valid now, by slot; several where it is sharded. One that no
    * coordinator has confirmed in time is not among them, even where {@link Lease#isHeld} is true.
+   * Nor is one that is {@linkplain Lease#isReleaseRequested being released}: like the other methods
+   * that name a slot, this one says whether new work may begin.
    */
   List<Lease> leases(String group);
 
   /**
-   * The lease of a slot; empty unless it is held and valid now ({@link Lease#isActive}). Takes some
-   * 2 µs.
+   * The lease of a slot; empty unless it is valid now ({@link Lease#isActive}) and not being
+   * released. Takes some 2 µs.
    */
   Optional<Lease> lease(String group, int slot);
 
-  /** Whether the lease of a slot is held and valid now ({@link Lease#isActive}). */
+  /** Whether the lease of a slot is valid now ({@link Lease#isActive}) and not being released. */
   default boolean owns(String group, int slot) {
     return lease(group, slot).isPresent();
   }
 
   /**
-   * The lease of a slot, which is held and valid now.
+   * The lease of a slot, which is valid now and not being released.
    *
    * @throws NotActiveException it is not; {@link NotActiveException#isUnconfirmed unconfirmed}
    *     where {@link Lease#isHeld} is still true
@@ -85,10 +87,12 @@ public interface Agent extends AutoCloseable {
 
   /**
    * Runs the task on this thread each time the role is ACTIVE, until the agent is closed. The
-   * thread is interrupted when the lease ends, and nobody else gets the lease before the task has
-   * returned or it has run out. A task that returns gives the lease back; one that throws does too,
-   * and the member is no candidate for 1 s to 30 s. A {@link NotActiveException} is no failure: the
-   * lease goes back, and the member is a candidate again after 1 s.
+   * thread is interrupted as soon as the lease ends or its release is requested, and nobody else
+   * gets the lease before the task has returned or the lease has run out. If a handover is aborted,
+   * the task runs again, under the same epoch or a new one. A task that returns gives the lease
+   * back; one that throws does too, and the member is no candidate for 1 s to 30 s. A {@link
+   * NotActiveException} is no failure: the lease goes back, and the member is a candidate again
+   * after 1 s.
    *
    * @throws InterruptedException somebody else interrupted the thread; the lease has been given
    *     back
@@ -99,10 +103,13 @@ public interface Agent extends AutoCloseable {
   /**
    * Runs a piece of work now, on this thread, if the role is ACTIVE: what a timer calls. Nobody
    * else gets the lease before it has returned or the lease has run out, and none begins once the
-   * lease is about to move. An onPassive waits for it, too; where that takes longer than the
-   * group's spec gives an onPassive, or than the lease lasts, the thread is interrupted. Several
-   * may run at once, and one within the other. What it throws reaches the caller and changes no
-   * role.
+   * lease is about to move. Several may run at once, and one within the other. What it throws
+   * reaches the caller and changes no role.
+   *
+   * <p>A planned handover, {@link #resign} and {@link #close} wait for the task, and its lease
+   * stays valid and is renewed meanwhile; onPassive follows. A long task can poll {@link
+   * Lease#isReleaseRequested} to finish early. The thread is interrupted if the stop is forced (by
+   * default at the group's {@code demote-deadline}), or if the lease runs out.
    *
    * @return whether it ran
    */
@@ -110,7 +117,7 @@ public interface Agent extends AutoCloseable {
     throw new UnsupportedOperationException("runIfActive");
   }
 
-  /** As above, if the lease of that slot is held and valid now ({@link Lease#isActive}). */
+  /** As above, if the agent {@linkplain #owns(String, int) owns} that slot. */
   default <E extends Exception> boolean runIfActive(String group, int slot, LeaseTask<E> task)
       throws E {
     throw new UnsupportedOperationException("runIfActive");
@@ -122,8 +129,10 @@ public interface Agent extends AutoCloseable {
   }
 
   /**
-   * Gives back what is held in that group. Returns at once; onPassive follows. The member is no
-   * candidate for 1 s.
+   * Gives back what is held in that group. Returns at once; onPassive follows when the tasks of
+   * {@link #runIfActive} have returned. The lease is renewed until then and during onPassive, for
+   * up to the group's {@code demote-deadline}. The member is no candidate for 1 s. If the service
+   * has crashed, call {@link #fail} instead.
    *
    * @param why for people, such as the exit code and the last lines of a process that the service
    *     watches over; cut at 512 characters. The record of the handover holds it
@@ -136,7 +145,7 @@ public interface Agent extends AutoCloseable {
    *
    * <p>Unlike {@link #resign}, this is a failover: it runs the failover hooks, and counts in the
    * metrics and against the flap budget. The member is not a candidate for 1 s to 30 s. Does
-   * nothing if no lease is held.
+   * nothing if no lease is held, or if onPassive is already due.
    *
    * @param reason shown in the history; truncated to 512 characters
    */
@@ -209,10 +218,16 @@ public interface Agent extends AutoCloseable {
   Optional<String> problem();
 
   /**
-   * Ends in good order: onPassive first, then the leases are released, so that the successors start
-   * at once. Blocks until that is done, for the close timeout at most; an interrupt does not end
-   * the wait. From within a callback or a task of this agent it returns at once, and the rest
-   * follows when that has returned. Closing again does nothing.
+   * Shuts down gracefully. The agent takes no new work, leases or locks, and waits for running
+   * tasks, onPassive and held locks while it keeps renewing. Then it releases everything, so that
+   * the successors start at once.
+   *
+   * <p>Blocks until that is done, for the {@linkplain AgentBuilder#closeTimeout close timeout} at
+   * most; an interrupt does not end the wait. After the timeout the agent logs an error and stops
+   * renewing. It does not release what is still in use, so that lasts until the TTL has run out.
+   *
+   * <p>From within a callback or a task of this agent it returns at once, and the rest follows when
+   * that has returned. Closing again does nothing.
    */
   @Override
   void close();

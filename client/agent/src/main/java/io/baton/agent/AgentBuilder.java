@@ -137,7 +137,8 @@ public final class AgentBuilder {
    * Whether the checks, the member's own and those of the group's spec, look at something that runs
    * only while the member is active. They count only then: the member counts as active, and {@code
    * /active} says so, once all of them have passed, which the group's {@code promote-deadline} has
-   * to leave time for; and a passive member is READY whatever they say. Off by default.
+   * to leave time for; and a member that is passive or stopping is READY whatever they say. Off by
+   * default.
    */
   public AgentBuilder checksWhileActive(boolean only) {
     group().checksWhileActive = only;

@@ -50,6 +50,7 @@ final class GroupDraft {
         metadata,
         new Site(host, zone, weight, peerAddress),
         readiness,
-        new HealthSettings(checks, movements, resync, specCommands, checksWhileActive, commandRunner));
+        new HealthSettings(
+            checks, movements, resync, specCommands, checksWhileActive, commandRunner));
   }
 }

@@ -8,8 +8,9 @@ package io.baton.agent;
 @FunctionalInterface
 public interface LeaseTask<E extends Exception> {
   /**
-   * Does the work. The lease may be taken back meanwhile: its successor waits then, and the thread
-   * is interrupted if that takes too long.
+   * Does the work. A planned handover waits for it and keeps the lease valid; see {@link
+   * Lease#isReleaseRequested}. The thread is interrupted if that takes too long, or if the lease
+   * runs out.
    */
   void run(Lease lease) throws E;
 }

@@ -3,8 +3,8 @@ package io.baton.agent;
 /**
  * What a service does when its role changes. The calls of one group come one after the other, in
  * pairs: each onActive is followed by exactly one onPassive, even if it threw. They may block; the
- * lease is renewed meanwhile. A call that takes longer than the group allows, or than the lease
- * lasts, is interrupted.
+ * lease is renewed meanwhile. A call is interrupted if it takes longer than the group's {@code
+ * promote-deadline} or {@code demote-deadline} allows, or if the lease runs out.
  */
 public interface RoleListener {
   /**
@@ -17,9 +17,12 @@ public interface RoleListener {
 
   /**
    * Stops the service's activity; nothing of it may be left when this returns. The lease is invalid
-   * already, but nobody else gets it before this returns or it has run out.
+   * already, but nobody else gets it before this returns or {@link Lease#remainingToStop} has run
+   * out. In a planned handover the agent keeps renewing, so this call may take far longer than the
+   * TTL. After a revocation it has only what was left of the TTL.
    *
-   * @throws Exception is logged; the activity counts as stopped
+   * @throws ForcedStopException to report that the activity has stopped, but by force
+   * @throws Exception is logged; the activity counts as stopped by force
    */
   void onPassive(Cause cause) throws Exception;
 

@@ -22,9 +22,15 @@ public interface ShardListener {
 
   /**
    * Stops serving these slots; nothing of it may be left when this returns. The leases are invalid
-   * already, but nobody else gets a slot before this returns or its lease has run out.
+   * already, but nobody else gets a slot before this returns or its lease has run out. In a planned
+   * handover the leases are renewed meanwhile, for up to the group's {@code demote-deadline}.
    *
-   * @throws Exception is logged; the slots count as stopped
+   * <p>Other calls wait for this one. A slot that is granted meanwhile starts afterwards, or is
+   * given back after {@code promote-deadline}. If another slot is revoked meanwhile, this call is
+   * interrupted when half of that slot's remaining time has passed.
+   *
+   * @throws ForcedStopException to report that the slots have stopped, but by force
+   * @throws Exception is logged; the slots count as stopped by force
    */
   void onRevoked(List<Lease> leases, Cause cause) throws Exception;
 }

@@ -7,6 +7,8 @@ package io.baton.agent.internal.protocol;
  * margin. A step that comes late leaves the next a fifth of the margin all the same.
  */
 final class Escalation {
+  static final String OVERRAN = "the work was interrupted because it did not stop in time";
+
   private static final int INTERRUPT = 0;
   private static final int EMERGENCY = 1;
   private static final int HALT = 2;
@@ -35,7 +37,7 @@ final class Escalation {
     boolean interrupted = false;
     if (now >= demoteBy) {
       demoteBy = Times.NEVER;
-      effects.interrupt(tenure);
+      interrupt(tenure, effects);
       interrupted = true;
     }
     if (step != OVER && now >= nextAt) {
@@ -47,9 +49,14 @@ final class Escalation {
     return interrupted;
   }
 
+  private static void interrupt(Tenure tenure, Effects effects) {
+    tenure.forced(OVERRAN);
+    effects.interrupt(tenure);
+  }
+
   private static void take(int step, Tenure tenure, Effects effects, boolean haltWhenStuck) {
     switch (step) {
-      case INTERRUPT -> effects.interrupt(tenure);
+      case INTERRUPT -> interrupt(tenure, effects);
       case EMERGENCY -> effects.emergency(tenure);
       case HALT -> {
         if (haltWhenStuck) {

@@ -17,8 +17,6 @@ import org.jspecify.annotations.Nullable;
  * clock say, and what is to be said then.
  */
 final class Seat {
-  private static final String OVERRAN = "the work was interrupted because it did not stop in time";
-
   private final MemberConfig config;
   private final CoreContext core;
   private final Joining joining;
@@ -414,8 +412,7 @@ final class Seat {
   }
 
   private void interrupted(Tenure tenure) {
-    tenure.forced(OVERRAN);
-    callbacks.interrupted(OVERRAN);
+    callbacks.interrupted(Escalation.OVERRAN);
     if (!callbacks.isRunning(tenure)) {
       core.effects().interruptTasks(tenure);
     }

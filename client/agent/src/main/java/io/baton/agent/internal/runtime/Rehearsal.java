@@ -1,6 +1,7 @@
 package io.baton.agent.internal.runtime;
 
 import io.baton.agent.Cause;
+import io.baton.agent.ForcedStopException;
 import io.baton.agent.Lease;
 import io.baton.agent.NotActiveException;
 import io.baton.agent.RoleListener;
@@ -12,6 +13,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.atomic.AtomicBoolean;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Lives through a lease in made-up time, before there is a real one: whatever its end takes of
@@ -59,13 +61,14 @@ final class Rehearsal implements AgentClock, RoleListener {
     hear(
         engine,
         new Inbound.Welcome(GROUP, SESSION, 0, TTL_MILLIS, new LeaderHint(1, "", List.of())));
-    hear(engine, new Inbound.CompleteSet(SESSION, 1, List.of(grant())));
+    hear(engine, new Inbound.CompleteSet(SESSION, 1, List.of(grant(null))));
     Inbound.Coverage covered = new Inbound.Coverage(GROUP, 1, TTL_MILLIS);
     hear(engine, new Inbound.Ack(SESSION, 1, 1, List.of(covered)));
     CallbackRun onActive = engine.seats().get(GROUP).calls().present();
     if (onActive != null) {
       onActive.run();
     }
+    hear(engine, grant(Cause.SWITCHOVER));
     pass(TTL_MILLIS);
     for (int i = 0; i < MOST_LOOKS && !ended; i++) {
       engine.tick();
@@ -78,7 +81,7 @@ final class Rehearsal implements AgentClock, RoleListener {
     engine.drive((core, now) -> core.received(now, 1, message));
   }
 
-  private static Inbound.Assignment grant() {
+  private static Inbound.Assignment grant(@Nullable Cause release) {
     return new Inbound.Assignment(
         SESSION,
         1,
@@ -90,7 +93,7 @@ final class Rehearsal implements AgentClock, RoleListener {
         0,
         CoordinatorLoss.STOP,
         Inbound.Peers.NONE,
-        List.of(new Inbound.Order(0, 1, null)),
+        List.of(new Inbound.Order(0, 1, null, release)),
         null,
         List.of(),
         true);
@@ -115,6 +118,7 @@ final class Rehearsal implements AgentClock, RoleListener {
   @Override
   public void onPassive(Cause cause) {
     ended = true;
+    throw new ForcedStopException("rehearsal");
   }
 
   // ------------------------------------------------------------------ time

@@ -25,10 +25,10 @@ import net.jqwik.api.constraints.Size;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Random histories: a small cluster that grants, revokes, forgets and answers late or never, a
- * service whose callbacks return when they like, breaking streams, passing time and suspensions.
- * After each step the promises are checked against a model kept on the side. Long, since the model
- * stands beside what it is compared with.
+ * Random histories: a small cluster that grants, requests releases, aborts them, revokes, forgets
+ * and answers late or never, a service whose callbacks and tasks return when they like, breaking
+ * streams, passing time and suspensions. After each step the promises are checked against a model
+ * kept on the side. Long, since the model stands beside what it is compared with.
  */
 class AgentCorePropertiesTest {
   @Property(tries = 2_000)
@@ -43,6 +43,21 @@ class AgentCorePropertiesTest {
     World world = new World(seed);
     world.failures = 10;
     play(world, steps);
+  }
+
+  /** Starts from an active lease, since few random histories get as far as a release. */
+  @Property(tries = 2_000, seed = "3")
+  void theyHoldWhileLeasesAreReleased(
+      @ForAll long seed, @ForAll boolean failing, @ForAll @Size(max = 120) List<Byte> steps) {
+    World world = new World(seed);
+    world.acceptsReleasing = true;
+    world.settle();
+    world.failures = failing ? 10 : 0;
+    for (byte step : steps) {
+      world.step(Math.floorMod(step, 32));
+      world.check();
+    }
+    world.settle();
   }
 
   /** The report that ends a hold-back is the send that fails. */
@@ -93,6 +108,7 @@ class AgentCorePropertiesTest {
     private Outbound.@Nullable Join pendingJoin;
     private final Map<Long, Long> joinSentAt = new HashMap<>();
     private long confirmedFrom = -1;
+    private boolean acceptsReleasing;
 
     // the service
     private @Nullable Tenure running;
@@ -100,6 +116,9 @@ class AgentCorePropertiesTest {
     private final Set<Long> started = new HashSet<>();
     private final Set<Long> stopped = new HashSet<>();
     private @Nullable Tenure open;
+    private final Set<Long> tasks = new HashSet<>();
+    private final Set<Long> passive = new HashSet<>();
+    private final Set<Long> interrupted = new HashSet<>();
     private Readiness reported = Readiness.READY;
 
     World(long seed) {
@@ -182,6 +201,13 @@ class AgentCorePropertiesTest {
         case 17 -> returnCallback("boom");
         case 18 -> breakStream();
         case 19 -> sometimes();
+        case 20, 21, 22 -> request(Cause.SWITCHOVER);
+        case 23, 24 -> request(null);
+        case 25, 26 -> beginTask();
+        case 27 -> endTasks();
+        case 28 -> input(() -> core.resign(now(), GROUP, false, ""));
+        case 29 -> input(() -> core.fail(now(), GROUP, "crashed"));
+        case 30, 31 -> passRenewed(random.nextInt(1, 8));
         default -> throw new IllegalStateException();
       }
     }
@@ -232,6 +258,16 @@ class AgentCorePropertiesTest {
       nanos = end;
     }
 
+    private void passRenewed(int seconds) {
+      for (int i = 0; i < seconds; i++) {
+        pass(1_000);
+        welcome();
+        while (!unacknowledged.isEmpty() && isServing()) {
+          acknowledge();
+        }
+      }
+    }
+
     private void receive(Inbound message) {
       if (!input(() -> core.received(now(), stream, message))) {
         breakStream(); // as gRPC does where a message fails
@@ -270,7 +306,7 @@ class AgentCorePropertiesTest {
           List.copyOf(orders),
           null,
           List.of(),
-          false);
+          acceptsReleasing);
     }
 
     private void tell() {
@@ -339,8 +375,26 @@ class AgentCorePropertiesTest {
     }
 
     private void revoke() {
-      orders.replaceAll(order -> new Order(0, order.epoch(), Cause.SWITCHOVER));
+      orders.replaceAll(order -> new Order(0, order.epoch(), Cause.SWITCHOVER, order.release()));
       tell();
+    }
+
+    /** Null withdraws the request. */
+    private void request(@Nullable Cause cause) {
+      orders.replaceAll(
+          order -> order.revoked() == null ? new Order(0, order.epoch(), null, cause) : order);
+      tell();
+    }
+
+    private void beginTask() {
+      core.tenures().stream()
+          .filter(tenure -> tenure.isValidAt(nanos) && !tenure.isReleaseRequested())
+          .forEach(tenure -> tasks.add(tenure.epoch()));
+    }
+
+    private void endTasks() {
+      tasks.clear();
+      boolean unused = input(() -> core.tick(now()));
     }
 
     private void forgetStopped() {
@@ -369,10 +423,26 @@ class AgentCorePropertiesTest {
     void check() {
       long valid = core.tenures().stream().filter(tenure -> tenure.isValidAt(nanos)).count();
       assertThat(valid).as("one tenure of a slot at a time").isLessThanOrEqualTo(1);
+      long length = ttl * 1_000_000;
+      long deadline = confirmedFrom + length - length / 100 - Math.max(250_000_000L, length / 10);
       if (valid > 0) {
-        long length = ttl * 1_000_000;
-        long deadline = confirmedFrom + length - length / 100 - Math.max(250_000_000L, length / 10);
         assertThat(nanos).as("never active past the deadline").isLessThan(deadline);
+      }
+      for (Tenure tenure : core.tenures()) {
+        long left = tenure.remainingToStopAt(nanos);
+        if (left > 0 && tenure.isRenewed()) {
+          assertThat(nanos + left)
+              .as("no stop outlasts the deadline")
+              .isLessThanOrEqualTo(deadline);
+        }
+        if (passive.contains(tenure.epoch())) {
+          assertThat(tenure.isValidAt(nanos)).as("never revived after onPassive").isFalse();
+        }
+        if (tenure.isRenewed()) {
+          assertThat(core.nextWakeNanos())
+              .as("the watchdog follows the renewed deadline")
+              .isLessThanOrEqualTo(tenure.until());
+        }
       }
     }
 
@@ -381,6 +451,9 @@ class AgentCorePropertiesTest {
       failures = 0;
       for (int i = 0; i < 400; i++) {
         welcome();
+        if (!tasks.isEmpty()) {
+          endTasks();
+        }
         returnCallback(null);
         if (pendingJoin != null) {
           answerJoin();
@@ -427,6 +500,11 @@ class AgentCorePropertiesTest {
               .as("stopped is said only after the callbacks")
               .isNotEqualTo(each.epoch());
           stopped.add(each.epoch());
+          if (acceptsReleasing && interrupted.contains(each.epoch())) {
+            assertThat(report.forced())
+                .as("an interrupted stop is reported as forced")
+                .anyMatch(forced -> forced.epoch() == each.epoch());
+          }
         }
       }
     }
@@ -460,12 +538,30 @@ class AgentCorePropertiesTest {
       assertThat(running).as("one callback at a time").isNull();
       assertThat(open).as("callbacks are paired").isSameAs(tenure);
       assertThat(tenure.isValidAt(nanos)).as("invalid before onPassive").isFalse();
+      if (tenure.isRenewed() && tenure.forcedBy() == null) {
+        assertThat(tasks).as("a graceful stop waits for tasks").doesNotContain(tenure.epoch());
+      }
+      passive.add(tenure.epoch());
       running = tenure;
       which = Callback.ON_PASSIVE;
     }
 
     @Override
     public void interrupt(Tenure tenure) {
+      mayFail();
+      assertThat(tenure.isRenewed() && which == Callback.ON_PASSIVE)
+          .as("a graceful onPassive is not interrupted")
+          .isFalse();
+      interrupted.add(tenure.epoch());
+    }
+
+    @Override
+    public boolean hasTasksInFlight(Tenure tenure) {
+      return tasks.contains(tenure.epoch());
+    }
+
+    @Override
+    public void admissionChanged(Tenure tenure) {
       mayFail();
     }
 

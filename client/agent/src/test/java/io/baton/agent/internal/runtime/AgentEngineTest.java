@@ -72,7 +72,8 @@ class AgentEngineTest {
             Map.of(),
             Site.UNKNOWN,
             Readiness.READY,
-            new HealthSettings(List.of(check), Map.of(), null, false, false, HealthSettings.CHILD_PROCESS));
+            new HealthSettings(
+                List.of(check), Map.of(), null, false, false, HealthSettings.CHILD_PROCESS));
     return new AgentSettings(
         List.of("nowhere:1"),
         List.of(group),

@@ -72,6 +72,9 @@ final class FakeCoordinator extends SessionServiceGrpc.SessionServiceImplBase
   /** Whether an operator keeps the members from being active. */
   volatile boolean drained;
 
+  /** Whether the cluster is at feature level 3. */
+  volatile boolean acceptsReleasing;
+
   FakeCoordinator(long ttlMillis) throws IOException {
     this.ttlMillis = ttlMillis;
     this.server =
@@ -219,6 +222,19 @@ final class FakeCoordinator extends SessionServiceGrpc.SessionServiceImplBase
         group,
         ordersOf(group).stream()
             .map(o -> o.toBuilder().setRevokedAtRevision(revision).setRevokeCause(cause).build())
+            .toList());
+    send(assign(group));
+  }
+
+  /** Requests the release of every lease of the group, or withdraws the requests. */
+  synchronized void requestRelease(String group, boolean requested) {
+    long at = requested ? ++revision : 0;
+    orders.put(
+        group,
+        ordersOf(group).stream()
+            .map(Order::toBuilder)
+            .map(o -> o.setReleaseRequestedAtRevision(at).setReleaseCause(Cause.CAUSE_SWITCHOVER))
+            .map(Order.Builder::build)
             .toList());
     send(assign(group));
   }
@@ -422,6 +438,7 @@ final class FakeCoordinator extends SessionServiceGrpc.SessionServiceImplBase
                 .setDemoteMillis(2_000)
                 .setOnCoordinatorLoss(onLoss)
                 .setPeers(peers)
+                .setAcceptsReleasing(acceptsReleasing)
                 .addAllLeases(ordersOf(group))
                 .addAllChecks(checks))
         .build();

@@ -35,6 +35,19 @@ class StateDirectoryTest {
   }
 
   @Test
+  void aStartThatProvesNoDeathErasesItsPredecessorsForGood() {
+    liveAndDie(temp);
+    String unproven;
+    try (StateDirectory directory = StateDirectory.open(temp, false)) {
+      assertThat(directory.predecessors()).isEmpty();
+      unproven = directory.incarnation();
+    }
+    try (StateDirectory next = StateDirectory.open(temp, true)) {
+      assertThat(next.predecessors()).containsExactly(unproven);
+    }
+  }
+
+  @Test
   void predecessorsAreForgottenOnceTheJoinsAreAcknowledged() {
     liveAndDie(temp);
     String last;

@@ -1,0 +1,186 @@
+package io.baton.agent.internal.protocol;
+
+import static io.baton.agent.internal.protocol.CoreScript.GROUP;
+import static io.baton.agent.internal.protocol.CoreScript.SESSION;
+import static io.baton.agent.internal.protocol.CoreScript.hold;
+import static io.baton.agent.internal.protocol.CoreScript.requested;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.baton.agent.Cause;
+import io.baton.agent.Readiness;
+import io.baton.agent.internal.protocol.Outbound.Lapse;
+import io.baton.agent.internal.protocol.Outbound.SlotEpoch;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** Resign, fail and close at feature level 3, with a TTL of 10 s and a demote deadline of 60 s. */
+class OwnReleaseTest {
+  private static final long DEMOTE = 60_000;
+  private static final long CLOSE_TIMEOUT = DEMOTE + 5_000;
+  private static final SlotEpoch GRANT = new SlotEpoch(0, 30);
+
+  private final CoreScript script = CoreScript.releasing(false);
+  private Tenure tenure;
+
+  @BeforeEach
+  void active() {
+    script.demote = DEMOTE;
+    tenure = script.joined().active(30);
+    script.news();
+  }
+
+  private void resign() {
+    script.core.resign(script.now(), GROUP, false, "done");
+  }
+
+  @Test
+  void aResignationIsReportedAsReleasingAndIsRenewed() {
+    resign();
+    script.passRenewed(DEMOTE - 1);
+
+    Lapse releasing = new Lapse(0, 30, Cause.RESIGNED, "done");
+    assertThat(script.lastReport().releasing()).containsExactly(releasing);
+    assertThat(script.news()).contains("onPassive 30 RESIGNED").doesNotContain("interrupt 30");
+    script.onPassiveReturns(30);
+    assertThat(script.lastReport().stopped()).containsExactly(GRANT);
+    assertThat(script.lastReport().releasing()).containsExactly(releasing);
+    assertThat(script.sent(Outbound.Report.class)).allMatch(report -> report.lapsed().isEmpty());
+  }
+
+  @Test
+  void aMemberThatResignedIsNoCandidateWhenItsLongStopEnds() {
+    resign();
+    script.passRenewed(20_000);
+
+    script.onPassiveReturns(30);
+
+    assertThat(script.lastReport().readiness()).isEqualTo(Readiness.SYNCING);
+  }
+
+  @Test
+  void aResignationIsForcedAtTheDemoteDeadline() {
+    resign();
+    script.passRenewed(DEMOTE);
+
+    assertThat(script.news()).containsOnlyOnce("interrupt 30");
+    assertThat(script.lastReport().lapsed())
+        .containsExactly(new Lapse(0, 30, Cause.RESIGNED, "done"));
+    script.passRenewed(script.ttl);
+    assertThat(script.news()).contains("emergency 30");
+  }
+
+  @Test
+  void anAbortDoesNotUndoAResignation() {
+    script.tasks.add(30L);
+    script.receive(script.set(requested(30)));
+    resign();
+
+    script.receive(script.set(hold(30)));
+
+    assertThat(tenure.isReleaseRequested()).isTrue();
+  }
+
+  @Test
+  void aFailureEndsTheLeaseAtOnceEvenIfTasksAreRunning() {
+    script.tasks.add(30L);
+
+    script.core.fail(script.now(), GROUP, "exit code 137");
+
+    assertThat(script.valid(tenure)).isFalse();
+    assertThat(script.news()).contains("onPassive 30 FAILED");
+    assertThat(script.lastReport().lapsed())
+        .containsExactly(new Lapse(0, 30, Cause.FAILED, "exit code 137"));
+    assertThat(script.lastReport().readiness()).isEqualTo(Readiness.UNHEALTHY);
+  }
+
+  @Test
+  void aQuickCloseIsOneReport() {
+    script.core.close(script.now());
+    script.onPassiveReturns(30);
+
+    assertThat(script.news())
+        .containsExactly("onPassive 30 CLOSING", "send Report", "send Leave", "send CloseSession");
+    assertThat(script.lastReport().releasing())
+        .extracting(Lapse::cause)
+        .containsExactly(Cause.CLOSING);
+    assertThat(script.lastReport().stopped()).containsExactly(GRANT);
+  }
+
+  @Test
+  void closeKeepsATasksLeaseValidAndInterruptsOnlyShortlyBeforeItsTimeout() {
+    script.tasks.add(30L);
+    script.core.close(script.now());
+
+    script.passRenewed(CLOSE_TIMEOUT - 2_001);
+    assertThat(script.valid(tenure)).isTrue();
+    assertThat(script.news()).allMatch(line -> line.startsWith("send"));
+    script.passRenewed(1);
+    assertThat(script.valid(tenure)).isFalse();
+    assertThat(script.news()).containsSubsequence("interrupt tasks 30", "onPassive 30 CLOSING");
+
+    script.onPassiveReturns(30);
+    assertThat(script.lastReport().forced()).hasSize(1);
+    assertThat(script.news()).contains("send CloseSession");
+  }
+
+  @Test
+  void theDefaultCloseTimeoutIsAtLeast15SecondsAndOverridesAShorterDemoteDeadline() {
+    script.demote = 1_000;
+    script.receive(script.set(hold(30)));
+    resign();
+
+    script.core.close(script.now());
+    script.passRenewed(12_999);
+
+    assertThat(script.core.closeTimeoutNanos()).isEqualTo(15 * Times.SECOND);
+    assertThat(script.news()).doesNotContain("interrupt 30");
+  }
+
+  @Test
+  void aClosingAgentStartsNoNewGrant() {
+    script.core.close(script.now());
+
+    script.receive(script.set(hold(30), hold(1, 31)));
+    script.onPassiveReturns(30);
+
+    assertThat(script.news()).doesNotContain("onActive 31");
+  }
+
+  @Test
+  void aCloseThatGivesUpReleasesNothingAndTheWatchdogGoesOn() {
+    script.onLoss = CoordinatorLoss.HOLD_IF_FENCED;
+    script.receive(script.set(hold(30)));
+    Claim lock =
+        script.core.claim(
+            script.now(), GROUP, new Claim.Terms("job", 1, Long.MAX_VALUE, 0, false), () -> {});
+    script.receive(new Inbound.ClaimState(SESSION, GROUP, lock.number(), true, 500, null));
+    script.core.close(script.now());
+
+    script.passRenewed(CLOSE_TIMEOUT - 1);
+    assertThat(lock.isValidAt(script.now().nanos())).isTrue();
+    script.pass(1);
+    assertThat(script.news())
+        .containsSubsequence("gave up on slot 0 of group g, lock job of group g", "closed")
+        .doesNotContain("send Release", "send Leave", "send CloseSession");
+
+    script.pass(script.ttl);
+    assertThat(script.news()).containsExactly("interrupt 30", "emergency 30", "halt 30");
+    script.onPassiveReturns(30);
+    assertThat(script.sent(Outbound.Report.class)).allMatch(report -> report.stopped().isEmpty());
+  }
+
+  @Test
+  void belowFeatureLevel3AResignationIsALapseAndNothingIsReportedAsForced() {
+    script.acceptsReleasing = false;
+    script.receive(script.set(hold(30)));
+    script.tasks.add(30L);
+
+    resign();
+    assertThat(script.valid(tenure)).isFalse();
+    script.core.stoppedByForce(script.now(), GROUP, 0, 30, "killed");
+
+    assertThat(script.lastReport().lapsed()).hasSize(1);
+    assertThat(script.lastReport().releasing()).isEmpty();
+    assertThat(script.lastReport().forced()).isEmpty();
+  }
+}

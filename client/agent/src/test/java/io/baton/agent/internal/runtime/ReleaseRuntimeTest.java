@@ -1,0 +1,205 @@
+package io.baton.agent.internal.runtime;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.baton.agent.Agent;
+import io.baton.agent.AgentBuilder;
+import io.baton.agent.AsyncRoleListener;
+import io.baton.agent.Cause;
+import io.baton.agent.ForcedStopException;
+import io.baton.agent.Lease;
+import io.baton.agent.Role;
+import io.baton.agent.health.CheckSettings;
+import io.baton.agent.metrics.AgentMetrics;
+import io.baton.proto.v1.AgentMessage;
+import io.baton.proto.v1.ForcedStop;
+import io.baton.proto.v1.LapseCause;
+import io.baton.proto.v1.Report;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** What a release looks like on the wire, in the log, to checks and in the metrics. */
+final class ReleaseRuntimeTest extends AgentWithCoordinator {
+  private static final String GROUP = "orders";
+
+  private long epoch;
+
+  @BeforeEach
+  void featureLevel3() {
+    coordinator.acceptsReleasing = true;
+  }
+
+  private Agent active(AgentBuilder builder) {
+    Agent agent = builder.start();
+    await().until(() -> !joins().isEmpty());
+    epoch = coordinator.grant(GROUP);
+    await().until(() -> coordinator.heardStarted(epoch));
+    return agent;
+  }
+
+  private Stream<Report> reports() {
+    return coordinator.heard().stream()
+        .filter(AgentMessage::hasReport)
+        .map(AgentMessage::getReport);
+  }
+
+  private static double stops(SimpleMeterRegistry registry, String kind) {
+    return registry.get("baton.agent.stops").tag("kind", kind).functionCounter().count();
+  }
+
+  private static AsyncRoleListener stoppingWith(CompletionStage<?> stop) {
+    return new AsyncRoleListener() {
+      @Override
+      public CompletionStage<?> onActive(Lease lease) {
+        return CompletableFuture.completedStage(null);
+      }
+
+      @Override
+      public CompletionStage<?> onPassive(Lease lease, Cause cause) {
+        return stop;
+      }
+    };
+  }
+
+  @Test
+  void aMemberThatIsReleasingIsNotActiveAndItsStopCountsAsClean() {
+    SimpleMeterRegistry registry = new SimpleMeterRegistry();
+    try (Agent agent = active(builder())) {
+      new AgentMetrics(agent).bindTo(registry);
+      AgentEngine engine = ((RunningAgent) agent).engine();
+
+      agent.runIfActive(
+          lease -> {
+            coordinator.requestRelease(GROUP, true);
+            await().until(() -> !engine.look(GROUP).isActive());
+            assertThat(lease.isActive()).isTrue();
+            assertThat(lease.demoteDeadline()).isEqualTo(Duration.ofSeconds(2));
+            assertThat(engine.look(GROUP).stopping()).isTrue();
+            assertThat(registry.get("baton.agent.active").gauge().value()).isZero();
+            assertThat(agent.owns(0)).isFalse();
+          });
+
+      await().until(() -> stops(registry, "clean") == 1);
+      assertThat(stops(registry, "forced")).isZero();
+      assertThat(coordinator.lastJoin().getHandlesReleaseRequests()).isTrue();
+      assertThat(reports()).allMatch(Report::getHandlesReleaseRequests);
+    }
+  }
+
+  @Test
+  void aForcedStopExceptionIsReportedCountedAndLoggedWithoutAStackTrace() {
+    SimpleMeterRegistry registry = new SimpleMeterRegistry();
+    CompletionStage<?> killed =
+        CompletableFuture.completedStage(null)
+            .thenRun(
+                () -> {
+                  throw new ForcedStopException("killed");
+                });
+    try (LoggedLines log = new LoggedLines();
+        Agent agent = active(builder().listener(stoppingWith(killed)))) {
+      new AgentMetrics(agent).bindTo(registry);
+
+      coordinator.requestRelease(GROUP, true);
+
+      await().until(() -> coordinator.heardStopped(epoch) && !log.warnings().isEmpty());
+      assertThat(reports().flatMap(report -> report.getForcedList().stream()))
+          .extracting(ForcedStop::getDetail)
+          .containsOnly("killed");
+      assertThat(stops(registry, "forced")).isOne();
+      assertThat(log.warnings()).singleElement().asString().endsWith("forced stop: killed");
+      assertThat(log.warned(log.warnings().get(0), "killed")).isFalse();
+      assertThat(agent.problem()).isEmpty();
+    }
+  }
+
+  @Test
+  void aFailureIsALapseThatOlderClustersAlsoCountAsOne() {
+    RecordingListener listener = new RecordingListener();
+    try (Agent agent = active(builder().listener(listener))) {
+      agent.fail(GROUP, "exit code 137");
+
+      await().until(() -> coordinator.heardStopped(epoch));
+      assertThat(listener.calls()).endsWith("passive FAILED");
+      assertThat(reports().flatMap(report -> report.getLapsedList().stream()))
+          .isNotEmpty()
+          .allMatch(lapse -> lapse.getCause() == LapseCause.LAPSE_CAUSE_LOST)
+          .allMatch(lapse -> lapse.getServiceFailed() && lapse.getDetail().equals("exit code 137"));
+    }
+  }
+
+  @Test
+  void checksWhileActiveDoNotCountDuringAReleaseAndCountAgainAfterAnAbort() {
+    AtomicBoolean up = new AtomicBoolean(true);
+    AgentBuilder checked =
+        builder()
+            .checksWhileActive(true)
+            .check(
+                "port",
+                () -> {
+                  if (!up.get()) {
+                    throw new IOException("connection refused");
+                  }
+                },
+                CheckSettings.DEFAULT.every(Duration.ofMillis(10)).counts(1, 1));
+    try (Agent agent = active(checked)) {
+      agent.runIfActive(
+          lease -> {
+            coordinator.requestRelease(GROUP, true);
+            await().until(() -> agent.role() == Role.PASSIVE);
+            up.set(false);
+            long before = coordinator.keepAlives();
+            await().until(() -> coordinator.keepAlives() > before);
+            assertThat(coordinator.readiness()).noneMatch(said -> said.startsWith("UNHEALTHY"));
+
+            coordinator.requestRelease(GROUP, false);
+            awaitReadiness("UNHEALTHY check port: connection refused");
+          });
+    }
+  }
+
+  @Test
+  void aCloseThatGivesUpHasLoggedItWhenItReturns() {
+    CompletableFuture<Void> stop = new CompletableFuture<>();
+    try (LoggedLines log = new LoggedLines()) {
+      active(builder().listener(stoppingWith(stop)).closeTimeout(Duration.ofMillis(200))).close();
+
+      assertThat(log.warnings())
+          .anyMatch(line -> line.startsWith("close() timed out") && line.contains("group orders"));
+      assertThat(coordinator.heard()).noneMatch(said -> said.hasClose() || said.hasLeave());
+    } finally {
+      stop.complete(null);
+    }
+  }
+
+  @Test
+  void aCommandOfTheSpecIsRunByTheGivenRunner() {
+    coordinator.checks(
+        io.baton.proto.v1.Check.newBuilder()
+            .setName("ping")
+            .setIntervalMillis(10)
+            .setTimeoutMillis(2_000)
+            .setCommand(io.baton.proto.v1.CommandCheck.newBuilder().addAllArgv(List.of("a", "b")))
+            .build());
+    AgentBuilder builder =
+        builder()
+            .allowSpecCommands(true)
+            .specCommandRunner(
+                argv ->
+                    () -> {
+                      throw new IOException("ran " + argv);
+                    });
+    try (Agent agent = builder.start()) {
+      awaitReadiness("UNHEALTHY check spec/ping: ran [a, b]");
+      assertThat(agent.problem()).isPresent();
+    }
+  }
+}
