@@ -5,6 +5,7 @@ import io.baton.agent.ActiveObserver;
 import io.baton.agent.ActiveTask;
 import io.baton.agent.Agent;
 import io.baton.agent.Cause;
+import io.baton.agent.ForcedStopException;
 import io.baton.agent.Lease;
 import io.baton.agent.LeaseTask;
 import io.baton.agent.Readiness;
@@ -33,6 +34,8 @@ public final class FakeAgent implements Agent {
   private final List<ActiveObserver> observers = new ArrayList<>();
   private @Nullable FakeLease lease;
   private @Nullable Thread worker;
+  private boolean workerInterrupted;
+  private @Nullable String forcedStop;
   private long epoch;
   private long position;
   private Readiness readiness = Readiness.SYNCING;
@@ -73,11 +76,62 @@ public final class FakeAgent implements Agent {
     FakeLease ended = lease;
     if (ended != null) {
       ended.end();
-      if (worker != null && !worker.equals(Thread.currentThread())) {
-        worker.interrupt();
-      }
+      interruptWorker();
       show(null);
-      listeners.forEach(listener -> call(() -> listener.onPassive(ended, cause)));
+      forcedStop = null;
+      listeners.forEach(listener -> call(() -> stop(listener, ended, cause)));
+    }
+  }
+
+  private synchronized void stop(RoleListener listener, Lease ended, Cause cause) throws Exception {
+    try {
+      listener.onPassive(ended, cause);
+    } catch (ForcedStopException e) {
+      forcedStop = e.getMessage();
+    }
+  }
+
+  /**
+   * Begins a planned handover: the role is PASSIVE and no new work is admitted, but the lease stays
+   * valid. A task of {@link #runWhileActive} is interrupted. Call {@link #passivate} to complete
+   * the handover, or {@link #withdrawRelease} to abort it.
+   *
+   * @throws IllegalStateException if it holds no lease
+   */
+  public synchronized void requestRelease() {
+    FakeLease held = requireLease();
+    held.releaseRequested(true);
+    interruptWorker();
+    show(held);
+  }
+
+  /**
+   * Aborts the handover that {@link #requestRelease} began. Work resumes under the same epoch.
+   *
+   * @throws IllegalStateException if it holds no lease
+   */
+  public synchronized void withdrawRelease() {
+    FakeLease held = requireLease();
+    held.releaseRequested(false);
+    show(held);
+  }
+
+  /** The reason, if the last onPassive threw a {@link ForcedStopException}. */
+  public synchronized Optional<String> forcedStop() {
+    return Optional.ofNullable(forcedStop);
+  }
+
+  private synchronized FakeLease requireLease() {
+    if (lease == null) {
+      throw new IllegalStateException("the agent holds no lease; call activate() first");
+    }
+    return lease;
+  }
+
+  private synchronized void interruptWorker() {
+    if (worker != null && !workerInterrupted && !worker.equals(Thread.currentThread())) {
+      workerInterrupted = true;
+      worker.interrupt();
     }
   }
 
@@ -130,7 +184,8 @@ public final class FakeAgent implements Agent {
   @Override
   public synchronized Optional<Lease> lease(String name) {
     requireOwn(name);
-    return Optional.<Lease>ofNullable(lease).filter(Lease::isHeld);
+    return Optional.<Lease>ofNullable(lease)
+        .filter(held -> held.isHeld() && !held.isReleaseRequested());
   }
 
   @Override
@@ -185,7 +240,9 @@ public final class FakeAgent implements Agent {
   /** An interrupt that is left is somebody else's, and ends the next wait. */
   private synchronized void endWork(Lease worked, Cause cause) {
     worker = null;
-    if (worked.equals(lease)) {
+    boolean interrupted = workerInterrupted;
+    workerInterrupted = false;
+    if (worked.equals(lease) && !interrupted) {
       passivate(cause);
     } else {
       boolean unused = Thread.interrupted();
@@ -215,6 +272,12 @@ public final class FakeAgent implements Agent {
   public void resign(String name, String reason) {
     requireOwn(name);
     passivate(Cause.RESIGNED);
+  }
+
+  @Override
+  public void fail(String name, String reason) {
+    requireOwn(name);
+    passivate(Cause.FAILED);
   }
 
   @Override

@@ -3,6 +3,8 @@ package io.baton.testkit;
 import io.baton.agent.Lease;
 import io.baton.agent.NotActiveException;
 import java.time.Duration;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /** A lease that is valid until a test says otherwise. Thread-safe. */
 public final class FakeLease implements Lease {
@@ -13,6 +15,9 @@ public final class FakeLease implements Lease {
   private final long epoch;
   private volatile boolean confirmed = true;
   private volatile boolean ended;
+  private volatile boolean releaseRequested;
+  private volatile Duration demoteDeadline = Duration.ofSeconds(10);
+  private volatile @Nullable Duration remainingToStop;
 
   /** A valid one. */
   public FakeLease(String group, int slot, long epoch) {
@@ -29,6 +34,39 @@ public final class FakeLease implements Lease {
   /** One that is not confirmed is held, and not active: as under {@code hold-if-fenced}. */
   public void confirmed(boolean inTime) {
     confirmed = inTime;
+  }
+
+  /** Requests its release, or withdraws the request. It stays valid either way. */
+  public void releaseRequested(boolean requested) {
+    releaseRequested = requested;
+  }
+
+  /**
+   * Sets what {@link #remainingToStop()} returns from now on, also after the lease has ended. Until
+   * this is called, it returns 5 s while the lease is held, and zero afterwards.
+   */
+  public void remainingToStop(Duration time) {
+    remainingToStop = time;
+  }
+
+  @Override
+  public Duration remainingToStop() {
+    return Objects.requireNonNullElse(remainingToStop, isHeld() ? REMAINING : Duration.ZERO);
+  }
+
+  /** Sets what {@link #demoteDeadline()} returns; 10 s by default. */
+  public void demoteDeadline(Duration time) {
+    demoteDeadline = time;
+  }
+
+  @Override
+  public Duration demoteDeadline() {
+    return demoteDeadline;
+  }
+
+  @Override
+  public boolean isReleaseRequested() {
+    return releaseRequested || ended;
   }
 
   @Override

@@ -11,6 +11,7 @@ import io.baton.agent.runtime.AgentRuntime;
 import io.baton.coordinator.state.ClusterState;
 import io.baton.coordinator.state.Group;
 import io.baton.coordinator.state.GroupCommand;
+import io.baton.coordinator.state.HandoverSelector;
 import io.baton.coordinator.state.Lease;
 import io.baton.coordinator.state.Member;
 import io.baton.coordinator.state.OperatorCommand;
@@ -21,6 +22,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -46,6 +48,9 @@ import java.util.stream.Stream;
  * }</pre>
  */
 public final class TestCluster implements AutoCloseable {
+  private static final long CLOSE_SECONDS = 15;
+  private static final Duration BEYOND_ANY_TIMEOUT = Duration.ofDays(365);
+
   private record Machine(TurnableClock clock, AgentRuntime runtime) {}
 
   private final TestCoordinator coordinator = new TestCoordinator();
@@ -78,11 +83,15 @@ public final class TestCluster implements AutoCloseable {
     coordinator.order(new GroupCommand.CreateGroup(name, kind.spec()));
   }
 
-  /** Describes an agent that is a ready member of that group, and is closed with the cluster. */
+  /**
+   * Describes an agent that is a ready member of that group, and is closed with the cluster. It
+   * reports its member id as its host.
+   */
   public AgentBuilder agent(String group, String member) {
     return Agent.builder()
         .endpoints(endpoint())
         .runtime(runtimeOf(member))
+        .host(member)
         .group(group)
         .member(member)
         .readiness(Readiness.READY);
@@ -100,7 +109,10 @@ public final class TestCluster implements AutoCloseable {
 
   // ------------------------------------------------------------------ looks
 
-  /** Who holds a lease of that group and has started, by slot, as the cluster sees it. */
+  /**
+   * Who holds a lease of that group, has started and is not stopping, by slot, as the cluster sees
+   * it.
+   */
   public List<String> active(String group) {
     return coordinator.look(state -> started(state, group).map(Lease::member).toList());
   }
@@ -126,7 +138,7 @@ public final class TestCluster implements AutoCloseable {
     return Stream.ofNullable(state.group(name))
         .flatMap(group -> group.slots().values().stream())
         .flatMap(slot -> Stream.ofNullable(slot.lease()))
-        .filter(lease -> lease.started() && !lease.revoked());
+        .filter(lease -> lease.started() && !lease.leaving());
   }
 
   private static Stream<Member> members(ClusterState state) {
@@ -138,13 +150,32 @@ public final class TestCluster implements AutoCloseable {
   // ------------------------------------------------------------------ operators
 
   /**
-   * Orders that the first slot goes to that member. Returns when the active has been told to stop,
-   * so that a test can look at a handover that waits.
+   * Orders that the first slot goes to that member. Returns when the release has been requested, so
+   * that a test can look at a handover that waits. {@link #turn} lets its {@code demote-deadline}
+   * pass.
    *
    * @throws IllegalStateException the cluster refuses; the message says why
    */
   public void switchover(String group, String to) {
     coordinator.order(new OperatorCommand.Switchover(group, 0, "", to, 0));
+  }
+
+  /**
+   * Stops waiting for that member: revokes its leases that are being released, which interrupts
+   * their work. Does nothing if there are none.
+   */
+  public void forceHandover(String group, String holder) {
+    coordinator.order(
+        new OperatorCommand.ForceHandover(new HandoverSelector.OfMember(group, holder)));
+  }
+
+  /**
+   * Withdraws the release requests of that member. It keeps its leases, or gets new epochs if
+   * onPassive has begun. Does nothing if there are no requests.
+   */
+  public void abortHandover(String group, String holder) {
+    coordinator.order(
+        new OperatorCommand.AbortHandover(new HandoverSelector.OfMember(group, holder)));
   }
 
   // ------------------------------------------------------------------ faults
@@ -259,11 +290,28 @@ public final class TestCluster implements AutoCloseable {
     return last;
   }
 
-  /** Heals all members, closes their agents, and stops. */
+  /**
+   * Heals all members, closes their agents, and stops. If work is still running after 15 s, the
+   * clocks are turned past the close timeouts, so that a failed test does not wait for a long
+   * {@code demote-deadline}.
+   */
   @Override
   public void close() {
     machines.keySet().forEach(this::heal);
-    machines.values().forEach(machine -> machine.runtime().close());
+    List<Machine> all = List.copyOf(machines.values());
+    CompletableFuture<Void> giveUp =
+        CompletableFuture.runAsync(
+            () -> all.forEach(machine -> machine.clock().turn(BEYOND_ANY_TIMEOUT.toNanos())),
+            CompletableFuture.delayedExecutor(CLOSE_SECONDS, TimeUnit.SECONDS));
+    CompletableFuture.allOf(all.stream().map(TestCluster::close).toArray(CompletableFuture[]::new))
+        .join();
+    giveUp.cancel(false);
     coordinator.close();
+  }
+
+  /** On a thread of its own, so that the close timeouts of all machines run at the same time. */
+  private static CompletableFuture<Void> close(Machine machine) {
+    return CompletableFuture.runAsync(
+        machine.runtime()::close, work -> new Thread(work, "baton-test-close").start());
   }
 }

@@ -5,6 +5,7 @@ import io.baton.coordinator.state.GroupSpec;
 import io.baton.coordinator.state.Mode;
 import io.baton.coordinator.state.Setting;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.Map;
 
 /**
@@ -14,6 +15,9 @@ import java.util.Map;
  */
 public final class TestGroup {
   private static final Duration TTL = Duration.ofMinutes(1);
+
+  /** The number of ON_DEMOTE_DEADLINE_ABORT in the gRPC API, which is the setting's value. */
+  private static final long ABORT = 2;
 
   private final GroupSpec spec;
 
@@ -68,6 +72,13 @@ public final class TestGroup {
   /** The same with other times for onActive and onPassive. */
   public TestGroup deadlines(Duration promote, Duration demote) {
     return new TestGroup(spec.withTimes(spec.ttlMillis(), promote.toMillis(), demote.toMillis()));
+  }
+
+  /** The same with {@code on-demote-deadline: abort}: a handover that takes too long fails. */
+  public TestGroup abortAtDemoteDeadline() {
+    Map<Setting, Long> settings = new HashMap<>(spec.settings());
+    settings.put(Setting.ON_DEMOTE_DEADLINE, ABORT);
+    return new TestGroup(spec.withSettings(settings));
   }
 
   GroupSpec spec() {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.baton.agent.Cause;
+import io.baton.agent.ForcedStopException;
 import io.baton.agent.Lease;
 import io.baton.agent.NotActiveException;
 import io.baton.agent.Role;
@@ -62,6 +63,40 @@ final class FakeAgentTest {
   }
 
   @Test
+  void aRequestedReleaseAdmitsNoWorkUntilItIsWithdrawn() {
+    FakeLease lease = agent.activate();
+
+    agent.requestRelease();
+    assertThat(lease.isActive()).isTrue();
+    assertThat(lease.isReleaseRequested()).isTrue();
+    assertThat(agent.role()).isEqualTo(Role.PASSIVE);
+    assertThat(agent.runIfActive(Lease::assertActive)).isFalse();
+
+    agent.withdrawRelease();
+    assertThat(agent.lease()).containsSame(lease);
+  }
+
+  @Test
+  void aFailureReachesOnPassiveAndAForcedStopIsRecorded() {
+    agent.listener(
+        new RoleListener() {
+          @Override
+          public void onActive(Lease lease) {}
+
+          @Override
+          public void onPassive(Cause cause) {
+            throw new ForcedStopException("killed after " + cause);
+          }
+        });
+    FakeLease lease = agent.activate();
+
+    agent.fail("reports", "crashed");
+
+    assertThat(agent.forcedStop()).contains("killed after FAILED");
+    assertThat(lease.remainingToStop()).isZero();
+  }
+
+  @Test
   void aTaskIsInterruptedAndRunsAgain() throws Exception {
     BlockingQueue<Long> epochs = new LinkedBlockingQueue<>();
     FutureTask<Void> loop =
@@ -77,6 +112,9 @@ final class FakeAgentTest {
     new Thread(loop).start();
 
     agent.activate();
+    assertThat(epochs.take()).isEqualTo(1);
+    agent.requestRelease();
+    agent.withdrawRelease();
     assertThat(epochs.take()).isEqualTo(1);
     agent.passivate(Cause.SWITCHOVER);
     agent.activate();

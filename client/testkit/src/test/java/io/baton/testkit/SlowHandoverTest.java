@@ -1,0 +1,360 @@
+package io.baton.testkit;
+
+import static io.baton.testkit.SlowWork.PATIENCE;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import io.baton.agent.Agent;
+import io.baton.agent.AgentBuilder;
+import io.baton.agent.AsyncRoleListener;
+import io.baton.agent.Cause;
+import io.baton.agent.Lease;
+import io.baton.agent.Role;
+import io.baton.agent.RoleListener;
+import io.baton.agent.lock.HeldLock;
+import io.baton.agent.lock.LocksUnavailableException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Real agents and a real coordinator, with stops that take several times the TTL. */
+@Timeout(120)
+final class SlowHandoverTest {
+  private static final String GROUP = "reports";
+  private static final Duration TTL = Duration.ofSeconds(30);
+  private static final Duration THREE_TTLS = TTL.multipliedBy(3);
+  private static final Duration DEMOTE = TTL.multipliedBy(5);
+  private static final TestGroup SLOW = slow(TestGroup.activePassive());
+
+  private final TestCluster cluster = TestCluster.start();
+  private final ExecutorService threads = Executors.newCachedThreadPool();
+  private final SlowWork work = new SlowWork();
+
+  @AfterEach
+  void stop() {
+    work.finish();
+    cluster.close();
+    threads.shutdownNow();
+  }
+
+  private static TestGroup slow(TestGroup group) {
+    return group.ttl(TTL).deadlines(TTL, DEMOTE);
+  }
+
+  private AgentBuilder holder() {
+    return cluster.agent(GROUP, "a");
+  }
+
+  /** Starts the holder "a", and the standby "b". */
+  private Agent start(TestGroup group, AgentBuilder holder) {
+    cluster.createGroup(GROUP, group);
+    Agent agent = holder.start();
+    cluster.awaitActive(GROUP, "a");
+    cluster.agent(GROUP, "b").start();
+    cluster.awaitReady(GROUP, "b");
+    return agent;
+  }
+
+  private Lease beginTask(Agent agent) {
+    var unused = threads.submit(() -> agent.runIfActive(work));
+    return work.awaitBegun();
+  }
+
+  private static void eventually(Callable<Boolean> condition) {
+    await().pollInterval(Duration.ofMillis(5)).atMost(PATIENCE).until(condition);
+  }
+
+  private void assertTheSuccessorWaitsForTheWork() {
+    cluster.turn(THREE_TTLS);
+    assertThat(cluster.active(GROUP)).isEmpty();
+    assertThat(work.awaitBegun().remainingToStop()).isPositive();
+    work.finish();
+    cluster.awaitActive(GROUP, "b");
+    assertThat(work.wasInterrupted()).isFalse();
+  }
+
+  @Test
+  void aSwitchoverWaitsForOnPassive() {
+    start(SLOW, holder().listener(work));
+
+    cluster.switchover(GROUP, "b");
+
+    assertThat(work.awaitBegun().isActive()).isFalse();
+    assertTheSuccessorWaitsForTheWork();
+  }
+
+  @Test
+  void aSwitchoverWaitsForTheStageOfAnAsyncOnPassive() {
+    AsyncRoleListener listener =
+        new AsyncRoleListener() {
+          @Override
+          public CompletionStage<?> onActive(Lease lease) {
+            return CompletableFuture.completedStage(null);
+          }
+
+          @Override
+          public CompletionStage<?> onPassive(Lease lease, Cause cause) {
+            return CompletableFuture.runAsync(() -> work.run(lease), threads);
+          }
+        };
+    start(SLOW, holder().listener(listener));
+
+    cluster.switchover(GROUP, "b");
+
+    work.awaitBegun();
+    assertTheSuccessorWaitsForTheWork();
+  }
+
+  @Test
+  void aSwitchoverWaitsForATaskWhoseLeaseStaysValid() {
+    Agent a = start(SLOW, holder());
+    Lease lease = beginTask(a);
+
+    cluster.switchover(GROUP, "b");
+
+    eventually(() -> a.role() == Role.PASSIVE);
+    cluster.turn(TTL);
+    assertThat(lease.isActive()).isTrue();
+    assertThat(lease.isReleaseRequested()).isTrue();
+    assertThat(a.runIfActive(Lease::assertActive)).isFalse();
+    assertTheSuccessorWaitsForTheWork();
+  }
+
+  @Test
+  void anEndlessTaskIsInterruptedAtOnceAndMayTakeLongToReturn() {
+    Agent a = start(SLOW, holder());
+    CountDownLatch running = new CountDownLatch(1);
+    var unused =
+        threads.submit(
+            () -> {
+              a.runWhileActive(
+                  lease -> {
+                    try {
+                      running.countDown();
+                      new CountDownLatch(1).await();
+                    } finally {
+                      work.run(lease);
+                    }
+                  });
+              return null;
+            });
+    eventually(() -> running.getCount() == 0);
+
+    cluster.switchover(GROUP, "b");
+
+    work.awaitBegun();
+    assertTheSuccessorWaitsForTheWork();
+  }
+
+  @Test
+  void aLoopOnTheLeaseThatOnPassiveJoinsEnds() {
+    CompletableFuture<Future<?>> loop = new CompletableFuture<>();
+    RoleListener listener =
+        new RoleListener() {
+          @Override
+          public void onActive(Lease lease) {
+            loop.complete(threads.submit(() -> eventually(() -> !lease.isActive())));
+          }
+
+          @Override
+          public void onPassive(Cause cause) throws Exception {
+            loop.join().get();
+          }
+        };
+    start(SLOW, holder().listener(listener));
+
+    cluster.switchover(GROUP, "b");
+
+    cluster.awaitActive(GROUP, "b");
+  }
+
+  @Test
+  void aSlotThatIsSlowToStopLeavesTheOtherSlotActive() {
+    cluster.createGroup(GROUP, slow(TestGroup.sharded(2)));
+    Agent a = holder().shards(work).start();
+    eventually(() -> cluster.active(GROUP).size() == 2);
+    SlowWork quick = new SlowWork();
+    quick.finish();
+
+    cluster.agent(GROUP, "b").shards(quick).start();
+
+    work.awaitBegun();
+    cluster.turn(THREE_TTLS);
+    assertThat(cluster.active(GROUP)).containsExactly("a");
+    assertThat(a.leases()).hasSize(1);
+    work.finish();
+    cluster.awaitActive(GROUP, "b");
+    assertThat(work.wasInterrupted()).isFalse();
+  }
+
+  @Test
+  void anAbortBeforeOnPassiveResumesAllWorkUnderTheSameEpoch() {
+    Agent a = start(SLOW, holder());
+    List<Long> endlessRuns = new CopyOnWriteArrayList<>();
+    var unused =
+        threads.submit(
+            () -> {
+              a.runWhileActive(
+                  lease -> {
+                    endlessRuns.add(lease.epoch());
+                    new CountDownLatch(1).await();
+                  });
+              return null;
+            });
+    eventually(() -> endlessRuns.size() == 1);
+    Lease lease = beginTask(a);
+    cluster.switchover(GROUP, "b");
+    eventually(() -> a.role() == Role.PASSIVE);
+
+    cluster.abortHandover(GROUP, "a");
+
+    eventually(() -> endlessRuns.size() == 2);
+    assertThat(endlessRuns).containsOnly(lease.epoch());
+    assertThat(a.lease()).containsSame(lease);
+    assertThat(cluster.active(GROUP)).containsExactly("a");
+    assertThat(work.wasInterrupted()).isFalse();
+  }
+
+  @Test
+  void anAbortDuringOnPassiveGivesTheFormerHolderANewEpoch() {
+    Agent a = start(SLOW, holder().listener(work));
+    cluster.switchover(GROUP, "b");
+    Lease first = work.awaitBegun();
+
+    cluster.abortHandover(GROUP, "a");
+    cluster.turn(THREE_TTLS);
+    assertThat(a.role()).isEqualTo(Role.PASSIVE);
+    work.finish();
+
+    eventually(() -> a.role() == Role.ACTIVE);
+    assertThat(a.lease().orElseThrow().epoch()).isGreaterThan(first.epoch());
+    assertThat(first.isActive()).isFalse();
+    assertThat(work.wasInterrupted()).isFalse();
+  }
+
+  @Test
+  void theAbortPolicyKeepsTheRoleAtTheDemoteDeadline() {
+    Agent a = start(SLOW.abortAtDemoteDeadline(), holder());
+    Lease lease = beginTask(a);
+    cluster.switchover(GROUP, "b");
+    eventually(() -> a.role() == Role.PASSIVE);
+
+    cluster.turn(DEMOTE.plus(TTL));
+
+    eventually(() -> a.role() == Role.ACTIVE);
+    assertThat(a.lease()).containsSame(lease);
+    assertThat(work.wasInterrupted()).isFalse();
+  }
+
+  @Test
+  void anOperatorsForceInterruptsOnPassive() {
+    start(SLOW, holder().listener(work));
+    cluster.switchover(GROUP, "b");
+    work.awaitBegun();
+
+    cluster.forceHandover(GROUP, "a");
+
+    cluster.awaitActive(GROUP, "b");
+    assertThat(work.wasInterrupted()).isTrue();
+  }
+
+  @Test
+  void theDemoteDeadlineInterruptsATask() {
+    Agent a = start(SLOW, holder());
+    beginTask(a);
+    cluster.switchover(GROUP, "b");
+
+    cluster.turn(DEMOTE.plusSeconds(5));
+
+    cluster.awaitActive(GROUP, "b");
+    assertThat(work.wasInterrupted()).isTrue();
+  }
+
+  @Test
+  void aStopThatIsCutOffIsInterruptedBeforeTheSuccessorStarts() {
+    Agent a = start(SLOW, holder().listener(work));
+    cluster.switchover(GROUP, "b");
+    Lease lease = work.awaitBegun();
+    cluster.turn(THREE_TTLS);
+
+    cluster.partition("a");
+    cluster.turn(lease.remainingToStop());
+    a.ready(); // any call makes the agent look at its clock now
+    cluster.turn(TTL.dividedBy(25)); // two fifths of the margin
+
+    eventually(work::wasInterrupted);
+    assertThat(cluster.active(GROUP)).isEmpty();
+    cluster.turn(TTL.dividedBy(5));
+    cluster.awaitActive(GROUP, "b");
+  }
+
+  @Test
+  void aResignationWaitsForOnPassive() {
+    Agent a = start(SLOW, holder().listener(work));
+
+    a.resign();
+
+    eventually(() -> work.hasBegun() && cluster.active(GROUP).isEmpty());
+    assertTheSuccessorWaitsForTheWork();
+  }
+
+  @Test
+  void closeWaitsForATask() throws Exception {
+    Agent a = start(SLOW, holder());
+    beginTask(a);
+
+    Future<?> closed = threads.submit(a::close);
+
+    eventually(() -> cluster.active(GROUP).isEmpty());
+    assertTheSuccessorWaitsForTheWork();
+    closed.get();
+  }
+
+  @Test
+  void closeKeepsRenewingALockAndTakesNoNewOne() throws Exception {
+    Agent a = start(SLOW, holder());
+    Agent c = cluster.agent(GROUP, "c").start();
+    HeldLock lock = a.locks().tryLock("job").orElseThrow();
+
+    Future<?> closed = threads.submit(a::close);
+
+    cluster.awaitActive(GROUP, "b");
+    cluster.turn(THREE_TTLS);
+    assertThat(lock.isHeld()).isTrue();
+    assertThat(c.locks().tryLock("job")).isEmpty();
+    assertThatThrownBy(() -> a.locks().tryLock("other"))
+        .isInstanceOf(LocksUnavailableException.class);
+    lock.close();
+    closed.get();
+    c.locks().tryLock("job").orElseThrow().close();
+  }
+
+  @Test
+  void aLockThatCloseGaveUpOnLastsUntilTheTtlEvenIfTheMemberRestarts(@TempDir Path state) {
+    Agent a = start(SLOW, holder().stateDirectory(state).closeTimeout(Duration.ofMillis(100)));
+    Agent c = cluster.agent(GROUP, "c").start();
+    assertThat(a.locks().tryLock("job")).isPresent();
+
+    a.close();
+    Agent restarted = holder().stateDirectory(state).start();
+    eventually(restarted::isConnected);
+
+    assertThat(c.locks().tryLock("job")).isEmpty();
+    restarted.close();
+    cluster.expire("a");
+    c.locks().tryLock("job").orElseThrow().close();
+  }
+}
