@@ -1,8 +1,10 @@
 package io.baton.spring;
 
 import io.baton.agent.Cause;
+import io.baton.agent.ForcedStopException;
 import io.baton.agent.Lease;
 import io.baton.agent.RoleListener;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -107,11 +109,17 @@ final class ApplicationRole implements RoleListener, SmartLifecycle, DisposableB
     prepared = null;
     shifts.forEach(Shift::end);
     shifts.clear();
+    List<String> failed = new ArrayList<>();
     for (int i = all.onPassive().size() - 1; i >= 0; i--) {
       RoleMethods.Found method = all.onPassive().get(i);
-      goOnAfter(() -> method.call(cause));
+      if (!goOnAfter(() -> method.call(cause))) {
+        failed.add(method.bean() + "." + method.method().getName());
+      }
     }
     events.publishEvent(new BecamePassive(cause));
+    if (!failed.isEmpty()) {
+      throw new ForcedStopException("@OnPassive failed: " + String.join(", ", failed));
+    }
   }
 
   /** Whether it went well. What has failed to stop is no reason to leave the rest at work. */

@@ -17,6 +17,7 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.boot.availability.ApplicationAvailability;
 import org.springframework.boot.availability.ReadinessState;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
@@ -64,6 +65,7 @@ public final class BatonAutoConfiguration {
       AgentRuntime runtime,
       AgentStarter starter,
       ApplicationRole role,
+      Environment environment,
       ObjectProvider<ApplicationHealth> health,
       ObjectProvider<ApplicationAvailability> availability) {
     BooleanSupplier ready =
@@ -71,6 +73,12 @@ public final class BatonAutoConfiguration {
             role.isRunning()
                 && availability.getObject().getReadinessState() == ReadinessState.ACCEPTING_TRAFFIC;
     AgentBuilder builder = builder(properties).runtime(runtime);
+    if (isSet(environment, "baton.host")) {
+      builder.host(properties.host());
+    }
+    if (isSet(environment, "baton.close-timeout")) {
+      builder.closeTimeout(properties.closeTimeout());
+    }
     for (String path : properties.followHealth()) {
       builder.check(path.replace('/', '-'), new FollowedHealth(path, ready, health));
     }
@@ -84,10 +92,8 @@ public final class BatonAutoConfiguration {
     AgentBuilder builder =
         Agent.builder()
             .endpoints(properties.endpoints().toArray(String[]::new))
-            .host(properties.host())
             .zone(properties.zone())
             .http(properties.http())
-            .closeTimeout(properties.closeTimeout())
             .haltWhenStuck(properties.haltWhenStuck())
             .group(properties.group())
             .member(properties.member())
@@ -95,6 +101,13 @@ public final class BatonAutoConfiguration {
     properties.metadata().forEach(builder::metadata);
     Path directory = properties.stateDirectory();
     return directory == null ? builder : builder.stateDirectory(directory);
+  }
+
+  /**
+   * The agent computes some defaults itself, which a property's constant default cannot express.
+   */
+  private static boolean isSet(Environment environment, String key) {
+    return Binder.get(environment).bind(key, String.class).isBound();
   }
 
   private static void require(boolean given, String key) {

@@ -18,13 +18,15 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param member Its id within the group. Two live instances must not share one.
  * @param address What clients of the service connect to.
  * @param metadata Anything else that members and observers should know.
- * @param host The machine it runs on; members of one host are drained together.
+ * @param host The machine it runs on; members of one host are drained together. If not set, the
+ *     machine's host name. If set to an empty string, no host is reported.
  * @param zone The zone it runs in; a group's spec may prefer zones.
  * @param stateDirectory A local directory of this instance alone. With it a restart need not wait
  *     for the old lease to run out.
  * @param credentials A directory with ca.crt, and tls.crt with tls.key, or token.
  * @param http Where balancers ask for the role, host:port.
- * @param closeTimeout How long the handover at the application's end may take.
+ * @param closeTimeout How long the application's shutdown waits for guarded work and held locks. If
+ *     not set, the group's demote-deadline plus 5 s, and at least 15 s.
  * @param haltWhenStuck Whether to halt the process when its work outlives the lease.
  * @param followHealth Health indicators and groups that have to be UP for it to be a candidate.
  * @param whileActive What pauses with the role.

@@ -9,8 +9,8 @@ import java.util.concurrent.TimeUnit;
 import org.springframework.context.SmartLifecycle;
 
 /**
- * Has one message listener run while a lease is held. It has a thread of its own, so that one which
- * is slow to start or to stop keeps no other at work.
+ * Has one message listener run while a lease is held and not being released. It has a thread of its
+ * own, so that one which is slow to start or to stop keeps no other at work.
  *
  * <p>The agent's onPassive would be too late to stop it: that waits for the methods that run, and
  * one of them may hang.
@@ -55,11 +55,11 @@ final class Shift {
     }
   }
 
-  /** After a suspension a lease may be in doubt for a while, and then held again. */
+  /** Starts the listener again if a lease in doubt is confirmed, or a handover is aborted. */
   private void follow() throws InterruptedException {
     boolean listening = true;
     while (!over.await(LOOK_MILLIS, TimeUnit.MILLISECONDS)) {
-      boolean held = lease.isHeld();
+      boolean held = lease.isHeld() && !lease.isReleaseRequested();
       if (!held) {
         PausedListeners.stop(listener).join();
       } else if (!listening) {

@@ -11,10 +11,13 @@ import io.baton.agent.Cause;
 import io.baton.agent.Lease;
 import io.baton.agent.NotActiveException;
 import io.baton.agent.Role;
+import io.baton.agent.watch.GroupMember;
+import io.baton.agent.watch.GroupWatch;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Future;
@@ -59,7 +62,8 @@ final class HandoverTest {
       Lease lease = CurrentLease.get();
       diary.add(member + " begins");
       mayEnd.await();
-      diary.add(member + (lease.isActive() ? " ends" : " ends after the order"));
+      lease.assertActive();
+      diary.add(member + (lease.isReleaseRequested() ? " ends after the order" : " ends"));
     }
 
     @OnlyWhileActive
@@ -101,7 +105,7 @@ final class HandoverTest {
 
     instances.cluster.switchover(GROUP, "b");
     await().atMost(PATIENCE).until(() -> a.getBean(Agent.class).role() == Role.PASSIVE);
-    instances.cluster.turn(Duration.ofSeconds(2));
+    instances.cluster.turn(Instances.LONG_JOB);
     assertThat(instances.cluster.active(GROUP)).isEmpty();
     mayEnd.countDown();
 
@@ -109,6 +113,40 @@ final class HandoverTest {
     assertThat(diary.lines()).startsWith("a begins", "a ends after the order", "b begins");
     assertThat(diary.lines()).containsOnlyOnce("a begins");
     assertThat(b.getBean(Reports.class).epoch()).isGreaterThan(first);
+  }
+
+  @Test
+  void aShutdownWaitsForTheJobUpToTheDemoteDeadline() throws IOException {
+    CountDownLatch mayEnd = new CountDownLatch(1);
+    ConfigurableApplicationContext a = reports("a", mayEnd);
+    diary.awaitLine("a begins");
+    reports("b", new CountDownLatch(0));
+    instances.cluster.awaitReady(GROUP, "b");
+
+    CompletableFuture<Void> closed = CompletableFuture.runAsync(a::close);
+    await().atMost(PATIENCE).until(() -> instances.cluster.active(GROUP).isEmpty());
+    instances.cluster.turn(Instances.LONG_JOB);
+    mayEnd.countDown();
+
+    closed.join();
+    diary.awaitLine("b ends");
+    assertThat(diary.lines()).startsWith("a begins", "a ends after the order", "b begins");
+  }
+
+  @Test
+  void anInstanceReportsItsMachinesHostNameUnlessOneIsSet() {
+    instances.start("a", beans -> {});
+    instances.start("b", beans -> {}, "baton.host=");
+    instances.start("c", beans -> {}, "baton.host=rack7");
+
+    try (GroupWatch watch =
+        GroupWatch.builder().endpoints(instances.cluster.endpoint()).group(GROUP).open()) {
+      await().atMost(PATIENCE).until(() -> watch.latest().members().size() == 3);
+      List<String> hosts =
+          watch.latest().members().values().stream().map(GroupMember::host).toList();
+      assertThat(hosts.get(0)).isNotEmpty();
+      assertThat(hosts).endsWith("", "rack7");
+    }
   }
 
   static class Parts implements DisposableBean {

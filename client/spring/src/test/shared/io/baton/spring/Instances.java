@@ -2,6 +2,8 @@ package io.baton.spring;
 
 import io.baton.agent.runtime.AgentRuntime;
 import io.baton.testkit.TestCluster;
+import io.baton.testkit.TestGroup;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
@@ -17,6 +19,12 @@ import org.springframework.scheduling.annotation.EnableScheduling;
 final class Instances implements AutoCloseable {
   static final String GROUP = "reports";
 
+  /** Longer than the group's TTL of a minute, and shorter than its demote deadline. */
+  static final Duration LONG_JOB = Duration.ofSeconds(90);
+
+  private static final Duration PROMOTE = Duration.ofSeconds(30);
+  private static final Duration DEMOTE = Duration.ofMinutes(3);
+
   final TestCluster cluster = TestCluster.start();
   private final List<ConfigurableApplicationContext> running = new ArrayList<>();
 
@@ -25,7 +33,7 @@ final class Instances implements AutoCloseable {
   static class Application {}
 
   Instances() {
-    cluster.createGroup(GROUP);
+    cluster.createGroup(GROUP, TestGroup.activePassive().deadlines(PROMOTE, DEMOTE));
   }
 
   ConfigurableApplicationContext start(

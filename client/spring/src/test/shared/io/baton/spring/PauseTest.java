@@ -3,6 +3,7 @@ package io.baton.spring;
 import static io.baton.spring.Instances.GROUP;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import io.baton.agent.Agent;
 import io.baton.agent.NotActiveException;
@@ -205,7 +206,7 @@ final class PauseTest {
   }
 
   @Test
-  void listenersStopThoughAMethodHangs() {
+  void listenersStopThoughAMethodHangsAndStartAgainAfterAnAbort() {
     Hanging job =
         instances
             .start(
@@ -225,10 +226,18 @@ final class PauseTest {
           instances.cluster.switchover(GROUP, "b");
           diary.awaitLine("a stops");
           job.run(() -> diary.add("a takes its next step"));
+          job.insist();
+          instances.cluster.abortHandover(GROUP, "a");
+          await().atMost(Diary.PATIENCE).until(() -> diary.lines().size() == 4);
+
+          instances.cluster.partition("a");
+          instances.cluster.turn(CurrentLease.get().remaining());
           assertThatThrownBy(job::insist).isInstanceOf(NotActiveException.class);
         });
 
-    assertThat(diary.lines()).containsExactly("a listens", "a stops", "a takes its next step");
+    assertThat(diary.lines())
+        .startsWith("a listens", "a stops", "a takes its next step", "a listens");
+    instances.cluster.heal("a");
   }
 
   @Test
