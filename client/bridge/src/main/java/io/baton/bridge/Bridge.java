@@ -14,9 +14,10 @@ import org.jspecify.annotations.Nullable;
  * Starts agents that are active only while the old election says so too.
  *
  * <p>Whoever has Baton's lease enters the old election, and is starting until it has won; the
- * group's {@code promote-deadline} has to leave time for that. It resigns when it leads there no
- * more, and withdraws only when its onPassive has returned. So a new instance is safe from old ones
- * as these are from each other, and from the next release, without a bridge, by Baton's lease.
+ * group's {@code promote-deadline} has to leave time for that. If it loses the old election, it
+ * ends its lease at once, which counts as a failover. It withdraws only when its onPassive has
+ * returned. So a new instance is safe from old ones as these are from each other, and from the next
+ * release, without a bridge, by Baton's lease.
  *
  * <p>{@link Agent#leases()}, and the calls that name a slot, see Baton's lease alone: they say yes
  * while an old instance still leads. Ask without a slot.
@@ -62,7 +63,7 @@ public final class Bridge {
     private final CompletableFuture<Agent> agent = new CompletableFuture<>();
     private final RoleListener service;
     private @Nullable Candidacy candidacy;
-    private @Nullable Lease given;
+    private @Nullable BridgedLease given;
     private @Nullable Thread watch;
 
     Both(RoleListener service) {
@@ -79,13 +80,14 @@ public final class Bridge {
       }
       BridgedLease both = new BridgedLease(lease, entered);
       given = both;
-      watch = new Thread(() -> resignWhenLost(lease, both), "baton-bridge");
+      watch = new Thread(() -> failWhenLost(lease, both), "baton-bridge");
       watch.setDaemon(true);
       watch.start();
       service.onActive(both);
     }
 
-    private void resignWhenLost(Lease lease, BridgedLease both) {
+    /** A resignation would keep the lease valid for running tasks while an old instance leads. */
+    private void failWhenLost(Lease lease, BridgedLease both) {
       try {
         while (both.leads()) {
           TimeUnit.MILLISECONDS.sleep(LOOK_MILLIS);
@@ -93,14 +95,16 @@ public final class Bridge {
       } catch (InterruptedException ended) {
         return;
       }
-      agent.join().resign(lease.group(), "leads no more in the old election");
+      agent.join().fail(lease.group(), "lost the old election");
     }
 
     @Override
     public void onPassive(Cause cause) throws Exception {
       try {
         if (given != null) {
-          service.onPassive(given, cause);
+          // The service did not fail itself: to it, a lost election is a resignation.
+          service.onPassive(
+              given, cause == Cause.FAILED && !given.leads() ? Cause.RESIGNED : cause);
         }
       } finally {
         given = null;

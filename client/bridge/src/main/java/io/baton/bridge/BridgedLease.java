@@ -70,4 +70,19 @@ final class BridgedLease implements Lease {
   public Duration remaining() {
     return leads() ? lease.remaining() : Duration.ZERO;
   }
+
+  @Override
+  public boolean isReleaseRequested() {
+    return !leads() || lease.isReleaseRequested();
+  }
+
+  @Override
+  public Duration remainingToStop() {
+    return leads() ? lease.remainingToStop() : Duration.ZERO;
+  }
+
+  @Override
+  public Duration demoteDeadline() {
+    return lease.demoteDeadline();
+  }
 }

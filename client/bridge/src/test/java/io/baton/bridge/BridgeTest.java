@@ -11,6 +11,7 @@ import io.baton.agent.Role;
 import io.baton.agent.RoleListener;
 import io.baton.testkit.BatonExtension;
 import io.baton.testkit.TestCluster;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -49,6 +50,23 @@ final class BridgeTest implements OldElection.Candidacy, RoleListener {
     assertThat(given.get().isActive()).isFalse();
     await().atMost(PATIENCE).until(() -> steps.contains("withdraws"));
     assertThat(steps).startsWith("enters", "active", "passive", "withdraws");
+  }
+
+  @Test
+  void losingTheOldElectionEndsTheLeaseOfARunningTask(TestCluster cluster) {
+    Agent agent = waiting(cluster);
+    leads = true;
+    cluster.awaitActive("reports", "a");
+
+    boolean ran =
+        agent.runIfActive(
+            lease -> {
+              leads = false;
+              await().atMost(Duration.ofSeconds(5)).until(() -> !lease.isActive());
+            });
+
+    assertThat(ran).isTrue();
+    assertThat(given.join().remainingToStop()).isZero();
   }
 
   @Test
