@@ -10,6 +10,7 @@ from __future__ import annotations
 import itertools
 import logging
 import queue
+import socket
 import threading
 import time
 import uuid
@@ -297,6 +298,7 @@ class Member:
                     group=self._group,
                     member=self._member,
                     incarnation=self._id,
+                    site=types.Site(host=socket.gethostname()),
                     readiness=types.READINESS_READY,
                 )
             )

@@ -64,7 +64,6 @@ record NodeOptions(Arguments arguments) {
     AgentBuilder builder =
         Agent.builder()
             .endpoints(endpoints())
-            .host(arguments.orElse("--host", ""))
             .zone(arguments.orElse("--zone", ""))
             .group(group())
             .member(member())
@@ -72,6 +71,10 @@ record NodeOptions(Arguments arguments) {
             .weight(arguments.number("--weight", 1))
             .progress(LOOP, LOOP_MAX_AGE)
             .shutdownHook(true);
+    String host = arguments.orNull("--host");
+    if (host != null) {
+      builder.host(host);
+    }
     String stateDir = arguments.orNull("--state-dir");
     if (stateDir != null) {
       builder.stateDirectory(Path.of(stateDir));
