@@ -1,6 +1,5 @@
 package io.baton.coordinator.rpc;
 
-
 import io.baton.coordinator.service.View;
 import io.baton.coordinator.state.Agreement;
 import io.baton.coordinator.state.Explanation;

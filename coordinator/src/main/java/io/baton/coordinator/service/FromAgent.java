@@ -1,6 +1,5 @@
 package io.baton.coordinator.service;
 
-
 import io.baton.coordinator.state.AgentCommand;
 import io.baton.coordinator.state.Cause;
 import io.baton.coordinator.state.LockCommand;

@@ -133,7 +133,8 @@ final class LeaseMoves {
     }
     int candidates = rules.members().candidates();
     boolean enough = rules.actives() + candidates > spec.minActive();
-    return candidates > rules.freeSlots() || (candidates > 0 && enough);
+    long promised = rules.releasing().stream().filter(Lease::goesToAnother).count();
+    return candidates > rules.freeSlots() + promised || (candidates > 0 && enough);
   }
 
   /** Where every member is active nobody takes over: enough others have to be. */

@@ -5,14 +5,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.baton.coordinator.disk.Disks;
 import io.baton.coordinator.state.AgentCommand;
 import io.baton.coordinator.state.Cause;
+import io.baton.coordinator.state.ClusterCommand;
 import io.baton.coordinator.state.DutyCommand;
+import io.baton.coordinator.state.FeatureLevel;
 import io.baton.coordinator.state.GroupCommand;
 import io.baton.coordinator.state.GroupSpec;
 import io.baton.coordinator.state.HandoverRecord;
+import io.baton.coordinator.state.HandoverSelector;
 import io.baton.coordinator.state.Lease;
 import io.baton.coordinator.state.Mode;
 import io.baton.coordinator.state.OperatorCommand;
 import io.baton.coordinator.state.Readiness;
+import io.baton.coordinator.state.Stop;
 import io.baton.coordinator.storage.RocksStore;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -131,6 +135,45 @@ class CoordinatorMetersTest {
         .containsEntry("baton_planned_handover_seconds_count{phase=silent}", 0.0)
         .containsEntry("baton_failover_seconds_count{phase=total}", 0.0)
         .containsEntry("baton_group_last_failover_timestamp_seconds{group=g}", 0.0);
+  }
+
+  @Test
+  void waitingAbortedAndForcedHandoversAreCounted() {
+    node.accept(new ClusterCommand.RaiseLevel(FeatureLevel.THIRD, "0.3.0"));
+    node.join("g", "a", Readiness.READY);
+    Lease lease = node.start("g", 0);
+    node.join("g", "b", Readiness.READY);
+    node.accept(new AgentCommand.EnableReleaseRequests(lease.session(), "g", lease.joinRevision()));
+    node.accept(new OperatorCommand.Switchover("g", 0, "", "b", 0));
+    assertThat(node.page())
+        .containsEntry("baton_handovers_waiting", 1.0)
+        .containsEntry("baton_group_handovers_waiting{group=g}", 1.0);
+
+    node.accept(new OperatorCommand.AbortHandover(new HandoverSelector.OfSlot("g", 0)));
+    node.accept(
+        new AgentCommand.Stopped(
+            lease.session(), "g", 0, lease.epoch(), Stop.forcedBecause("killed")));
+    assertThat(node.page())
+        .containsEntry("baton_handovers_waiting", 0.0)
+        .containsEntry("baton_handovers_aborted_total{reason=operator}", 1.0)
+        .containsEntry("baton_stops_total{kind=forced}", 1.0)
+        .containsEntry("baton_stops_total{kind=clean}", 0.0);
+  }
+
+  @Test
+  void aFailureOfTheServiceIsAFailover() {
+    node.accept(new ClusterCommand.RaiseLevel(FeatureLevel.THIRD, "0.3.0"));
+    node.join("g", "a", Readiness.READY);
+    Lease lease = node.start("g", 0);
+    node.join("g", "b", Readiness.READY);
+    node.accept(
+        new AgentCommand.Lapsed(lease.session(), "g", 0, lease.epoch(), Cause.SERVICE_FAILED, ""));
+    node.accept(new AgentCommand.Stopped(lease.session(), "g", 0, lease.epoch(), Stop.CLEAN));
+    node.start("g", 0);
+
+    assertThat(node.page())
+        .containsEntry("baton_failovers_total{cause=service_failed}", 1.0)
+        .containsEntry("baton_stops_total{kind=clean}", 0.0);
   }
 
   @Test

@@ -8,10 +8,13 @@ import io.baton.coordinator.state.AccessCommand;
 import io.baton.coordinator.state.Account;
 import io.baton.internal.v1.DescribeRequest;
 import io.baton.internal.v1.PeerGrpc;
+import io.baton.proto.v1.AbortHandoverRequest;
 import io.baton.proto.v1.AccessServiceGrpc;
 import io.baton.proto.v1.AddCoordinatorRequest;
 import io.baton.proto.v1.BackupServiceGrpc;
 import io.baton.proto.v1.ChangeAccessRequest;
+import io.baton.proto.v1.ForceHandoverRequest;
+import io.baton.proto.v1.HandoverSelector;
 import io.baton.proto.v1.HelloRequest;
 import io.baton.proto.v1.LoggingServiceGrpc;
 import io.baton.proto.v1.SaveBackupRequest;
@@ -85,6 +88,26 @@ final class AccessGateTest extends GuardedPort {
         .atMost(Duration.ofMinutes(1))
         .ignoreExceptions()
         .until(() -> admin.listGroups(LIST).getGroupsCount() == 1);
+  }
+
+  @Test
+  void forcingAndAbortingHandoversTakesAnOperatorWhoseNameIsRecorded() throws Exception {
+    HandoverSelector host = HandoverSelector.newBuilder().setHost("h").build();
+    ForceHandoverRequest force =
+        ForceHandoverRequest.newBuilder().setId(create("a").getId()).setSelector(host).build();
+    AbortHandoverRequest abort =
+        AbortHandoverRequest.newBuilder()
+            .setId(force.getId().toBuilder().setSequence(force.getId().getSequence() + 1))
+            .setSelector(host)
+            .build();
+    var viewer = admin(token("secret"));
+    refused("PERMISSION_DENIED", "takes operator", () -> viewer.forceHandover(force));
+    refused("PERMISSION_DENIED", "takes operator", () -> viewer.abortHandover(abort));
+
+    var operator = admin(issued("operator", tomorrow));
+    assertThat(operator.forceHandover(force).getForced()).isZero();
+    assertThat(operator.abortHandover(abort).getAborted()).isZero();
+    assertThat(api.submitted).hasSize(2).allMatch(each -> each.actor().name().contains("operator"));
   }
 
   @Test

@@ -17,6 +17,7 @@ final class Agent {
   List<String> deadIncarnations = List.of();
   long streamNumber;
   long keepalive;
+  boolean handlesReleaseRequests;
   private long session;
   private long joinId;
 
@@ -61,7 +62,8 @@ final class Agent {
             true,
             true,
             Readiness.READY,
-            0));
+            0,
+            handlesReleaseRequests));
     return joinId;
   }
 
@@ -96,7 +98,8 @@ final class Agent {
             stopped,
             0,
             0,
-            false));
+            false,
+            new FromAgent.Releases(handlesReleaseRequests, List.of(), Map.of())));
   }
 
   /** The membership as it was last told. */

@@ -60,6 +60,15 @@ final class RestorationTest {
     assertThat(cluster.holder("orders")).isEqualTo("a");
   }
 
+  @ParameterizedTest
+  @ValueSource(ints = {FeatureLevel.SECOND, FeatureLevel.THIRD})
+  void aRestoreKeepsTheFeatureLevel(int level) {
+    StateFixture old = new StateFixture();
+    old.accept(new ClusterCommand.RaiseLevel(level, FeatureLevel.version(level)));
+
+    assertThat(Restoration.seed(old.state()).cluster().featureLevel()).isEqualTo(level);
+  }
+
   @Test
   void theRevisionLeapsWhateverTheClockSays() {
     assertThat(Restoration.firstRevision(NOW << 20, 0)).isEqualTo((NOW << 20) + (1L << 32));

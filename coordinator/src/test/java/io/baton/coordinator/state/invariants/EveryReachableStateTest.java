@@ -28,6 +28,14 @@ final class EveryReachableStateTest {
     seeds.forEach(seed -> invariants.check(walk.step(seed)));
   }
 
+  @Property(tries = 60, seed = "3")
+  void everyInvariantHoldsAmongHandovers(@ForAll long start, @ForAll("seeds") List<Integer> seeds) {
+    Invariants invariants = new Invariants();
+    Walk walk = new Walk();
+    walk.populate(start, invariants);
+    seeds.forEach(seed -> invariants.check(walk.step(seed)));
+  }
+
   @Provide
   Arbitrary<List<Integer>> seeds() {
     return Arbitraries.integers()
@@ -42,8 +50,11 @@ final class EveryReachableStateTest {
   void theWalksTakeEveryCommandAndMakeEveryEvent() {
     Set<HistoryEvent.Type> events = EnumSet.noneOf(HistoryEvent.Type.class);
     Set<String> taken = new TreeSet<>();
-    for (int start = 0; start < 400; start++) {
+    for (int start = 0; start < 430; start++) {
       Walk walk = new Walk();
+      if (start >= 400) {
+        walk.populate(start, step -> {});
+      }
       for (int i = 0; i < 100; i++) {
         Step step = walk.step(1_000L * start + i);
         step.result().events().forEach(e -> events.add(e.type()));

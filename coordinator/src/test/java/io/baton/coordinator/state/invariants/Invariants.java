@@ -18,6 +18,8 @@ final class Invariants implements Invariant {
           new NoSlotStaysFreeWhileACandidateIsReady(),
           new SessionIndexesAgreeWithSlotsAndMembers(),
           new RevocationIsNeverWithdrawn(),
+          new ReleasesAreWellFormed(),
+          new ReleasesRunTheirCourse(),
           new OrdersTellWhoLost());
 
   @Override

@@ -30,6 +30,7 @@ import io.baton.coordinator.state.Site;
 import io.baton.coordinator.state.Slot;
 import io.baton.coordinator.state.Wait;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -44,12 +45,15 @@ import java.util.function.Supplier;
  */
 final class LikelyCommand {
   private static final List<String> GROUPS = List.of("orders", "mail");
-  private static final List<String> MEMBERS = List.of("a", "b", "c");
+  static final List<String> MEMBERS = List.of("a", "b", "c");
 
   private final ClusterState state;
   private final Dice dice;
+  private final int releaseWeight;
 
-  LikelyCommand(ClusterState state, Dice dice) {
+  /** Commands about graceful releases get {@code releaseWeight} chances, next to some 15 others. */
+  LikelyCommand(ClusterState state, Dice dice, int releaseWeight) {
+    this.releaseWeight = releaseWeight;
     this.state = state;
     this.dice = dice;
   }
@@ -68,6 +72,11 @@ final class LikelyCommand {
     }
     if (!leases().isEmpty()) {
       choices.addAll(List.of(this::ofLease, this::ofLease, this::ofLease, this::switchover));
+    }
+    if (!leases().isEmpty() && state.cluster().hasReleases()) {
+      choices.addAll(
+          Collections.nCopies(
+              releaseWeight, () -> LikelyReleaseCommand.draw(state, dice, leases())));
     }
     if (!state.agreements().isEmpty() && !state.sessions().isEmpty()) {
       choices.addAll(List.of(this::ofAgreement, this::ofAgreement));
@@ -148,7 +157,8 @@ final class LikelyCommand {
         !dice.oneIn(10),
         true,
         dice.of(Readiness.READY, Readiness.READY, Readiness.SYNCING),
-        0);
+        0,
+        state.cluster().hasReleases() && !dice.oneIn(4));
   }
 
   private Site site(String id) {
@@ -328,6 +338,38 @@ final class LikelyCommand {
     return answers;
   }
 
+  /** Commands that create both groups, and make every open session a member of each. */
+  List<Command> populate() {
+    List<Command> commands = new ArrayList<>();
+    for (String group : GROUPS) {
+      GroupSpec spec =
+          spec(fresh())
+              .withTtlMillis(5_000)
+              .withSettings(Map.of(Setting.ON_DEMOTE_DEADLINE, dice.of(1L, 2L)));
+      commands.add(new GroupCommand.CreateGroup(group, spec));
+      for (Session session : state.sessions()) {
+        String id = session.agent();
+        commands.add(
+            new AgentCommand.Join(
+                session.id(),
+                group,
+                id,
+                "i-" + session.id(),
+                "dir",
+                List.of(),
+                "host:1",
+                Map.of(),
+                site(id),
+                true,
+                true,
+                Readiness.READY,
+                0,
+                !dice.oneIn(6)));
+      }
+    }
+    return commands;
+  }
+
   private GroupSpec spec(GroupSpec now) {
     long ttl = dice.of(500L, 1_000L, 5_000L, 9_000L);
     FailoverPolicy failover =
@@ -356,7 +398,7 @@ final class LikelyCommand {
         ttl,
         0,
         30_000,
-        10_000,
+        dice.of(10_000L, 10_000L, 7_200_000L),
         2,
         failover,
         preference,
@@ -370,7 +412,11 @@ final class LikelyCommand {
     Map<Setting, Long> settings = new EnumMap<>(Setting.class);
     boolean known = state.cluster().featureLevel() >= FeatureLevel.SECOND;
     for (Setting setting : Setting.values()) {
-      if (setting.isFor(mode) && dice.oneIn(known ? 3 : 50)) {
+      if (setting == Setting.ON_DEMOTE_DEADLINE) {
+        if (dice.oneIn(state.cluster().hasReleases() ? 2 : 50)) {
+          settings.put(setting, 2L);
+        }
+      } else if (setting.isFor(mode) && dice.oneIn(known ? 3 : 50)) {
         settings.put(setting, dice.of(1L, 2L, 900L, 3_600_000L));
       }
     }

@@ -8,12 +8,13 @@ import io.baton.coordinator.state.MembershipRef;
 import io.baton.coordinator.state.Slot;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Each session whose lease came, was revoked or went in a round is named among the round's orders,
- * and the group among its views.
+ * Each session whose lease came, was revoked, began or ended a release, or went in a round is named
+ * among the round's orders, and the group among its views.
  */
 final class OrdersTellWhoLost implements Invariant {
   @Override
@@ -29,7 +30,11 @@ final class OrdersTellWhoLost implements Invariant {
     Lease was = before.lease();
     Lease is = now.map(Slot.class::cast).map(Slot::lease).orElse(null);
     List<Lease> changed = new ArrayList<>();
-    if (was != null && (is == null || was.epoch() != is.epoch() || was.revoked() != is.revoked())) {
+    if (was != null
+        && (is == null
+            || was.epoch() != is.epoch()
+            || was.revoked() != is.revoked()
+            || !Objects.equals(was.release(), is.release()))) {
       changed.add(was);
     }
     if (is != null && !sameLease(was, is)) {

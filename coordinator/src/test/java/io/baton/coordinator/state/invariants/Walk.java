@@ -1,7 +1,11 @@
 package io.baton.coordinator.state.invariants;
 
 import io.baton.coordinator.state.Actor;
+import io.baton.coordinator.state.AgentCommand;
+import io.baton.coordinator.state.ClusterCommand;
 import io.baton.coordinator.state.ClusterState;
+import io.baton.coordinator.state.Command;
+import io.baton.coordinator.state.FeatureLevel;
 import io.baton.coordinator.state.Progress;
 import io.baton.coordinator.state.Renewal;
 import io.baton.coordinator.state.Request;
@@ -24,6 +28,23 @@ public final class Walk {
   private final ClusterState state = ClusterState.empty();
   private final List<Request> withId = new ArrayList<>();
   private long rounds;
+  private int releaseWeight = 3;
+
+  /** Sets up a level 3 cluster with members. The walk then favours handovers. */
+  void populate(long seed, Invariant check) {
+    releaseWeight = 25;
+    List<Command> first = new ArrayList<>();
+    first.add(new ClusterCommand.RaiseLevel(FeatureLevel.THIRD, "0.3.0"));
+    LikelyCommand.MEMBERS.forEach(id -> first.add(new AgentCommand.OpenSession(id)));
+    check.check(step(first));
+    check.check(step(new LikelyCommand(state, new Dice(seed), 0).populate()));
+  }
+
+  private Step step(List<Command> commands) {
+    List<Request> requests = commands.stream().map(Request::of).toList();
+    return Step.apply(
+        new Round(new RoundId(PROPOSER, ++rounds), 1_000 * rounds, List.of(), requests), state);
+  }
 
   /** Applies the round that the seed gives. */
   Step step(long seed) {
@@ -71,7 +92,7 @@ public final class Walk {
     }
     RequestId id = id(dice);
     Actor actor = new Actor(dice.of("alice", "bob"), dice.of("", "upgrade"));
-    Request request = new Request(id, actor, new LikelyCommand(state, dice).draw());
+    Request request = new Request(id, actor, new LikelyCommand(state, dice, releaseWeight).draw());
     if (id != null) {
       withId.add(request);
     }

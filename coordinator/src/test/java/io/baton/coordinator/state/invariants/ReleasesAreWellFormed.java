@@ -1,0 +1,58 @@
+package io.baton.coordinator.state.invariants;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.baton.coordinator.state.ClusterState;
+import io.baton.coordinator.state.Entity;
+import io.baton.coordinator.state.Group;
+import io.baton.coordinator.state.Lease;
+import io.baton.coordinator.state.Release;
+import io.baton.coordinator.state.Wait;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeSet;
+
+/**
+ * Only a started lease of a capable agent has a release request, exactly the releases that are not
+ * voluntary have a deadline, and nothing of either is stored below feature level 3.
+ */
+final class ReleasesAreWellFormed implements Invariant {
+  @Override
+  public void check(Step step) {
+    ClusterState state = step.after();
+    Set<Entity.Key> deadlines = new TreeSet<>();
+    for (Group group : state.groups().values()) {
+      for (Lease lease : group.leases().toList()) {
+        Release release = lease.pendingRelease();
+        if (release != null && release.isRequest()) {
+          assertThat(lease.started()).isTrue();
+          assertThat(lease.pinned()).isFalse();
+          assertThat(Objects.requireNonNull(group.holder(lease)).handlesReleaseRequests()).isTrue();
+        }
+        if (release != null && !Release.isVoluntary(release.cause())) {
+          deadlines.add(Wait.keyOf(lease.group(), Wait.Kind.RELEASE, lease.slot()));
+        }
+      }
+    }
+    assertThat(
+            state.waits().stream().filter(wait -> wait.kind() == Wait.Kind.RELEASE).map(Wait::key))
+        .containsExactlyElementsOf(deadlines);
+    state.waits().forEach(wait -> check(wait, state));
+    if (!state.cluster().hasReleases()) {
+      assertThat(state.groups().values().stream().flatMap(Group::leases))
+          .noneMatch(lease -> lease.release() != null || lease.withdrawn() || lease.pinned());
+      assertThat(step.result().events()).noneMatch(event -> event.details().containsKey("stop"));
+    }
+  }
+
+  private static void check(Wait wait, ClusterState state) {
+    if (wait.kind() == Wait.Kind.RELEASE) {
+      assertThat(wait.millis())
+          .isEqualTo(
+              Objects.requireNonNull(state.group(wait.group())).info().spec().demoteMillis());
+    } else if (wait.kind() == Wait.Kind.RECOVERY) {
+      Lease lease = Objects.requireNonNull(state.group(wait.group())).lease((int) wait.number());
+      assertThat(Objects.requireNonNull(lease).leaving()).isFalse();
+    }
+  }
+}
