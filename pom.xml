@@ -75,6 +75,9 @@
     <!-- A library that others build against says false. -->
     <maven.deploy.skip>true</maven.deploy.skip>
 
+    <!-- Surefire and Failsafe skip tests with this JUnit tag; see the profile of the same name. -->
+    <excludedGroups>long</excludedGroups>
+
     <!-- Filled by jacoco under -Pcoverage; must exist for the @{argLine} below. -->
     <argLine />
   </properties>
@@ -675,6 +678,37 @@
         <error-prone.argument>-parameters</error-prone.argument>
         <japicmp.skip>true</japicmp.skip>
         <spotless.check.skip>true</spotless.check.skip>
+      </properties>
+    </profile>
+    <!-- Runs only the tests tagged "long", which the default build skips. scripts/long-tests uses it. -->
+    <profile>
+      <id>long</id>
+      <properties>
+        <groups>long</groups>
+        <excludedGroups />
+      </properties>
+    </profile>
+    <!-- A test selected with -Dtest or -Dit.test runs whatever its tags are. -->
+    <profile>
+      <id>selected-tests</id>
+      <activation>
+        <property>
+          <name>test</name>
+        </property>
+      </activation>
+      <properties>
+        <excludedGroups />
+      </properties>
+    </profile>
+    <profile>
+      <id>selected-integration-tests</id>
+      <activation>
+        <property>
+          <name>it.test</name>
+        </property>
+      </activation>
+      <properties>
+        <excludedGroups />
       </properties>
     </profile>
     <!-- For scripts/release: POMs that stand without their parent. Modules add sources, Javadoc and the SBOM. -->

@@ -8,9 +8,11 @@ import java.util.EnumSet;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A promise that is never put to the test is not shown to hold: every listed case occurs. */
+@Tag("long")
 final class CoverageTest {
   private static final Supplier<Coverage> EVERY_MODE = Suppliers.memoize(CoverageTest::everyMode);
 

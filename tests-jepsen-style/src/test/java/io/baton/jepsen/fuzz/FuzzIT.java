@@ -4,11 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** The beginning of {@code scripts/fuzz --seed 1}. */
 @Timeout(600)
+@Tag("long")
 final class FuzzIT {
   private final Campaign campaign = new Campaign(1);
 

@@ -13,10 +13,12 @@ import java.net.Socket;
 import java.net.SocketTimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 @Timeout(20)
+@Tag("long")
 final class LinkTest {
   private static final int SHORT_MILLIS = 200;
   private static final int LONG_MILLIS = 15_000;

@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -17,6 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
  * {@code scripts/prove} in a small repository, where each check only writes down that it ran, and
  * ends as the file {@code verdict} beside the repository says.
  */
+@Tag("long")
 final class ProveTest {
   private static final String LIBRARY =
       """
@@ -55,6 +57,7 @@ final class ProveTest {
             "installation",
             "python-member",
             "fuzz",
+            "long-tests",
             "transcript")) {
       write("scripts/" + check, CHECK);
     }
@@ -75,7 +78,7 @@ final class ProveTest {
     assertThat(prove().status()).isZero();
     assertThat(ran())
         .contains("torture --mode", "simulate --every-mode", "trials crash")
-        .contains("compat agent", "compat upgrade")
+        .contains("compat agent", "compat upgrade", "long-tests ")
         .contains("mutants quick", "mutants real");
 
     write("docs/page.md", "A page.");

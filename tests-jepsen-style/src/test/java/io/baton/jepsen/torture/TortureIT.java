@@ -10,11 +10,13 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** A short run of every mode for any user, with proxies between processes. */
 @Timeout(600)
+@Tag("long")
 final class TortureIT {
   private static final Path FOLDER = Path.of("target", "torture-it");
 
