@@ -5,11 +5,14 @@ import io.baton.jepsen.cluster.ChildProcess;
 import io.baton.jepsen.cluster.Site;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 
 /** One {@code baton run}, with its guard and its command. */
 public final class Supervision implements AutoCloseable {
@@ -38,7 +41,17 @@ public final class Supervision implements AutoCloseable {
             .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()));
     builder.environment().putAll(site.environment());
     builder.environment().put("BATON_JAVA_OPTS", String.join(" ", site.jvmOptions()));
+    return start(member, builder);
+  }
+
+  /** Starts a process that is, or replaces itself with, {@code baton run}. Does not wait. */
+  public static Supervision start(String member, ProcessBuilder builder) {
     return new Supervision(ChildProcess.start("baton run of " + member, builder));
+  }
+
+  /** Returns the supervisor's exit code, or nothing while it is running. */
+  public OptionalInt exitCode() {
+    return isAlive() ? OptionalInt.empty() : OptionalInt.of(supervisor.process().exitValue());
   }
 
   /** Whether the supervisor lives. */
@@ -56,11 +69,35 @@ public final class Supervision implements AutoCloseable {
     return Await.value("a guard", PATIENCE, this::presentGuard);
   }
 
-  private Optional<ProcessHandle> presentGuard() {
+  /** Returns the guard's JVM if there is one now. In a PID namespace it is a grandchild. */
+  public Optional<ProcessHandle> presentGuard() {
+    return supervisor().descendants().filter(Supervision::isGuard).findFirst();
+  }
+
+  private static boolean isGuard(ProcessHandle process) {
+    String arguments = procFile(process, "cmdline");
+    return arguments.split("\0", 2)[0].endsWith("java") && arguments.contains(GUARD);
+  }
+
+  /** Returns the descendant that has the given PID in its own PID namespace. */
+  public Optional<ProcessHandle> descendant(long ownPid) {
     return supervisor()
-        .children()
-        .filter(child -> child.info().commandLine().orElse("").contains(GUARD))
+        .descendants()
+        .filter(
+            process ->
+                procFile(process, "status")
+                    .lines()
+                    .anyMatch(line -> line.startsWith("NSpid:") && line.endsWith("\t" + ownPid)))
         .findFirst();
+  }
+
+  /** Returns an empty string if the process has exited. */
+  private static String procFile(ProcessHandle process, String name) {
+    try {
+      return Files.readString(Path.of("/proc/" + process.pid(), name), StandardCharsets.ISO_8859_1);
+    } catch (IOException exited) {
+      return "";
+    }
   }
 
   /** All processes of the node: the supervisor, the guard, and all that the command has started. */
@@ -70,12 +107,23 @@ public final class Supervision implements AutoCloseable {
     return all;
   }
 
-  /** Sends one signal to some processes, as good as at once. */
+  /** Kills every process of the node before any of them can react, as a power failure would. */
+  public void killNode() {
+    List<ProcessHandle> processes = node();
+    signal("STOP", processes);
+    processes.forEach(ProcessHandle::destroyForcibly);
+    supervisor.kill9();
+  }
+
+  /** Sends a signal, with one command, to those of the processes that are still alive. */
   public static void signal(String signal, List<ProcessHandle> processes) {
     List<String> line = new ArrayList<>(List.of("kill", "-" + signal));
-    processes.forEach(process -> line.add(Long.toString(process.pid())));
+    processes.stream()
+        .filter(ProcessHandle::isAlive)
+        .forEach(process -> line.add(Long.toString(process.pid())));
     try {
-      int unused = new ProcessBuilder(line).inheritIO().start().waitFor();
+      int unused =
+          new ProcessBuilder(line).redirectError(ProcessBuilder.Redirect.DISCARD).start().waitFor();
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     } catch (InterruptedException e) {

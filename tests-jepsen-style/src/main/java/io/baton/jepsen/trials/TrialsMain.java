@@ -2,6 +2,7 @@ package io.baton.jepsen.trials;
 
 import static java.util.Map.entry;
 
+import io.baton.jepsen.supervised.Containment;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Supplier;
@@ -36,7 +37,10 @@ public final class TrialsMain {
               entry("unhealthy", Unhealthy::experiment),
               entry("manual", Manual::experiment),
               entry("peers", Peers::experiment),
-              entry("supervised", Supervised::new),
+              entry("supervised", () -> new Supervised(Containment.PID_NAMESPACE)),
+              entry("supervised-subreaper", () -> new Supervised(Containment.SUBREAPER)),
+              entry("long-stop", LongStop::new),
+              entry("quick-handover", QuickHandover::new),
               entry("addresses", Addresses::new),
               entry("secured", Secured::new),
               entry("restored", Restored::experiment),
