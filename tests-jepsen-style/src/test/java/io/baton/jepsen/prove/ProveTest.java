@@ -56,6 +56,7 @@ final class ProveTest {
             "browser-test",
             "installation",
             "python-member",
+            "real-programs",
             "fuzz",
             "long-tests",
             "transcript")) {

@@ -1,0 +1,57 @@
+package io.baton.jepsen.programs;
+
+import io.baton.jepsen.supervised.Supervision;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+
+/** One member's {@code service.py}, and the events that it has recorded. */
+final class PythonService {
+  private static final String STARTED = "started ";
+
+  private final Path script;
+  private final Path events;
+
+  PythonService(Scenario scenario, String member) throws IOException {
+    this.script = Tools.resource("service.py", scenario.directory());
+    this.events = scenario.file(member + "-service.log");
+  }
+
+  List<String> command() {
+    return command(Duration.ZERO, Duration.ZERO);
+  }
+
+  /** Returns a command that installs its signal handlers late, or takes long to stop. */
+  List<String> command(Duration startTime, Duration stopTime) {
+    return List.of(
+        "/usr/bin/python3",
+        script.toString(),
+        events.toString(),
+        Long.toString(startTime.toSeconds()),
+        Long.toString(stopTime.toSeconds()));
+  }
+
+  List<String> events() throws IOException {
+    return Tools.text(events).lines().toList();
+  }
+
+  void await(String event) {
+    Scenario.await("the service records " + event).until(this::events, all -> all.contains(event));
+  }
+
+  /** Returns the PID of each start, in the service's own PID namespace. */
+  List<Long> starts() throws IOException {
+    return events().stream()
+        .filter(event -> event.startsWith(STARTED))
+        .map(event -> Long.parseLong(event.substring(STARTED.length())))
+        .toList();
+  }
+
+  /** Returns the process of the latest start. */
+  ProcessHandle process(Supervision member) throws IOException {
+    await("serving");
+    List<Long> starts = starts();
+    return member.descendant(starts.get(starts.size() - 1)).orElseThrow();
+  }
+}

@@ -1,0 +1,57 @@
+package io.baton.jepsen.programs;
+
+import static io.baton.jepsen.programs.Scenario.await;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.baton.jepsen.supervised.Containment;
+import io.baton.jepsen.supervised.Supervision;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** Signals that mean something to a service reach it, and leave the supervisor alone. */
+final class SignalForwardingAcceptance {
+  @RegisterExtension final Scenario scenario = new Scenario();
+
+  @ParameterizedTest
+  @CsvSource({"SUBREAPER, false", "SUBREAPER, true", "PID_NAMESPACE, true"})
+  void sighupMakesNginxReloadItsConfiguration(Containment level, boolean forking) throws Exception {
+    Nginx nginx = new Nginx(scenario.file("nginx"));
+    MemberBuilder builder = scenario.member("m1").at(level);
+    Supervision member =
+        forking
+            ? builder.options("--forking").startActive(nginx.command())
+            : builder.startActive(Tools.concat(nginx.command(), "-g", "daemon off;"));
+    await("nginx responds").until(nginx::responds);
+    nginx.configure("reloaded");
+
+    Supervision.signal("HUP", List.of(member.supervisor()));
+
+    await("nginx has reloaded")
+        .failFast("baton run has exited", () -> !member.isAlive())
+        .until(nginx::response, Optional.of("reloaded")::equals);
+    assertThat(scenario.admin().actives()).containsExactly("m1");
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void usr1Usr2QuitAndWinchReachTheCommand(Containment level) throws Exception {
+    PythonService service = new PythonService(scenario, "m1");
+    Supervision member = scenario.member("m1").at(level).startActive(service.command());
+    service.await("serving");
+
+    for (String signal : List.of("USR1", "USR2", "QUIT", "WINCH")) {
+      Supervision.signal(signal, List.of(member.supervisor()));
+      await("the command gets SIG" + signal)
+          .failFast("baton run has exited on SIG" + signal, () -> !member.isAlive())
+          .until(() -> service.events().contains("SIG" + signal));
+    }
+
+    assertThat(service.events()).endsWith("serving", "SIGUSR1", "SIGUSR2", "SIGQUIT", "SIGWINCH");
+    assertThat(scenario.text("m1.log")).doesNotContain("thread dump");
+    assertThat(scenario.admin().actives()).containsExactly("m1");
+  }
+}
