@@ -73,11 +73,16 @@ final class CommandRoleListener implements RoleListener {
     keeper.pause();
     LeaseEnvironment environment = LeaseEnvironment.of(settings, granted);
     leaseDeadline.begin(granted, mode.cleanup(environment));
-    if (settings.epochFile() != null) {
-      new EpochFile(settings.epochFile()).write(environment.variables());
+    try {
+      if (settings.epochFile() != null) {
+        new EpochFile(settings.epochFile()).write(environment.variables());
+      }
+      status.log("active under epoch " + granted.epoch());
+      mode.activate(environment);
+    } catch (IOException e) {
+      status.log("cannot make the command active: " + e.getMessage());
+      throw e;
     }
-    status.log("active under epoch " + granted.epoch());
-    mode.activate(environment);
     keeper.keepActive(environment);
   }
 
