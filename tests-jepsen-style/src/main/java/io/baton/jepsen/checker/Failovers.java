@@ -22,6 +22,7 @@ final class Failovers {
           "SESSION_EXPIRED",
           "LAPSED",
           "PROMOTION_FAILED",
+          "SERVICE_FAILED",
           "SUPERSEDED",
           "PROVEN_DEAD",
           "DISCONNECTED",

@@ -23,6 +23,7 @@ final class Handovers {
           "FAILBACK",
           "REBALANCED",
           "SPEC_CHANGED",
+          "HANDOVER_ABORTED",
           "UNHEALTHY");
 
   /** A lease of which nobody has told that it has ended. */

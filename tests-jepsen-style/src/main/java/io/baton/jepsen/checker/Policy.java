@@ -23,6 +23,7 @@ import java.util.TreeMap;
  */
 public final class Policy {
   private static final String REVOCATION = "LEASE_REVOKED";
+  private static final String REQUEST = "LEASE_RELEASE_REQUESTED";
   private static final String UNHEALTHY = "UNHEALTHY";
   private static final Set<String> BY_ITSELF = Set.of("FAILBACK", "REBALANCED", UNHEALTHY);
 
@@ -32,6 +33,7 @@ public final class Policy {
   private final Set<String> drainedHosts = new HashSet<>();
   private final Set<String> paused = new HashSet<>();
   private final Set<String> flapping = new HashSet<>();
+
   private final Handovers handovers = new Handovers();
   private final Failovers failovers;
   private final Lags lags = new Lags();
@@ -104,7 +106,13 @@ public final class Policy {
         flapping.remove(group);
         decided("acknowledged");
       }
-      case REVOCATION -> revoked(change);
+      case REQUEST -> revoked(change);
+      case REVOCATION -> {
+        // With a trigger, it concludes a release that was judged when it was requested.
+        if (!change.details().containsKey("trigger")) {
+          revoked(change);
+        }
+      }
       case Change.GRANT -> granted(change);
       case "LEASE_STARTED" -> lagging(change, lags.started(change), "its last holder");
       case "GROUP_REMOVED" -> removed(group);
@@ -180,8 +188,11 @@ public final class Policy {
   private void granted(Change change) {
     judged++;
     causes.merge(change.cause(), 1, Integer::sum);
-    if (drained.contains(change.group() + "/" + change.member())
-        || drainedHosts.contains(hosts.getOrDefault(change.member(), ""))) {
+    boolean regained =
+        change.cause().equals("HANDOVER_ABORTED") && change.member().equals(change.previous());
+    if (!regained
+        && (drained.contains(change.group() + "/" + change.member())
+            || drainedHosts.contains(hosts.getOrDefault(change.member(), "")))) {
       wrong.add(words(change) + " is granted though it is drained");
     }
     if (mode(change) != Mode.MODE_SHARDED && handovers.holdsAnother(change)) {
@@ -195,7 +206,7 @@ public final class Policy {
       wrong.add(
           words(change) + " is granted (" + change.cause() + ") though the flap budget is used up");
     }
-    boolean ordered = handovers.isApproved(change) || change.cause().equals("FAILOVER");
+    boolean ordered = handovers.isApproved(change) || change.cause().equals("FAILOVER") || regained;
     lagging(change, lags.granted(change, ordered), "another");
   }
 

@@ -27,7 +27,7 @@ public record AgentEvent(Kind kind, long atMillis, long nanos, Map<String, Strin
     ACTIVE,
     /** onPassive was called; {@code cause} says why. */
     PASSIVATING,
-    /** onPassive returns. */
+    /** onPassive returns; {@code interrupted} is set if it was cut short. */
     PASSIVE,
     /** onAssigned was called with {@code slots}. */
     ASSIGNED,

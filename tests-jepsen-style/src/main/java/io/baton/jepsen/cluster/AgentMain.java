@@ -12,6 +12,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.BiFunction;
 
 /**
  * A service for trials: it embeds the agent, raises the fence of a {@link FencedRegister} when it
@@ -28,25 +29,36 @@ public final class AgentMain {
   private final RegisterClient register;
   private final Service service;
   private final Fitness fitness;
+  private final Extension extension;
 
-  private AgentMain(AgentArguments arguments, EventPrinter events) {
+  private AgentMain(
+      AgentArguments arguments,
+      EventPrinter events,
+      BiFunction<AgentArguments, RegisterClient, Extension> extend) {
     this.arguments = arguments;
     this.events = events;
     this.register =
         new RegisterClient(
             arguments.register(),
             FencedRegister.writer(arguments.host(), ProcessHandle.current().pid()));
+    this.extension = extend.apply(arguments, register);
     this.fitness = new Fitness(events);
     this.service =
-        new Service(events, register, arguments.leaveMillis(), arguments.troublePercent());
+        new Service(
+            events, register, extension, arguments.leaveMillis(), arguments.troublePercent());
   }
 
   /** Runs until it is told to close. */
   public static void main(String[] args) throws IOException {
+    run(args, (arguments, register) -> Extension.NONE);
+  }
+
+  static void run(String[] args, BiFunction<AgentArguments, RegisterClient, Extension> extend)
+      throws IOException {
     EventPrinter events = new EventPrinter(System.out);
     // Nothing but events goes there, whatever a library has to say.
     System.setOut(System.err);
-    new AgentMain(AgentArguments.parse(args), events).run();
+    new AgentMain(AgentArguments.parse(args), events, extend).run();
     System.exit(0);
   }
 
@@ -104,7 +116,7 @@ public final class AgentMain {
     }
   }
 
-  private static void daemon(String name, Runnable task) {
+  static void daemon(String name, Runnable task) {
     Thread thread = new Thread(task, name);
     thread.setDaemon(true);
     thread.start();
@@ -132,7 +144,11 @@ public final class AgentMain {
           fitness.ill(false);
           fitness.hung(false);
         }
-        default -> events.problem("unknown command " + line);
+        default -> {
+          if (!extension.run(agent, line.split(" ", -1))) {
+            events.problem("unknown command " + line);
+          }
+        }
       }
     }
   }

@@ -71,6 +71,11 @@ public final class AgentProcess implements AutoCloseable {
 
   /** Starts the process; does not wait for it. */
   public static AgentProcess start(Plan plan) {
+    return start(plan, AgentMain.class);
+  }
+
+  /** Starts the process with {@link AgentMain} or a variant of it; does not wait for it. */
+  public static AgentProcess start(Plan plan, Class<?> main) {
     List<String> command = new ArrayList<>(plan.site().prefix());
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
     command.addAll(
@@ -78,7 +83,7 @@ public final class AgentProcess implements AutoCloseable {
     command.add("-Dorg.slf4j.simpleLogger.showDateTime=true");
     command.addAll(plan.site().jvmOptions());
     command.addAll(List.of("-cp", plan.classPath()));
-    command.add(AgentMain.class.getName());
+    command.add(main.getName());
     command.addAll(plan.arguments().words());
     ProcessBuilder builder = new ProcessBuilder(command);
     builder.environment().putAll(plan.site().environment());

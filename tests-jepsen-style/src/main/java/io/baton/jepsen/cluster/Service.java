@@ -21,15 +21,22 @@ final class Service implements RoleListener, ShardListener {
 
   private final EventPrinter events;
   private final RegisterClient register;
+  private final Extension extension;
   private final long leaveMillis;
   private final int troublePercent;
   private final Map<Integer, Lease> newest = new TreeMap<>();
   private final Map<Integer, Lease> held = new TreeMap<>();
   private volatile @Nullable Lease last;
 
-  Service(EventPrinter events, RegisterClient register, long leaveMillis, int troublePercent) {
+  Service(
+      EventPrinter events,
+      RegisterClient register,
+      Extension extension,
+      long leaveMillis,
+      int troublePercent) {
     this.events = events;
     this.register = register;
+    this.extension = extension;
     this.leaveMillis = leaveMillis;
     this.troublePercent = troublePercent;
   }
@@ -103,13 +110,18 @@ final class Service implements RoleListener, ShardListener {
       events.print(AgentEvent.Kind.PASSIVATING, lease, why);
       drop(lease);
     }
+    Map<String, String> outcome = new TreeMap<>(why);
     try {
       TimeUnit.MILLISECONDS.sleep(leaveMillis);
+      extension.stop(leases);
       if (isInTrouble()) {
         dawdle();
       }
+    } catch (InterruptedException e) {
+      outcome.put("interrupted", "true");
+      throw e;
     } finally {
-      leases.forEach(lease -> events.print(AgentEvent.Kind.PASSIVE, lease, why));
+      leases.forEach(lease -> events.print(AgentEvent.Kind.PASSIVE, lease, outcome));
     }
   }
 

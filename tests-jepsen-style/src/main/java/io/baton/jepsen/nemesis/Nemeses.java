@@ -20,6 +20,7 @@ public final class Nemeses {
     usual.add(new Memberships());
     usual.addAll(Operators.all());
     usual.addAll(Orders.all());
+    usual.addAll(SlowHandovers.all());
     usual.addAll(Ailments.all());
     return usual;
   }

@@ -17,6 +17,7 @@ final class Operators {
         new Named("change-ttl", Operators::changeTtl),
         new Named("recreate-group", Operators::recreateGroup),
         new Named("resign", Operators::resign),
+        new Named("fail-member", Operators::fail),
         new Named("close-member", Operators::close),
         new Named("transfer-leader", Operators::transfer));
   }
@@ -47,6 +48,12 @@ final class Operators {
   private static Stroke resign(Scene scene, RandomGenerator random) {
     Member member = Pick.active(scene, random);
     member.resign();
+    return Stroke.moment(member.id());
+  }
+
+  private static Stroke fail(Scene scene, RandomGenerator random) {
+    Member member = Pick.active(scene, random);
+    member.fail();
     return Stroke.moment(member.id());
   }
 

@@ -34,7 +34,7 @@ final class Order {
 
   /** One that is taken back after so long, or when all else is mended. */
   static Stroke takenBack(
-      Scene scene, String detail, long millis, Command command, Command takeBack) {
+      Scene scene, String detail, long millis, Command command, Command... takeBack) {
     Order order = new Order(scene, detail);
     Background work =
         Background.start(
@@ -45,7 +45,9 @@ final class Order {
               while (!stop.wanted() && System.nanoTime() - until < 0) {
                 TimeUnit.MILLISECONDS.sleep(PAUSE_MILLIS);
               }
-              order.give(takeBack);
+              for (Command each : takeBack) {
+                order.give(each);
+              }
             });
     return Stroke.settling("%s for %d ms".formatted(detail, millis), work::close);
   }

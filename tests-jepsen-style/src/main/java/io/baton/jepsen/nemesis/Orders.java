@@ -69,6 +69,7 @@ final class Orders {
             .setActor(ACTOR)
             .setGroup(from.group())
             .setSlot(slot(from, random))
+            .setForce(random.nextInt(4) == 0)
             .setTo(named ? to.member() : "")
             .setWaitMillis(named ? random.nextInt(LONGEST_WAIT_MILLIS) : 0);
     return Order.inBackground(

@@ -35,7 +35,7 @@ public final class GroupIsFilled {
   public static Map<Integer, Lease> serving(Group group) {
     Map<Integer, Lease> serving = new TreeMap<>();
     for (Lease lease : group.getLeasesList()) {
-      if (lease.getStarted() && lease.getRevokedAtRevision() == 0) {
+      if (lease.getStarted() && lease.getRevokedAtRevision() == 0 && !lease.hasRelease()) {
         serving.put(lease.getSlot(), lease);
       }
     }

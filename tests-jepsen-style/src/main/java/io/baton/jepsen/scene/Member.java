@@ -5,6 +5,8 @@ import io.baton.jepsen.cluster.AgentArguments;
 import io.baton.jepsen.cluster.AgentProcess;
 import io.baton.jepsen.cluster.Hold;
 import io.baton.jepsen.cluster.Site;
+import io.baton.jepsen.cluster.SlowAgentMain;
+import io.baton.proto.v1.CoordinatorLoss;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -73,7 +75,8 @@ public final class Member {
             home.team().hasPositions(),
             true);
     return AgentProcess.start(
-        new AgentProcess.Plan(arguments, home.site(), home.directory(), home.trueNanos()));
+        new AgentProcess.Plan(arguments, home.site(), home.directory(), home.trueNanos()),
+        SlowAgentMain.class);
   }
 
   /** The member's id, which is its host's name, too, but for a twin. */
@@ -154,6 +157,24 @@ public final class Member {
   /** Gives up what it holds. */
   public void resign() {
     tell("resign");
+  }
+
+  /** Reports that the service has failed. */
+  public void fail() {
+    tell("fail");
+  }
+
+  /** Makes the next onPassive take the given time. */
+  public void stopSlowly(long millis) {
+    boolean fenced =
+        team().spec().getFailover().getOnCoordinatorLoss()
+            == CoordinatorLoss.COORDINATOR_LOSS_HOLD_IF_FENCED;
+    tell("slow-stop " + millis + (fenced ? " fenced" : " exclusive"));
+  }
+
+  /** Starts a {@code runIfActive} task that takes the given time. Not for sharded groups. */
+  public void startTask(long millis) {
+    tell("slow-task " + millis);
   }
 
   /** Its health check fails, until it is {@link #well}. */

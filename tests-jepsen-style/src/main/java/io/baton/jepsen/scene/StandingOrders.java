@@ -6,8 +6,10 @@ import io.baton.proto.v1.FailoverRequest;
 import io.baton.proto.v1.GetStatusResponse;
 import io.baton.proto.v1.Group;
 import io.baton.proto.v1.HeldBack;
+import io.baton.proto.v1.Lease;
 import io.baton.proto.v1.MemberName;
 import io.baton.proto.v1.PauseRequest;
+import io.baton.proto.v1.RevokeRequest;
 import java.util.Optional;
 import java.util.Set;
 
@@ -76,6 +78,12 @@ final class StandingOrders {
               .setMember(MemberName.newBuilder().setGroup(name).setMember(member)));
       return Optional.of(name + "/" + member + " is drained");
     }
+    for (Lease lease : group.getLeasesList()) {
+      if (lease.getHandoverAbortedAtRevision() != 0 && lease.getRevokedAtRevision() == 0) {
+        revoke(name, lease);
+        return Optional.of(name + "/" + lease.getSlot() + " is pinned by an aborted handover");
+      }
+    }
     return decided(group);
   }
 
@@ -109,6 +117,13 @@ final class StandingOrders {
     } catch (Admin.FailedException refused) {
       return waits + ", who is told: " + refused.getMessage();
     }
+  }
+
+  /** Failback and rebalancing leave the lease of an aborted handover alone, so it is ended here. */
+  private void revoke(String group, Lease lease) {
+    RevokeRequest.Builder request =
+        RevokeRequest.newBuilder().setGroup(group).setSlot(lease.getSlot());
+    var unused = admin.command((stub, id) -> stub.revoke(request.setId(id).build()));
   }
 
   private void resume(String group) {

@@ -7,6 +7,7 @@ import io.baton.proto.v1.FailoverPolicy;
 import io.baton.proto.v1.GroupSpec;
 import io.baton.proto.v1.MemberPreference;
 import io.baton.proto.v1.Mode;
+import io.baton.proto.v1.OnDemoteDeadline;
 import io.baton.proto.v1.Preference;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -25,6 +26,8 @@ import java.util.stream.Collectors;
 public final class Teams {
   private static final long SHORT_TTL_MILLIS = 3_000;
   private static final long LONG_TTL_MILLIS = 5_000;
+  private static final long SHORT_DEMOTE_MILLIS = 5_000;
+  private static final long LONG_DEMOTE_MILLIS = 12_000;
   private static final int SHARED_SLOTS = 12;
   private static final int FEWEST_OF_N = 3;
   private static final int LARGEST_SMALL_BUDGET = 2;
@@ -106,7 +109,11 @@ public final class Teams {
             .setMode(mode)
             .setTtlMillis(shortTtl ? SHORT_TTL_MILLIS : LONG_TTL_MILLIS)
             .setPromoteMillis(10_000)
-            .setDemoteMillis(5_000)
+            .setDemoteMillis(random.nextBoolean() ? SHORT_DEMOTE_MILLIS : LONG_DEMOTE_MILLIS)
+            .setOnDemoteDeadline(
+                random.nextBoolean()
+                    ? OnDemoteDeadline.ON_DEMOTE_DEADLINE_FORCE
+                    : OnDemoteDeadline.ON_DEMOTE_DEADLINE_ABORT)
             .setSlots(
                 switch (mode) {
                   case MODE_N_ACTIVE -> count - 1;
@@ -207,6 +214,10 @@ public final class Teams {
     }
     words.append(", TTL ").append(spec.getTtlMillis()).append(" ms");
     words.append(", cool-down ").append(failover.getCoolDownMillis()).append(" ms");
+    words.append(", demote deadline ").append(spec.getDemoteMillis()).append(" ms");
+    if (spec.getOnDemoteDeadline() == OnDemoteDeadline.ON_DEMOTE_DEADLINE_ABORT) {
+      words.append(" then abort");
+    }
     switch (failover.getKind()) {
       case FAILOVER_KIND_MANUAL -> words.append(", failover by hand");
       case FAILOVER_KIND_OBSERVE -> words.append(", failover observed");

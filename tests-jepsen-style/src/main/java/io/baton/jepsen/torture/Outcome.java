@@ -1,6 +1,7 @@
 package io.baton.jepsen.torture;
 
 import io.baton.jepsen.checker.Beliefs;
+import io.baton.jepsen.checker.CleanStops;
 import io.baton.jepsen.checker.Deliveries;
 import io.baton.jepsen.checker.Policy;
 import io.baton.jepsen.scene.Scene;
@@ -27,6 +28,7 @@ record Outcome(
     Beliefs beliefs,
     Deliveries deliveries,
     Policy policy,
+    CleanStops stops,
     Loads loads,
     Resources resources,
     int storms,

@@ -1,6 +1,8 @@
 package io.baton.jepsen.torture;
 
 import io.baton.jepsen.checker.Beliefs;
+import io.baton.jepsen.checker.Change;
+import io.baton.jepsen.checker.CleanStops;
 import io.baton.jepsen.checker.Deliveries;
 import io.baton.jepsen.checker.Policy;
 import io.baton.jepsen.checker.RolePromises;
@@ -46,6 +48,7 @@ public final class Torture {
   static final String EPOCHS = "epochs";
   static final String WATCH = "watch";
   static final String POLICY = "policy";
+  static final String STOPS = "stops";
   static final String LOST = "lost acknowledgements";
   static final String PROGRESS = "progress";
   static final String AGENTS = "agents";
@@ -70,6 +73,7 @@ public final class Torture {
   private final Uncaught uncaught;
   private final Deliveries deliveries = new Deliveries();
   private final Policy policy;
+  private final CleanStops stops = new CleanStops();
   private final Findings findings;
   private final FaultLog faults;
   private final AtomicLong newest = new AtomicLong();
@@ -146,6 +150,7 @@ public final class Torture {
           beliefs,
           deliveries,
           policy,
+          stops,
           loads,
           resources,
           storms,
@@ -183,6 +188,7 @@ public final class Torture {
       }
       judge(loads);
       judgePolicy();
+      scene.members().forEach(member -> findings.add(STOPS, stops.brokenIn(member.lives())));
       findings.add(FAULTS, faults.inVain());
       if (whole) {
         findings.add(REPLICAS, scene.compareReplicas(options.bound()));
@@ -272,7 +278,10 @@ public final class Torture {
 
   /** When watchers have been told everything: what is missing then is told no more. */
   private void judgePolicy() {
-    deliveries.after(policy.last()).forEach(policy::happened);
+    for (Change change : deliveries.after(policy.last())) {
+      policy.happened(change);
+      stops.happened(change);
+    }
     findings.addNew(POLICY, "decisions", policy.wrong());
   }
 

@@ -65,6 +65,12 @@ final class Verdicts {
             outcome.policy().judged(),
             1),
         check(
+            watch,
+            Torture.STOPS,
+            "stops that history records as clean",
+            outcome.stops().clean(),
+            0),
+        check(
             watch && linear,
             Torture.LOST,
             "acknowledged changes looked up in history",
@@ -160,6 +166,7 @@ final class Verdicts {
         new Fact("faults", outcome.faults().count() + " in " + outcome.storms() + " storms"),
         new Fact("faults by kind", counts(outcome.faults().counts())),
         new Fact("grants by cause", counts(outcome.policy().causes())),
+        new Fact("planned handovers", counts(outcome.stops().counts())),
         new Fact("failovers left to operators", operators()),
         new Fact("leader changes", Integer.toString(Math.max(0, outcome.reigns().size() - 1))),
         new Fact(

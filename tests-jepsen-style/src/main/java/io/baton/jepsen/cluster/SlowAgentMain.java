@@ -1,0 +1,94 @@
+package io.baton.jepsen.cluster;
+
+import io.baton.agent.Agent;
+import io.baton.agent.Lease;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * {@link AgentMain} with slow stops. The slow work keeps writing to the register, so the exclusion
+ * checker sees a successor that starts before it has finished. The additional commands are:
+ *
+ * <ul>
+ *   <li>{@code slow-task MILLIS}: starts a {@code runIfActive} task that ignores release requests;
+ *   <li>{@code slow-stop MILLIS exclusive|fenced}: prolongs the next onPassive. Use {@code fenced}
+ *       under {@code hold-if-fenced}, where the time left to stop does not rule out a successor;
+ *   <li>{@code fail}: calls {@code Agent.fail}.
+ * </ul>
+ */
+public final class SlowAgentMain implements Extension {
+  private static final long WRITE_EVERY_MILLIS = 50;
+
+  private record Plan(long millis, boolean exclusive) {}
+
+  private final String group;
+  private final RegisterClient register;
+  private final AtomicReference<@Nullable Plan> nextStop = new AtomicReference<>();
+
+  private SlowAgentMain(AgentArguments arguments, RegisterClient register) {
+    this.group = arguments.group();
+    this.register = register;
+  }
+
+  /** Runs until it is told to close. */
+  public static void main(String[] args) throws IOException {
+    AgentMain.run(args, SlowAgentMain::new);
+  }
+
+  @Override
+  public boolean run(Agent agent, String[] words) {
+    switch (words[0]) {
+      case "fail" -> agent.fail(group, "ordered by the test");
+      case "slow-stop" ->
+          nextStop.set(new Plan(Long.parseLong(words[1]), words[2].equals("exclusive")));
+      case "slow-task" ->
+          AgentMain.daemon("slow-task", () -> runTask(agent, Long.parseLong(words[1])));
+      default -> {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  @Override
+  public void stop(List<Lease> leases) throws InterruptedException {
+    Plan plan = nextStop.getAndSet(null);
+    if (plan != null) {
+      work(
+          plan.millis,
+          () -> leases.forEach(lease -> write(lease, Lease::remainingToStop, plan.exclusive)));
+    }
+  }
+
+  private void runTask(Agent agent, long millis) {
+    try {
+      agent.runIfActive(lease -> work(millis, () -> write(lease, Lease::remaining, true)));
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  private static void work(long millis, Runnable step) throws InterruptedException {
+    long end = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(millis);
+    while (System.nanoTime() - end < 0) {
+      step.run();
+      TimeUnit.MILLISECONDS.sleep(WRITE_EVERY_MILLIS);
+    }
+  }
+
+  private void write(Lease lease, Function<Lease, Duration> timeLeft, boolean exclusive) {
+    long nanos = System.nanoTime();
+    if (!timeLeft.apply(lease).isZero()) {
+      try {
+        register.write(lease, exclusive ? nanos : 0);
+      } catch (IOException e) {
+        System.err.println("problem: the register: " + e.getMessage());
+      }
+    }
+  }
+}
