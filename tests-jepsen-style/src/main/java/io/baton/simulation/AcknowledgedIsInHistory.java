@@ -74,6 +74,10 @@ final class AcknowledgedIsInHistory extends Invariant {
       return Set.of(HistoryEvent.Type.GROUP_RESUMED, HistoryEvent.Type.CLUSTER_RESUMED);
     } else if (command instanceof OperatorCommand.Acknowledge) {
       return Set.of(HistoryEvent.Type.GROUP_ACKNOWLEDGED);
+    } else if (command instanceof OperatorCommand.ForceHandover) {
+      return Set.of(HistoryEvent.Type.LEASE_REVOKED);
+    } else if (command instanceof OperatorCommand.AbortHandover) {
+      return Set.of(HistoryEvent.Type.LEASE_RELEASE_ABORTED, HistoryEvent.Type.SWITCHOVER_DROPPED);
     }
     return Set.of();
   }
@@ -143,6 +147,7 @@ final class AcknowledgedIsInHistory extends Invariant {
     return event != null
             && isBy(request, event)
             && (event.type() == HistoryEvent.Type.LEASE_REVOKED
+                || event.type() == HistoryEvent.Type.LEASE_RELEASE_REQUESTED
                 || event.type() == HistoryEvent.Type.SWITCHOVER_PLANNED)
             && event.group().equals(group)
             && event.member().equals(begun.from())

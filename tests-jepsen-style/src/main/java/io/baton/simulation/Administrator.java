@@ -3,6 +3,7 @@ package io.baton.simulation;
 import io.baton.coordinator.state.Agreement;
 import io.baton.coordinator.state.ClusterState;
 import io.baton.coordinator.state.Explanation;
+import io.baton.coordinator.state.FeatureLevel;
 import io.baton.coordinator.state.Group;
 import io.baton.coordinator.state.HostDrains;
 import io.baton.coordinator.state.OperatorCommand;
@@ -23,10 +24,16 @@ final class Administrator {
 
   private final World world;
   private final RandomGenerator random;
+  private final HandoverOperator handovers;
 
   Administrator(World world) {
     this.world = world;
     this.random = world.random();
+    this.handovers = new HandoverOperator(world);
+  }
+
+  HandoverOperator handovers() {
+    return handovers;
   }
 
   /** Begins to look after the groups. */
@@ -46,6 +53,7 @@ final class Administrator {
 
   private void decide(ClusterState state, Group group) {
     String name = group.info().name();
+    handovers.review(group);
     Agreement agreement = state.agreement(name);
     if (agreement != null && agreement.isOpen(group) && isDead(agreement.holder())) {
       world.covered(Case.HOLDER_VOUCHED_DEAD);
@@ -130,14 +138,21 @@ final class Administrator {
   }
 
   /** Sometimes to one who can't take it yet, and for as long as somebody has patience. */
-  void switchover() {
+  void switchover(boolean force) {
     String group = anyGroup();
     boolean named = random.nextBoolean();
     long patience = named ? random.nextInt(5_000) : 0;
     String to = named ? anyMember() : "";
     world
         .operator()
-        .insist(new OperatorCommand.Switchover(group, anySlot(group), "", to, patience));
+        .insist(
+            new OperatorCommand.Switchover(
+                group,
+                anySlot(group),
+                "",
+                to,
+                patience,
+                force && world.versions().clusterLevel() >= FeatureLevel.THIRD));
   }
 
   /** Nothing is drained or paused any more. */

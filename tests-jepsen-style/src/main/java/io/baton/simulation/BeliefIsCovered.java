@@ -119,6 +119,12 @@ final class BeliefIsCovered extends Invariant {
     return cover != null && cover.revokedAt == Long.MAX_VALUE;
   }
 
+  /** Whether the lease, or the promises of the holder's peers, last until the given true time. */
+  boolean covers(long epoch, long until) {
+    Cover cover = covers.get(epoch);
+    return (cover != null && until <= coveredUntil(cover)) || peers.carry(epoch, until);
+  }
+
   /** Looks at one agent, which has just done something. */
   void look(SimAgent agent, World world) {
     for (Tenure tenure : agent.beliefs()) {

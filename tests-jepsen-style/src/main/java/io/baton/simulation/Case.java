@@ -40,6 +40,33 @@ enum Case {
   SUSPENDED_JOINING(
       OnlyLaterKeepalivesConfirm.class, "join from before a suspension answered after it"),
 
+  RELEASE_REQUESTED(HandoversWaitForTheHolder.class, "planned move began with a release request"),
+  WAITED_MANY_TTLS(
+      HandoversWaitForTheHolder.class, "requested stop finished after more than 3 TTLs"),
+  FORCED_AT_DEADLINE(HandoversWaitForTheHolder.class, "request forced at demote-deadline"),
+  ABORTED_AT_DEADLINE(HandoversWaitForTheHolder.class, "request aborted at demote-deadline"),
+  FORCED_BY_OPERATOR(HandoversWaitForTheHolder.class, "request forced by an operator"),
+  SWITCHED_WITHOUT_WAITING(HandoversWaitForTheHolder.class, "forced switchover revoked at once"),
+  ENABLED_BY_RAISE(
+      HandoversWaitForTheHolder.class, "requests enabled for a member that joined before level 3"),
+  TASK_IN_FLIGHT(StoppingWorkIsLeftAlone.class, "release waited for a task in flight"),
+  RESIGNED_SLOWLY(StoppingWorkIsLeftAlone.class, "resignation finished after more than 3 TTLs"),
+  CLOSED_SLOWLY(StoppingWorkIsLeftAlone.class, "close finished after more than 3 TTLs"),
+  RELEASE_INTERRUPTED(StoppingWorkIsLeftAlone.class, "work of a release interrupted"),
+  EXPIRED_DURING_REQUEST(StoppingWorkIsCovered.class, "holder expired during a release"),
+  RESUMED_AFTER_ABORT(AbortRestoresTheHolder.class, "holder resumed under the same epoch"),
+  ABORTED_BY_OPERATOR(AbortRestoresTheHolder.class, "request aborted by an operator"),
+  REQUEST_OBSOLETE(AbortRestoresTheHolder.class, "request withdrawn because its reason was gone"),
+  REGAINED_AFTER_ABORT(
+      StoppedEpochIsNeverRevived.class, "holder that was in onPassive at an abort got a new epoch"),
+  REVOKED_AFTER_ABORT(ReleasesEndInTime.class, "holder revoked one demote-deadline after an abort"),
+  FIRST_AGENT_REVOKED(OldAgentsAreRevoked.class, "planned move of a 0.1.0 agent at level 3"),
+  SECOND_AGENT_REVOKED(OldAgentsAreRevoked.class, "planned move of a 0.2.0 agent at level 3"),
+  REVOKED_AT_FIRST_LEVEL(OldAgentsAreRevoked.class, "planned move of a current agent at level 1"),
+  REVOKED_AT_SECOND_LEVEL(OldAgentsAreRevoked.class, "planned move of a current agent at level 2"),
+  CLOSE_GAVE_UP(CloseReportsNoFalseStop.class, "close timed out while a lease was in use"),
+  CLEAN_STOP(ForcedStopIsNeverClean.class, "stop recorded as clean"),
+  FORCED_STOP(ForcedStopIsNeverClean.class, "stop that was cut short recorded as forced"),
   GRANTED(EpochNeverDecreases.class, "lease granted"),
   GRANTED_AFTER_RECREATION(EpochNeverDecreases.class, "lease granted in a group made again"),
   GRANTED_BY_NEW_LEADER(EpochNeverDecreases.class, "first grant in a new term"),
@@ -59,6 +86,7 @@ enum Case {
   PROMOTION_TIMED_OUT(CallbacksArePaired.class, "onActive took too long"),
   ENDED_WHILE_STARTING(CallbacksArePaired.class, "ended while onActive ran"),
   RESIGNED(CallbacksArePaired.class, "holder gave its lease back"),
+  SERVICE_FAILED(CallbacksArePaired.class, "holder reported that its service had failed"),
   EMERGENCY(CallbacksArePaired.class, "emergency hook"),
 
   WATCH_RESUMED(RevisionHasNoGaps.class, "watch resumed on a coordinator that came back"),
@@ -78,6 +106,8 @@ enum Case {
   UPGRADED(OldOnesUnderstand.class, "process replaced by one of the new version"),
   WENT_BACK(OldOnesUnderstand.class, "process replaced by one of the old version again"),
   LEVEL_RAISED(OldOnesUnderstand.class, "feature level raised"),
+  RAISED_TWO_LEVELS(OldOnesUnderstand.class, "feature level raised from 1 to 3"),
+  RAISED_DURING_HANDOVER(OldOnesUnderstand.class, "feature level raised to 3 during a handover"),
 
   READ_BY_NEW_LEADER(NothingAcknowledgedIsLost.class, "read answered by a new leader"),
   READ_REFUSED(NothingAcknowledgedIsLost.class, "read refused by one who leads no more"),

@@ -38,11 +38,18 @@ final class CommandsTakeEffectOnce extends Invariant {
     }
     boolean chief =
         switch (event.type()) {
-          case GROUP_CREATED, GROUP_CHANGED, GROUP_DELETED, LEASE_REVOKED -> true;
+          case GROUP_CREATED,
+              GROUP_CHANGED,
+              GROUP_DELETED,
+              LEASE_REVOKED,
+              LEASE_RELEASE_REQUESTED ->
+              true;
           default -> false;
         };
     done.add(event.actor().name());
-    boolean ofSlot = event.type() == HistoryEvent.Type.LEASE_REVOKED;
+    boolean ofSlot =
+        event.type() == HistoryEvent.Type.LEASE_REVOKED
+            || event.type() == HistoryEvent.Type.LEASE_RELEASE_REQUESTED;
     String where = ofSlot ? " " + new SimSlot(event.group(), event.slot()) : "";
     String effect = event.actor().name() + " " + event.type() + where;
     Long before = chief ? changed.put(effect, event.revision()) : null;

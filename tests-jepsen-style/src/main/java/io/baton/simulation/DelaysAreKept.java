@@ -69,7 +69,11 @@ final class DelaysAreKept extends Invariant {
       case LEASE_ENDED -> ended(event, slot, now + part(spec.failover().lockDelayMillis()));
       case LEASE_GRANTED -> granted(event, slot, spec, world);
       case LEASE_STARTED -> losses.remove(slot);
-      case LEASE_REVOKED -> moved(event, world);
+      case LEASE_REVOKED, LEASE_RELEASE_REQUESTED -> {
+        if (Moves.begins(event)) {
+          moved(event, world);
+        }
+      }
       case GROUP_REMOVED -> removed(event.group());
       default -> {}
     }

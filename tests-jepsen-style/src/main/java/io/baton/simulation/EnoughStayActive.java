@@ -56,14 +56,19 @@ final class EnoughStayActive extends Invariant {
       case LEASE_STARTED ->
           group.leases.computeIfPresent(
               event.slot(), (slot, held) -> new Held(held.session(), true, held.revoked()));
-      case LEASE_REVOKED -> {
+      case LEASE_REVOKED, LEASE_RELEASE_REQUESTED -> {
         Held lease = group.leases.get(event.slot());
-        if (lease != null && couldStay(event.cause(), isUnwanted(spec, event.member()))) {
+        if (lease != null
+            && Moves.begins(event)
+            && couldStay(event.cause(), isUnwanted(spec, event.member()))) {
           judge(event, group, spec, lease, world);
         }
         group.leases.computeIfPresent(
             event.slot(), (slot, held) -> new Held(held.session(), held.started(), true));
       }
+      case LEASE_RELEASE_ABORTED ->
+          group.leases.computeIfPresent(
+              event.slot(), (slot, held) -> new Held(held.session(), held.started(), false));
       case LEASE_ENDED -> group.leases.remove(event.slot());
       case GROUP_REMOVED -> groups.remove(event.group());
       default -> {}

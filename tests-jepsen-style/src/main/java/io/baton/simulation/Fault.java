@@ -84,7 +84,15 @@ record Fault(Kind kind, String target, long amount) {
     /** Its machine sleeps, and the clock that counts that can't be read any more. */
     LOSE_CLOCK(Victims.AGENT, Unit.MILLIS, 2),
     /** No thread is to be had for its next callbacks. */
-    STARVE(Victims.AGENT, Unit.TIMES, 0);
+    STARVE(Victims.AGENT, Unit.TIMES, 0),
+    /** An operator forces a pending handover, and starts one first if there is none. */
+    FORCE(Victims.NOBODY, Unit.NONE, 0),
+    /** An operator aborts a pending handover, and starts one first if there is none. */
+    ABORT(Victims.NOBODY, Unit.NONE, 0),
+    /** A switchover that does not wait for the holder. */
+    FORCE_SWITCHOVER(Victims.NOBODY, Unit.NONE, 0),
+    /** The service reports that it has failed. */
+    FAIL(Victims.AGENT, Unit.NONE, 0);
 
     private final Victims victims;
     private final Unit unit;

@@ -55,6 +55,11 @@ final class Faults {
     return random.nextInt(9_000) * Scheduler.MILLI;
   }
 
+  /** Whether tasks and graceful stops may take many TTLs. */
+  boolean allowsSlowWork() {
+    return slowCallbacks && !quiet;
+  }
+
   boolean callbackFails() {
     return slowCallbacks && random.nextInt(40) == 0;
   }
@@ -95,6 +100,10 @@ final class Faults {
       case POLICY -> world.operator().changePolicy();
       case LOSE_CLOCK -> agent(fault.target()).loseClock(nanos);
       case STARVE -> agent(fault.target()).threads().refuse(fault.amount());
+      case FORCE -> world.administrator().handovers().intervene(true);
+      case ABORT -> world.administrator().handovers().intervene(false);
+      case FORCE_SWITCHOVER -> world.administrator().switchover(true);
+      case FAIL -> agent(fault.target()).fail();
     }
   }
 
@@ -161,7 +170,7 @@ final class Faults {
 
   private void close(SimAgent agent, long nanos) {
     agent.close();
-    scheduler.after(nanos, agent::restart);
+    scheduler.after(nanos, agent::restartWhenClosed);
   }
 
   private void twin(SimAgent twin, long nanos) {
@@ -268,6 +277,11 @@ final class Faults {
   private SimAgent agent(String name) {
     if (!name.equals("holder")) {
       return world.agent(name);
+    }
+    for (SimAgent each : world.agents()) {
+      if (each.isReleasing() && !world.isTwin(each) && random.nextBoolean()) {
+        return each;
+      }
     }
     SimAgent found = null;
     for (SimAgent each : world.agents()) {

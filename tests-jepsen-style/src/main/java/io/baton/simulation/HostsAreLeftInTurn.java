@@ -43,8 +43,8 @@ final class HostsAreLeftInTurn extends Invariant {
           unhealthy.remove(member(event));
         }
       }
-      case LEASE_REVOKED -> {
-        if (event.cause() == Cause.DRAINED && !host.isEmpty()) {
+      case LEASE_REVOKED, LEASE_RELEASE_REQUESTED -> {
+        if (Moves.begins(event) && event.cause() == Cause.DRAINED && !host.isEmpty()) {
           taken(event, slot, host, world);
         }
       }
@@ -61,6 +61,7 @@ final class HostsAreLeftInTurn extends Invariant {
         }
       }
       case LEASE_STARTED -> onTheWay.remove(slot);
+      case LEASE_RELEASE_ABORTED -> onTheWay.remove(slot);
       case GROUP_REMOVED -> removed(event.group());
       default -> {}
     }

@@ -8,6 +8,19 @@ import java.util.List;
 record Mix(List<Kind> kinds) {
   private static final List<Kind> USUAL = List.of(Kind.CRASH, Kind.PAUSE, Kind.CUT, Kind.UNPLUG);
 
+  private static final List<Kind> PLANNED =
+      List.of(
+          Kind.SWITCHOVER,
+          Kind.SWITCHOVER,
+          Kind.DRAIN,
+          Kind.DRAIN_HOST,
+          Kind.FORCE_SWITCHOVER,
+          Kind.FORCE,
+          Kind.ABORT,
+          Kind.ABORT,
+          Kind.CLOSE,
+          Kind.RESIGN);
+
   /** Everything. */
   static final Mix ALL =
       of(
@@ -35,6 +48,10 @@ record Mix(List<Kind> kinds) {
           List.of(Kind.UNFIT, Kind.CATCH_UP, Kind.DRAIN, Kind.DRAIN_HOST, Kind.HOLD_STILL),
           List.of(Kind.UNFIT, Kind.CATCH_UP, Kind.DRAIN, Kind.FAILOVER, Kind.REVOKE, Kind.POLICY),
           List.of(Kind.POLICY, Kind.RECREATE, Kind.SWITCHOVER, Kind.RESIGN, Kind.UNFIT_ALL));
+
+  /** Everything in {@link #OPERATED}, with planned handovers making up half of the faults. */
+  static final Mix HANDOVERS =
+      of(OPERATED.kinds, PLANNED, PLANNED, PLANNED, PLANNED, List.of(Kind.FAIL, Kind.FAIL));
 
   /** Whether agents and the way to them have troubles of their own. */
   boolean strikesAgents() {

@@ -52,7 +52,7 @@ final class Network {
     if (!to.life().alive()) {
       stream.endForAgent(new StreamEnd.Broken("connection refused"));
     } else {
-      byte[] message = Wire.agentSays(open);
+      byte[] message = Wire.agentSays(stream.level, open);
       stream.up(() -> stream.accept(message));
     }
     return stream;
@@ -133,6 +133,12 @@ final class Network {
     private final SimCoordinator coordinator;
     private final SimProcess coordinatorLife;
     private final long number;
+
+    private final int agentLevel;
+
+    /** The feature level that the older of the two ends knows. */
+    private final int level;
+
     private Api.@Nullable AgentConnection connection;
     private boolean deadUp;
     private boolean deadDown;
@@ -149,6 +155,8 @@ final class Network {
       this.coordinator = coordinator;
       this.coordinatorLife = coordinator.life();
       this.number = number;
+      this.agentLevel = world.versions().known(agent.id());
+      this.level = Math.min(agentLevel, world.versions().known(coordinator.id()));
     }
 
     /**
@@ -203,7 +211,7 @@ final class Network {
     }
 
     void say(Outbound message) {
-      byte[] said = Wire.agentSays(message);
+      byte[] said = Wire.agentSays(level, message);
       up(
           () -> {
             Api.AgentConnection to = connection;
@@ -260,8 +268,9 @@ final class Network {
 
     @Override
     public void send(ToAgent message) {
-      byte[] said = coordinator.wire().coordinatorSays(message);
+      byte[] said = coordinator.wire().coordinatorSays(level, message);
       if (message instanceof ToAgent.Welcome welcome) {
+        world.releases().welcomed(welcome.session(), agentLevel);
         world
             .newestStream()
             .welcomed(coordinator, coordinatorLife, agent, agentLife, welcome.session(), number);

@@ -51,6 +51,7 @@ final class Observer {
   private final DeafLeaderStepsDown deaf = new DeafLeaderStepsDown();
   private final LivingKeepTheirLeases living;
   private final PolicyWatch policy = new PolicyWatch();
+  private final ReleaseWatch releases;
   private final PeersKeepTheirWord peers = new PeersKeepTheirWord();
   private final Map<SimSlot, SimRegister> registers = new HashMap<>();
   private final Map<Long, SimCoordinator> handovers = new HashMap<>();
@@ -62,6 +63,7 @@ final class Observer {
   Observer(World world, boolean agentsWell) {
     this.world = world;
     this.belief = new BeliefIsCovered(peers);
+    this.releases = new ReleaseWatch(world, belief);
     this.living = new LivingKeepTheirLeases(agentsWell);
     this.notes = new TrueNotes(world.scheduler());
     this.health = new Health(world, notes);
@@ -92,9 +94,14 @@ final class Observer {
         deaf);
   }
 
+  ReleaseWatch releases() {
+    return releases;
+  }
+
   /** Looks at what nobody tells of: how long something has not happened. */
   void look() {
     health.look();
+    releases.look(health);
     world.coordinators().forEach(each -> deaf.look(each, world));
     world.groups().forEach(each -> filled.look(each, health, world));
   }
@@ -221,6 +228,7 @@ final class Observer {
     filled.happened(event, world.scheduler().now());
     living.happened(event, world.scheduler().now());
     policy.happened(event, by.state(), world);
+    releases.happened(event, by.state());
     switch (event.type()) {
       case LEASE_GRANTED -> granted(event);
       case LEASE_REVOKED -> revoked(event);
@@ -304,6 +312,7 @@ final class Observer {
   void acted(SimAgent agent) {
     oneHolder.look(agent, world);
     belief.look(agent, world);
+    releases.acted(agent);
     suspensions.look(agent, agent.unconfirmedLimit());
   }
 

@@ -12,9 +12,9 @@ import java.util.Set;
 
 /**
  * What operators ordered and the group's spec says is kept by every grant, as history tells of
- * them: nobody who is drained gets a lease; while a group is paused, flaps or waits for an operator
- * nobody gets a lease that another lost, unless an operator says so; and no process holds two
- * leases of a group but where slots are shared out.
+ * them: nobody who is drained gets a lease, except back after an aborted handover; while a group is
+ * paused, flaps or waits for an operator nobody gets a lease that another lost, unless an operator
+ * says so; and no process holds two leases of a group but where slots are shared out.
  */
 final class PolicyIsKept extends Invariant {
   private final Set<String> drained = new HashSet<>();
@@ -62,7 +62,9 @@ final class PolicyIsKept extends Invariant {
 
   private void granted(HistoryEvent event, SimSlot slot, GroupSpec spec, String host, World world) {
     String to = event.member();
-    if (drained.contains(slot.group() + "/" + to) || drainedHosts.contains(host)) {
+    boolean regained =
+        event.cause() == Cause.HANDOVER_ABORTED && to.equals(event.details().get("previous"));
+    if (!regained && (drained.contains(slot.group() + "/" + to) || drainedHosts.contains(host))) {
       violated(slot + " is granted to " + to + ", which is drained");
     }
     boolean second =

@@ -1,14 +1,18 @@
 package io.baton.simulation;
 
+import io.baton.coordinator.state.FeatureLevel;
+
 /** What one run is played from; its text is the command that plays exactly that again. */
 record Replay(Scenario scenario, long seed, Schedule schedule) {
   @Override
   public String toString() {
     String option = scenario.option().isEmpty() ? "" : " " + scenario.option();
     String rounds = scenario.rounds() == 0 ? "" : " --rounds " + scenario.rounds();
+    String level = scenario.level() == FeatureLevel.LATEST ? "" : " --level " + scenario.level();
     return "scripts/simulate"
         + option
         + rounds
+        + level
         + " --seed "
         + seed
         + " --schedule '"

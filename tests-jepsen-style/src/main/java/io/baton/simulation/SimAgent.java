@@ -20,6 +20,7 @@ import io.baton.agent.internal.protocol.Reading;
 import io.baton.agent.internal.protocol.Site;
 import io.baton.agent.internal.protocol.StreamEnd;
 import io.baton.agent.internal.protocol.Tenure;
+import io.baton.coordinator.state.FeatureLevel;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -33,6 +34,11 @@ import org.jspecify.annotations.Nullable;
  * callbacks. Long, since it stands in for the whole runtime of an agent.
  */
 final class SimAgent implements Machine {
+  /** The longest close timeout of any agent. */
+  static final long LONGEST_CLOSE = 30 * Scheduler.SECOND;
+
+  private static final long SHORTEST_DEFAULT_CLOSE = 15 * Scheduler.SECOND;
+
   private final World world;
   private final Scheduler scheduler;
   private final RandomGenerator random;
@@ -51,6 +57,12 @@ final class SimAgent implements Machine {
   private Network.@Nullable Stream stream;
   private long streamNumber;
   private Slumber slumber;
+  private SimWork work;
+  private SimCallbacks callbacks;
+  private Confirmations confirmations = new Confirmations();
+  private long closeTimeout;
+  private long closingSince = Long.MAX_VALUE;
+  private boolean restartsWhenClosed;
   private boolean closed;
   private boolean together;
 
@@ -82,6 +94,8 @@ final class SimAgent implements Machine {
     this.life = new SimProcess(scheduler);
     this.locks = new SimLocks(world, this, life, clock);
     this.slumber = new Slumber(world);
+    this.work = working();
+    this.callbacks = calling();
     this.core = make();
     this.wake = waking();
   }
@@ -111,7 +125,31 @@ final class SimAgent implements Machine {
     return life;
   }
 
+  private SimWork working() {
+    return new SimWork(world, this, this::taskReturned);
+  }
+
+  private void taskReturned() {
+    callbacks.taskReturned();
+    act(life, () -> core.tick(reading()));
+  }
+
+  private SimCallbacks calling() {
+    SimProcess mine = life;
+    return new SimCallbacks(world, work, action -> act(mine, action), new Returns());
+  }
+
+  private long drawCloseTimeout() {
+    if (!handlesReleaseRequests()) {
+      return LONGEST_CLOSE;
+    }
+    return random.nextBoolean()
+        ? CoreConfig.DEFAULT_CLOSE
+        : random.nextInt(2, 10) * Scheduler.SECOND;
+  }
+
   private AgentCore make() {
+    closeTimeout = drawCloseTimeout();
     incarnation = new UUID(random.nextLong(), random.nextLong()).toString();
     MemberConfig member =
         new MemberConfig(
@@ -134,7 +172,7 @@ final class SimAgent implements Machine {
             List.of(member),
             0,
             false,
-            30 * Scheduler.SECOND,
+            closeTimeout,
             world.versions().comesBack(id)),
         random,
         new SimEffects());
@@ -165,6 +203,46 @@ final class SimAgent implements Machine {
   /** What it says it is active for, if asked now: by its clock, whether it runs or not. */
   List<Tenure> beliefs() {
     return life.alive() ? service.beliefs() : List.of();
+  }
+
+  /** Whether it runs a release that knows feature level 3. */
+  boolean handlesReleaseRequests() {
+    return world.versions().known(id) >= FeatureLevel.THIRD;
+  }
+
+  SimWork work() {
+    return work;
+  }
+
+  /** Whether it is releasing a lease gracefully. */
+  boolean isReleasing() {
+    return life.alive()
+        && work.unfinished().stream().anyMatch(each -> each.tenure.isReleaseRequested());
+  }
+
+  boolean isClosing() {
+    return closingSince != Long.MAX_VALUE;
+  }
+
+  /** Whether four fifths of its close timeout may have passed. */
+  boolean isNearCloseTimeout() {
+    long timeout = closeTimeout == CoreConfig.DEFAULT_CLOSE ? SHORTEST_DEFAULT_CLOSE : closeTimeout;
+    return nanos() - timeout / 5 * 4 >= closingSince;
+  }
+
+  /** The time by its own clock. */
+  long nanos() {
+    return clock.nanos();
+  }
+
+  /** A lower bound for how long its leases are confirmed, by its own clock. */
+  long confirmedUntil() {
+    return confirmations.until();
+  }
+
+  /** The true time until which the work of a tenure may run. */
+  long trueStopOf(Tenure tenure) {
+    return clock.trueTimeOf(nanos() + tenure.remainingToStopAt(nanos()));
   }
 
   SimLocks locks() {
@@ -253,6 +331,13 @@ final class SimAgent implements Machine {
             refused(answer.refused());
           }
         });
+    // Afterwards, because an acknowledgement does not save a lease whose deadline has just passed.
+    by.run(
+        () -> {
+          if (number == streamNumber) {
+            confirmations.received(message);
+          }
+        });
   }
 
   /** A group that is sharded now has no use for its listener: whoever runs it starts it anew. */
@@ -299,7 +384,24 @@ final class SimAgent implements Machine {
   }
 
   void resign() {
-    act(life, () -> core.resign(reading(), seating.group, random.nextBoolean(), "simulated"));
+    act(
+        life,
+        () -> {
+          work.resigned(nanos());
+          core.resign(reading(), seating.group, random.nextBoolean(), "simulated");
+        });
+  }
+
+  /** Calls {@code Agent.fail}, if its release has that method. */
+  void fail() {
+    if (handlesReleaseRequests()) {
+      act(
+          life,
+          () -> {
+            work.failed();
+            core.fail(reading(), seating.group, "simulated");
+          });
+    }
   }
 
   /** The service says whether it can take a lease. */
@@ -321,7 +423,19 @@ final class SimAgent implements Machine {
   }
 
   void close() {
-    act(life, () -> core.close(reading()));
+    act(
+        life,
+        () -> {
+          closingSince = Math.min(closingSince, nanos());
+          work.closing();
+          core.close(reading());
+        });
+  }
+
+  /** Restarts it now, or as soon as a graceful close that is still in progress is over. */
+  void restartWhenClosed() {
+    restartsWhenClosed = isClosing() && handlesReleaseRequests();
+    restart();
   }
 
   // ------------------------------------------------------------------ faults
@@ -359,6 +473,7 @@ final class SimAgent implements Machine {
 
   private void woken(SimProcess mine) {
     if (mine == life && life.alive()) {
+      confirmations.suspended();
       slumber.woken();
       List<Tenure> believed = beliefs();
       if (!believed.isEmpty()) {
@@ -377,6 +492,7 @@ final class SimAgent implements Machine {
         () -> {
           if (mine.running()) {
             clock.slept(nanos);
+            confirmations.suspended();
             slumber.wokenInDoubt(clock.nanos());
             act(mine, () -> core.tick(reading()));
           } else {
@@ -413,6 +529,11 @@ final class SimAgent implements Machine {
     slumber = new Slumber(world);
     stream = null;
     service.forget();
+    work = working();
+    callbacks = calling();
+    confirmations = new Confirmations();
+    closingSince = Long.MAX_VALUE;
+    restartsWhenClosed = false;
     core = make();
     wake = waking();
     start();
@@ -420,10 +541,20 @@ final class SimAgent implements Machine {
 
   // ------------------------------------------------------------------ effects
 
+  private final class Returns implements SimCallbacks.Listener {
+    @Override
+    public void returned(Tenure first, Callback which, @Nullable String error) {
+      core.callbackReturned(reading(), seating.group, first.slot(), first.epoch(), which, error);
+    }
+
+    @Override
+    public void stoppedByForce(Tenure first) {
+      core.stoppedByForce(reading(), seating.group, first.slot(), first.epoch(), "simulated");
+    }
+  }
+
   private final class SimEffects implements Effects {
     private final SimProcess mine = life;
-    private final SimCallbacks callbacks =
-        new SimCallbacks(world, action -> act(mine, action), this::returned);
 
     @Override
     public void openStream(long number, String address, Outbound.Open open) {
@@ -435,6 +566,8 @@ final class SimAgent implements Machine {
 
     @Override
     public void send(long number, Outbound message) {
+      confirmations.sent(message, nanos());
+      world.releases().sent(SimAgent.this, message);
       long nanos = slumber.sent(message);
       if (nanos > 0) {
         scheduler.after(0, () -> sleep(nanos));
@@ -458,6 +591,7 @@ final class SimAgent implements Machine {
     public void runOnActive(List<Tenure> tenures) {
       threads.take();
       tenures.forEach(service::begin);
+      tenures.forEach(work::begin);
       callbacks.begin(tenures, Callback.ON_ACTIVE);
       tenures.forEach(tenure -> service.keepWriting(mine, tenure));
     }
@@ -487,12 +621,25 @@ final class SimAgent implements Machine {
                       }));
     }
 
-    private void returned(Tenure tenure, Callback which, @Nullable String error) {
-      core.callbackReturned(reading(), seating.group, tenure.slot(), tenure.epoch(), which, error);
+    @Override
+    public boolean hasTasksInFlight(Tenure tenure) {
+      return work.hasTask(tenure);
+    }
+
+    @Override
+    public void admissionChanged(Tenure tenure) {
+      world.trace(id, () -> tenure + (tenure.isReleaseRequested() ? " is released" : " resumes"));
+      work.admissionChanged(tenure);
+    }
+
+    @Override
+    public void interruptTasks(Tenure tenure) {
+      work.interruptTask(tenure);
     }
 
     @Override
     public void interrupt(Tenure tenure) {
+      world.trace(id, () -> "interrupts " + tenure);
       callbacks.interrupt(tenure);
     }
 
@@ -543,8 +690,16 @@ final class SimAgent implements Machine {
     }
 
     @Override
+    public void gaveUp(String unfinished) {
+      world.covered(Case.CLOSE_GAVE_UP, !work.unfinished().isEmpty());
+    }
+
+    @Override
     public void closed() {
       closed = true;
+      if (restartsWhenClosed) {
+        scheduler.after(Scheduler.SECOND, () -> mine.run(SimAgent.this::restart));
+      }
     }
   }
 }

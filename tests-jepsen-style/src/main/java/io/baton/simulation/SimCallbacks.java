@@ -8,21 +8,26 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The callbacks of one process, one at a time: they take their time, fail, and most of them mind an
- * interrupt.
+ * interrupt. As in the real runtime, onPassive does not return before the tasks in flight have.
  */
 final class SimCallbacks {
   private final World world;
+  private final SimWork work;
   private final Consumer<Runnable> process;
   private final Listener listener;
   private @Nullable Running running;
+  private @Nullable Runnable afterTasks;
   private long calls;
 
   private record Running(List<Tenure> tenures, Callback which, long number) {}
 
-  /** Is told how one ended. */
+  /** Is told how one ended; a call goes by its first tenure. */
   interface Listener {
-    /** With an error, or without; the call goes by its first tenure. */
+    /** With an error, or without. */
     void returned(Tenure first, Callback which, @Nullable String error);
+
+    /** onPassive threw a {@code ForcedStopException}. */
+    void stoppedByForce(Tenure first);
   }
 
   /**
@@ -30,8 +35,9 @@ final class SimCallbacks {
    *
    * @param process does something as that process, when it runs
    */
-  SimCallbacks(World world, Consumer<Runnable> process, Listener listener) {
+  SimCallbacks(World world, SimWork work, Consumer<Runnable> process, Listener listener) {
     this.world = world;
+    this.work = work;
     this.process = process;
     this.listener = listener;
   }
@@ -39,16 +45,33 @@ final class SimCallbacks {
   void begin(List<Tenure> tenures, Callback which) {
     Running call = new Running(List.copyOf(tenures), which, ++calls);
     running = call;
-    boolean fails = which == Callback.ON_ACTIVE && world.faults().callbackFails();
-    world
-        .scheduler()
-        .after(world.faults().callbackNanos(), () -> end(call, fails ? "simulated" : null));
+    boolean starts = which == Callback.ON_ACTIVE;
+    boolean fails = starts && world.faults().callbackFails();
+    long nanos = starts ? world.faults().callbackNanos() : work.beginStop(tenures);
+    world.scheduler().after(nanos, () -> end(call, fails ? "simulated" : null));
   }
 
+  /** Interrupts the tenure's call, or a graceful stop that the tenure is waiting for. */
   void interrupt(Tenure tenure) {
     Running call = running;
-    if (call != null && call.tenures.contains(tenure) && world.random().nextInt(5) != 0) {
+    if (call == null
+        || !(call.tenures.contains(tenure) || call.tenures.get(0).isReleaseRequested())) {
+      return;
+    }
+    if (call.which == Callback.ON_PASSIVE) {
+      call.tenures.forEach(work::interrupted);
+    }
+    call.tenures.forEach(work::interruptTask);
+    if (world.random().nextInt(5) != 0) {
       world.scheduler().after(Scheduler.MILLI, () -> end(call, "interrupted"));
+    }
+  }
+
+  void taskReturned() {
+    Runnable waiting = afterTasks;
+    afterTasks = null;
+    if (waiting != null) {
+      waiting.run();
     }
   }
 
@@ -60,10 +83,28 @@ final class SimCallbacks {
   private void end(Running call, @Nullable String error) {
     process.accept(
         () -> {
-          if (call.equals(running)) {
+          if (!call.equals(running)) {
+            return;
+          }
+          if (call.which == Callback.ON_ACTIVE) {
             running = null;
             listener.returned(call.tenures.get(0), call.which, error);
+          } else if (call.tenures.stream().anyMatch(work::hasTask)) {
+            afterTasks = () -> end(call, error);
+          } else {
+            running = null;
+            stopped(call.tenures, error);
           }
         });
+  }
+
+  private void stopped(List<Tenure> tenures, @Nullable String error) {
+    boolean forced = error == null && work.stopsByForce();
+    work.endStop(tenures, error == null && !forced);
+    if (forced) {
+      listener.stoppedByForce(tenures.get(0));
+    } else {
+      listener.returned(tenures.get(0), Callback.ON_PASSIVE, error);
+    }
   }
 }

@@ -112,7 +112,10 @@ final class SimOperator {
     if (spec.failover().disconnectGraceMillis() > 0) {
       impatient.add(group);
     }
-    return world.versions().settings(spec).withTimes(ttlMillis, 5_000, 3_000);
+    return world
+        .versions()
+        .settings(spec)
+        .withTimes(ttlMillis, 5_000, world.versions().demoteMillis());
   }
 
   boolean hasGivenUpOneHolder(String group) {
@@ -132,7 +135,7 @@ final class SimOperator {
 
   void switchover() {
     if (shapes == Shapes.ANY) {
-      world.administrator().switchover();
+      world.administrator().switchover(false);
     } else {
       insist(new OperatorCommand.Switchover(anyGroup(), 0, "", "", 0));
     }
@@ -183,6 +186,7 @@ final class SimOperator {
   private void insist(Command command, Consumer<Outcome> then) {
     long number = ++sequence;
     unanswered.add(number);
+    world.releases().ordered(NAME + number, command);
     Request request =
         new Request(
             new RequestId("operator", number, acknowledged.newest(), unanswered.first()),

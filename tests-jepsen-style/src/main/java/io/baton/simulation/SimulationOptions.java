@@ -25,7 +25,15 @@ record SimulationOptions(
     int threads) {
   private static final int MANY = 1_000;
   private static final List<String> WITH_VALUE =
-      List.of("--minutes", "--seconds", "--hours", "--seed", "--schedule", "--threads", "--rounds");
+      List.of(
+          "--minutes",
+          "--seconds",
+          "--hours",
+          "--seed",
+          "--schedule",
+          "--threads",
+          "--rounds",
+          "--level");
 
   /** Whether one seed is played, and not one after another. */
   boolean one() {
@@ -53,7 +61,9 @@ record SimulationOptions(
     }
     Integer rounds = value(given, "--rounds", SimulationOptions::several);
     Scenario chosen = scenario == null ? Scenario.STANDARD : scenario;
-    return of(rounds == null ? chosen : chosen.withRounds(rounds), given);
+    Scenario limited = value(given, "--level", text -> chosen.withLevel(Integer.parseInt(text)));
+    Scenario played = limited == null ? chosen : limited;
+    return of(rounds == null ? played : played.withRounds(rounds), given);
   }
 
   private static void put(Map<String, String> given, String option, String value) {

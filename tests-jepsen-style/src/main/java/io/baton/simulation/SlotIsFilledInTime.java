@@ -24,6 +24,8 @@ import java.util.Set;
  *       not before the grace of a new leader is over; no second TTL (rule 9).
  *   <li>Its holder is heard, and is not active: it has the time for a promotion, then it must have
  *       said that it lapsed (rules 14 and 17).
+ *   <li>It is being released: the bound for a silent holder applies unchanged, so a death during a
+ *       request costs no second TTL. {@link ReleasesEndInTime} bounds a holder that is heard.
  *   <li>It is revoked: TTL plus the drift bound since the revocation, whatever callbacks do (rule
  *       16).
  * </ul>
@@ -41,6 +43,7 @@ final class SlotIsFilledInTime extends Invariant {
   private final TrueNotes notes;
   private final Map<Long, Long> grantedAt = new HashMap<>();
   private final Map<Long, Long> revokedAt = new HashMap<>();
+  private final Map<Long, Long> abortedAt = new HashMap<>();
   private final Map<SimSlot, Long> filledAt = new HashMap<>();
   private final Map<String, Long> servedAt = new HashMap<>();
   private final Map<String, Long> heldBackAt = new HashMap<>();
@@ -54,9 +57,11 @@ final class SlotIsFilledInTime extends Invariant {
     switch (event.type()) {
       case LEASE_GRANTED -> grantedAt.put(event.epoch(), now);
       case LEASE_REVOKED -> revokedAt.put(event.epoch(), now);
+      case LEASE_RELEASE_ABORTED -> abortedAt.put(event.epoch(), now);
       case LEASE_ENDED -> {
         grantedAt.remove(event.epoch());
         revokedAt.remove(event.epoch());
+        abortedAt.remove(event.epoch());
       }
       default -> {}
     }
@@ -148,8 +153,9 @@ final class SlotIsFilledInTime extends Invariant {
       long revoked = revokedAt.getOrDefault(lease.epoch(), 0L);
       long forced = Math.max(revoked, Math.max(from, health.readyAt())) + expiry(spec);
       due = Math.min(due, forced);
-    } else {
-      long heard = Math.max(begun, Math.max(granted, health.servedSince(lease.session())));
+    } else if (lease.release() == null) {
+      long ordered = abortedAt.getOrDefault(lease.epoch(), granted);
+      long heard = Math.max(begun, Math.max(ordered, health.servedSince(lease.session())));
       if (heard != Long.MAX_VALUE) {
         long turns = turns(group, lease) * spec.promoteMillis() * Scheduler.MILLI;
         due = Math.min(due, heard + turns + promises(spec));

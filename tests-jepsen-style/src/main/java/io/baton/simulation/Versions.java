@@ -7,35 +7,40 @@ import io.baton.coordinator.state.ClusterCommand;
 import io.baton.coordinator.state.Command;
 import io.baton.coordinator.state.FeatureLevel;
 import io.baton.coordinator.state.GroupSpec;
+import io.baton.coordinator.state.OperatorCommand;
 import io.baton.coordinator.state.Outcome;
 import io.baton.coordinator.state.Request;
 import io.baton.coordinator.state.Round;
 import io.baton.coordinator.state.Setting;
 import java.util.EnumMap;
-import java.util.HashSet;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.SplittableRandom;
 
 /**
- * Which version each process is of, and who changes that: coordinators and agents are replaced one
- * by one, some go back, and the cluster's feature level is raised once every coordinator knows the
- * next. An old process is a new one that is never told of what is new, which is what {@link
- * OldOnesUnderstand} looks at.
+ * Tracks which release each process runs, and performs rolling upgrades: coordinators and agents
+ * are replaced one by one, some are rolled back, and the feature level is raised once every
+ * coordinator knows the next one. Agents of all releases are mixed at every level.
  *
- * <p>Drawn apart from all else, so that a seed plays the same faults with any of its plans.
+ * <p>An old process is today's code that is never shown anything newer: {@link OlderMessages}
+ * filters its streams, and {@link OldOnesUnderstand} checks its log.
+ *
+ * <p>It has its own random generator, so a seed plays the same faults under any upgrade plan.
  */
 final class Versions {
   private static final long OFTEN = 12 * Scheduler.SECOND;
 
+  static final long LONGEST_DEMOTE_MILLIS = 25_000;
+  private static final long[] DEMOTE_MILLIS = {3_000, 12_000, LONGEST_DEMOTE_MILLIS};
+
   /** How a world begins, and what becomes of it. */
   private enum UpgradePlan {
-    /** Everything is old, and stays so. */
+    /** The cluster stays at the first level. */
     OLD,
-    /** Founded by new ones. */
+    /** The cluster is founded at a later level, and stays there. */
     NEW,
-    /** Founded by old ones, and upgraded. */
+    /** The cluster is founded at an older level, and is upgraded in one or two steps. */
     UPGRADED
   }
 
@@ -43,18 +48,63 @@ final class Versions {
   private final SplittableRandom random;
   private final UpgradePlan plan;
   private final OldOnesUnderstand understood = new OldOnesUnderstand();
-  private final Set<String> upgraded = new HashSet<>();
+  private final Map<String, Integer> known = new HashMap<>();
+
+  /** The level of the oldest release that an agent may run. */
+  private final int oldest;
+
+  /** The level of the newest release that any process may run. */
+  private final int newest;
+
+  private final int founded;
+
+  /** The levels before and after the upgrade that is in progress. */
+  private int from;
+
+  private int to;
   private boolean raising;
   private boolean over;
 
   Versions(World world, Scenario scenario, long seed) {
     this.world = world;
     this.random = new SplittableRandom(seed ^ 0x5deece66dL);
-    boolean mixed = scenario.shapes() == Shapes.ANY;
+    this.oldest = scenario.usesLocks() ? FeatureLevel.SECOND : FeatureLevel.FIRST;
+    this.newest = scenario.level();
+    this.plan = drawPlan(scenario);
+    this.founded =
+        switch (plan) {
+          case OLD -> FeatureLevel.FIRST;
+          case NEW -> scenario.isAboutHandovers() ? newest : mostly(newest, FeatureLevel.SECOND);
+          case UPGRADED ->
+              hasThirdRelease() ? random.nextInt(FeatureLevel.FIRST, newest) : FeatureLevel.FIRST;
+        };
+    this.from = founded;
+    this.to = plan == UpgradePlan.UPGRADED ? mostly(newest, founded + 1) : founded;
+  }
+
+  private UpgradePlan drawPlan(Scenario scenario) {
     UpgradePlan drawn = UpgradePlan.values()[random.nextInt(UpgradePlan.values().length)];
-    UpgradePlan usual = mixed ? drawn : UpgradePlan.OLD;
-    this.plan = scenario.usesLocks() ? UpgradePlan.NEW : usual;
-    this.raising = plan == UpgradePlan.NEW;
+    if (newest == FeatureLevel.FIRST) {
+      return UpgradePlan.OLD;
+    } else if (scenario.usesLocks() || (scenario.isAboutHandovers() && drawn == UpgradePlan.OLD)) {
+      return UpgradePlan.NEW;
+    } else if (scenario.shapes() == Shapes.ANY) {
+      return drawn;
+    }
+    // An upgrade restarts processes, which some of the plain scenarios promise not to do.
+    return drawn == UpgradePlan.OLD || !hasThirdRelease() ? UpgradePlan.OLD : UpgradePlan.NEW;
+  }
+
+  /**
+   * Returns {@code usual} in two of three cases, and otherwise a lower level from {@code least} on.
+   */
+  private int mostly(int usual, int least) {
+    return usual <= least || random.nextInt(3) > 0 ? usual : random.nextInt(least, usual);
+  }
+
+  /** Whether any process may run a release that knows handovers that wait. */
+  private boolean hasThirdRelease() {
+    return newest >= FeatureLevel.THIRD;
   }
 
   Invariant invariant() {
@@ -62,18 +112,26 @@ final class Versions {
   }
 
   /** The highest feature level that a process knows. */
-  private int known(String id) {
-    return plan == UpgradePlan.NEW || upgraded.contains(id)
-        ? FeatureLevel.LATEST
-        : FeatureLevel.FIRST;
+  int known(String id) {
+    return known.computeIfAbsent(
+        id, unused -> id.startsWith("m") && hasThirdRelease() ? mostly(newest, oldest) : founded);
+  }
+
+  /** The highest feature level that any coordinator has applied. */
+  int clusterLevel() {
+    return world.coordinators().stream()
+        .mapToInt(c -> c.state().cluster().featureLevel())
+        .max()
+        .orElseThrow();
   }
 
   /** A new cluster's first commands: it begins at the highest level that its founders know. */
   List<Command> founding(ClusterCommand.Found found) {
-    int level = FeatureLevel.LATEST;
-    return plan == UpgradePlan.NEW
-        ? List.of(found, new ClusterCommand.RaiseLevel(level, FeatureLevel.version(level)))
-        : List.of(found);
+    return founded == FeatureLevel.FIRST ? List.of(found) : List.of(found, raiseTo(founded));
+  }
+
+  private static Command raiseTo(int level) {
+    return new ClusterCommand.RaiseLevel(level, FeatureLevel.version(level));
   }
 
   void applying(SimCoordinator coordinator, Round round) {
@@ -89,27 +147,35 @@ final class Versions {
     return known(agent) > FeatureLevel.FIRST && random.nextInt(3) > 0;
   }
 
-  /** What a group says of its settings; nothing where a coordinator may not know them yet. */
+  /** Draws the settings that the cluster's feature level allows for a group. */
   GroupSpec settings(GroupSpec spec) {
-    boolean raised =
-        world.coordinators().stream()
-            .anyMatch(c -> c.state().cluster().featureLevel() > FeatureLevel.FIRST);
-    if (!raised) {
+    int level = clusterLevel();
+    if (level == FeatureLevel.FIRST) {
       return spec;
     }
     Map<Setting, Long> said = new EnumMap<>(Setting.class);
     for (Setting setting : Setting.values()) {
-      if (setting.isFor(spec.mode()) && (setting == Setting.SPREAD || random.nextBoolean())) {
+      boolean allowed = setting != Setting.ON_DEMOTE_DEADLINE || level >= FeatureLevel.THIRD;
+      if (allowed
+          && setting.isFor(spec.mode())
+          && (setting == Setting.SPREAD || random.nextBoolean())) {
         said.put(setting, drawn(setting));
       }
     }
     return spec.withSettings(said);
   }
 
+  /** Draws a group's {@code demote-deadline}; it can only exceed the TTL usefully at level 3. */
+  long demoteMillis() {
+    return DEMOTE_MILLIS[
+        clusterLevel() < FeatureLevel.THIRD ? 0 : random.nextInt(DEMOTE_MILLIS.length)];
+  }
+
   private long drawn(Setting setting) {
     return switch (setting) {
       case SPREAD -> 2 + random.nextInt(2);
       case HISTORY -> 3_600_000;
+      case ON_DEMOTE_DEADLINE -> random.nextInt(4) == 0 ? 1 : 2;
       default -> random.nextInt(5_000);
     };
   }
@@ -126,7 +192,7 @@ final class Versions {
     world
         .scheduler()
         .after(
-            random.nextLong(OFTEN),
+            random.nextLong(hasThirdRelease() ? OFTEN / 2 : OFTEN),
             () -> {
               if (!over) {
                 change();
@@ -141,31 +207,37 @@ final class Versions {
   }
 
   private void change() {
+    if (to < newest && clusterLevel() == to) {
+      from = to;
+      to = newest;
+      raising = false;
+    }
     SimCoordinator coordinator =
         world.coordinators().get(random.nextInt(world.coordinators().size()));
     SimAgent agent = world.agents().get(random.nextInt(world.agents().size() / 2));
     boolean back = !raising && random.nextInt(4) == 0;
     if (random.nextBoolean()) {
-      replace(agent.id(), agent, back);
-    } else if (upgraded.contains(coordinator.id()) == back) {
-      replace(coordinator.id(), coordinator, back);
-    } else if (world.coordinators().stream().allMatch(c -> upgraded.contains(c.id()))) {
+      replace(agent.id(), agent, back ? from : newest);
+    } else if (isUpgraded(coordinator) == back) {
+      replace(coordinator.id(), coordinator, back ? from : to);
+    } else if (world.coordinators().stream().allMatch(this::isUpgraded)) {
       raise();
     }
   }
 
-  private void replace(String id, Machine machine, boolean back) {
+  private boolean isUpgraded(SimCoordinator coordinator) {
+    return known(coordinator.id()) >= to;
+  }
+
+  private void replace(String id, Machine machine, int level) {
     if (!machine.life().alive()) {
       return;
     }
-    world.trace(id, () -> back ? "goes back to the old version" : "is upgraded");
-    world.covered(back ? Case.WENT_BACK : Case.UPGRADED);
+    world.trace(id, () -> "is replaced by release " + FeatureLevel.version(level));
+    world.covered(Case.WENT_BACK, level < known(id));
+    world.covered(Case.UPGRADED, level > known(id));
     machine.crash();
-    if (back) {
-      upgraded.remove(id);
-    } else {
-      upgraded.add(id);
-    }
+    known.put(id, level);
     world.scheduler().after(random.nextLong(2 * Scheduler.SECOND), machine::restart);
   }
 
@@ -174,21 +246,27 @@ final class Versions {
     SimCoordinator leader = world.raft().leader();
     if (leader == null
         || !leader.life().running()
-        || leader.state().cluster().featureLevel() == FeatureLevel.LATEST) {
+        || leader.state().cluster().featureLevel() >= to) {
       return;
     }
     raising = true;
-    int level = FeatureLevel.LATEST;
-    Command raise = new ClusterCommand.RaiseLevel(level, FeatureLevel.version(level));
-    Request request = new Request(null, new Actor("upgrade", ""), raise);
-    leader.act(() -> leader.api().submit(request, new Raised()));
+    if (hasThirdRelease() && random.nextBoolean()) {
+      // The raise then finds a handover that began under the old rules.
+      String group = world.groups().get(random.nextInt(world.groups().size()));
+      submit(leader, new OperatorCommand.Switchover(group, 0, "", "", 0));
+    }
+    submit(leader, raiseTo(to));
   }
 
-  private final class Raised implements ReplyTo<Outcome> {
+  private void submit(SimCoordinator leader, Command command) {
+    Request request = new Request(null, new Actor("upgrade", ""), command);
+    leader.act(() -> leader.api().submit(request, new Ignored()));
+  }
+
+  /** The history shows what came of the command. */
+  private static final class Ignored implements ReplyTo<Outcome> {
     @Override
-    public void answer(Outcome outcome) {
-      world.covered(Case.LEVEL_RAISED, outcome instanceof Outcome.Applied);
-    }
+    public void answer(Outcome outcome) {}
 
     @Override
     public void refuse(Refusal why) {}

@@ -31,10 +31,6 @@ final class Wire {
     this.codec = new CoordinatorMessageCodec(api);
   }
 
-  /**
-   * Every message of either side passes here on its way out: one of an older version would leave
-   * out the fields that it does not know.
-   */
   private static byte[] written(MessageLite message) {
     return message.toByteArray();
   }
@@ -49,8 +45,9 @@ final class Wire {
 
   // ------------------------------------------------------------------ agent to coordinator
 
-  static byte[] agentSays(Outbound message) {
-    return written(message.accept(ToWire.TO_WIRE));
+  /** Encodes a message with the fields that releases of the given feature level know. */
+  static byte[] agentSays(int level, Outbound message) {
+    return written(OlderMessages.at(level, message.accept(ToWire.TO_WIRE)));
   }
 
   static Open coordinatorHearsOpen(byte[] message) {
@@ -63,8 +60,9 @@ final class Wire {
 
   // ------------------------------------------------------------------ coordinator to agent
 
-  byte[] coordinatorSays(ToAgent message) {
-    return written(codec.encode(message));
+  /** Encodes a message with the fields that releases of the given feature level know. */
+  byte[] coordinatorSays(int level, ToAgent message) {
+    return written(OlderMessages.at(level, codec.encode(message)));
   }
 
   /** Null: nothing that the agent knows. */

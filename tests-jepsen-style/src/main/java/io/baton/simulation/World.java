@@ -76,6 +76,7 @@ final class World {
     }
     populate();
     invariants.addAll(observer.invariants());
+    invariants.addAll(observer.releases().invariants());
     invariants.addAll(operator.invariants());
     invariants.addAll(
         List.of(versions.invariant(), replicas, newestStream, revisions, watches, locks));
@@ -202,6 +203,10 @@ final class World {
     return observer;
   }
 
+  ReleaseWatch releases() {
+    return observer.releases();
+  }
+
   NewestStreamCounts newestStream() {
     return newestStream;
   }
@@ -217,6 +222,11 @@ final class World {
   /** Whether promise 1 holds for a group: a grace for broken connections gives it up. */
   boolean promisesOneHolder(String group) {
     return withinDrift() && !operator.hasGivenUpOneHolder(group);
+  }
+
+  /** Whether the faults are over. */
+  boolean isCalm() {
+    return calm;
   }
 
   /** Whether services ask for more locks. */
@@ -368,6 +378,13 @@ final class World {
       if (!isTwin(agent) && !agent.joined()) {
         throw stuck(agent.id() + " is outside");
       }
+      Group group = leader.state().group(agent.group());
+      Member member = group == null || isTwin(agent) ? null : group.member(agent.member());
+      boolean enabled = agent.handlesReleaseRequests() && leader.state().cluster().hasReleases();
+      if (member != null && member.handlesReleaseRequests() != enabled) {
+        throw stuck(
+            "the leader is wrong about whether " + agent.id() + " handles release requests");
+      }
     }
     for (String name : groups) {
       Group group = leader.state().group(name);
@@ -407,6 +424,9 @@ final class World {
     SimSlot name = new SimSlot(slot.group(), slot.index());
     if (lease == null && Owed.slot(state, group, slot)) {
       throw stuck(name + " has no active");
+    }
+    if (lease != null && lease.release() != null) {
+      throw stuck(name + " is still being released");
     }
     if (lease != null && agents.stream().noneMatch(a -> a.isActiveUnder(lease.epoch()))) {
       throw stuck(lease.member() + " holds " + name + " and does not believe it");

@@ -30,6 +30,9 @@ final class CoverageTest {
     for (long seed = 1; seed <= 3; seed++) {
       coverage.add(Simulation.play(Scenario.LOCKS, seed, Trace.OFF).coverage());
     }
+    for (long seed = 1; seed <= 20; seed++) {
+      coverage.add(Simulation.play(Scenario.HANDOVERS, seed, Trace.OFF).coverage());
+    }
     coverage.add(EVERY_MODE.get());
     Set<Case> never = EnumSet.allOf(Case.class);
     never.removeIf(each -> coverage.count(each) > 0);
@@ -54,20 +57,22 @@ final class CoverageTest {
 
   private static Coverage everyMode() {
     Coverage coverage = new Coverage();
-    for (long seed : everyModeSeeds()) {
+    for (long seed = 1; seed <= 16; seed++) {
       coverage.add(Simulation.play(Scenario.EVERY_MODE, seed, Trace.OFF).coverage());
+    }
+    for (long seed : rareSeeds()) {
+      coverage.add(Simulation.play(Scenario.EVERY_MODE.withLevel(2), seed, Trace.OFF).coverage());
     }
     return coverage;
   }
 
   /**
-   * The last four for what is rare: two that are active at a time, where promise 1 is given up, one
-   * that waits for its turn to leave a drained host, one whose host has fewer actives, and a member
-   * that has failed more often.
+   * Seeds of feature level 2 for what is rare: two that are active at a time, where promise 1 is
+   * given up, one that waits for its turn to leave a drained host, one whose host has fewer
+   * actives, and a member that has failed more often.
    */
-  private static long[] everyModeSeeds() {
-    return LongStream.concat(LongStream.rangeClosed(1, 12), LongStream.of(110, 145, 148, 155))
-        .toArray();
+  private static long[] rareSeeds() {
+    return new long[] {110, 145, 148, 155};
   }
 
   private static long[] stormySeeds() {

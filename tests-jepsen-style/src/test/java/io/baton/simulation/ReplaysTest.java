@@ -31,7 +31,8 @@ final class ReplaysTest {
     Schedule schedule = Schedule.parse(read("replays/" + name + ".txt"));
 
     Simulation.Played played =
-        Simulation.play(Scenario.EVERY_MODE.withRounds(rounds), seed, schedule, Trace.OFF);
+        Simulation.play(
+            Scenario.EVERY_MODE.withRounds(rounds).withLevel(2), seed, schedule, Trace.OFF);
 
     assertThat(played.coverage().faults()).isEqualTo(schedule.faults().size());
   }

@@ -19,6 +19,11 @@ import org.junit.jupiter.api.Test;
  * again, with as few faults as it takes.
  */
 final class SimulationTest {
+  /** For seeds that were found before feature level 3: they then draw the same releases. */
+  private static final Scenario STANDARD_AT_LEVEL_2 = Scenario.STANDARD.withLevel(2);
+
+  private static final Scenario EVERY_MODE_AT_LEVEL_2 = Scenario.EVERY_MODE.withLevel(2);
+
   @Property(
       seed = "1",
       tries = 25,
@@ -97,7 +102,7 @@ final class SimulationTest {
     Schedule schedule = Schedule.parse("20s stall leader for 0.35s; 20.1s cut *>leader for 3s");
     Coverage coverage = new Coverage();
     for (long seed : new long[] {80, 97, 123, 125, 132}) {
-      coverage.add(Simulation.play(Scenario.STANDARD, seed, schedule, Trace.OFF).coverage());
+      coverage.add(Simulation.play(STANDARD_AT_LEVEL_2, seed, schedule, Trace.OFF).coverage());
     }
 
     assertThat(coverage.count(Case.DEAF_LEADER)).isPositive();
@@ -140,7 +145,7 @@ final class SimulationTest {
                 + "64.819s ttl to 4s");
 
     Simulation.Played played =
-        Simulation.play(Scenario.STANDARD, 1_795_320_750_274_597L, schedule, Trace.OFF);
+        Simulation.play(STANDARD_AT_LEVEL_2, 1_795_320_750_274_597L, schedule, Trace.OFF);
 
     assertThat(played.coverage().faults()).isEqualTo(9);
   }
@@ -212,7 +217,8 @@ final class SimulationTest {
   /** A TTL is raised between a leader's verdict and the round that carries it. */
   @Test
   void anExpiryIsNotJudgedByALaterSpec() {
-    assertThat(Simulation.play(Scenario.EVERY_MODE, 1_798_226_347L, Trace.OFF).coverage().faults())
+    assertThat(
+            Simulation.play(EVERY_MODE_AT_LEVEL_2, 1_798_226_347L, Trace.OFF).coverage().faults())
         .isPositive();
   }
 
@@ -222,7 +228,7 @@ final class SimulationTest {
   @Test
   void aMemberMayFailAgain() {
     for (long seed : new long[] {167, 70105}) {
-      assertThat(Simulation.play(Scenario.EVERY_MODE, seed, Trace.OFF).coverage().faults())
+      assertThat(Simulation.play(EVERY_MODE_AT_LEVEL_2, seed, Trace.OFF).coverage().faults())
           .isPositive();
     }
   }

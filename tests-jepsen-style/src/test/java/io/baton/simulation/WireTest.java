@@ -15,6 +15,7 @@ import io.baton.coordinator.service.Refusal;
 import io.baton.coordinator.service.ToAgent;
 import io.baton.coordinator.state.Cause;
 import io.baton.coordinator.state.FailoverPolicy;
+import io.baton.coordinator.state.FeatureLevel;
 import io.baton.coordinator.state.GroupCheck;
 import io.baton.coordinator.state.Outcome;
 import io.baton.coordinator.state.Peer;
@@ -22,6 +23,8 @@ import io.baton.coordinator.state.PeerList;
 import io.baton.coordinator.state.Progress;
 import io.baton.coordinator.state.Readiness;
 import io.baton.coordinator.state.Site;
+import io.baton.proto.v1.AgentMessage;
+import io.baton.proto.v1.CoordinatorMessage;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -37,11 +40,32 @@ final class WireTest {
 
   private final Wire wire = new World(Scenario.STANDARD, 1, Trace.OFF).coordinators().get(0).wire();
 
+  @Test
+  void anOlderReleaseNeitherSendsNorSeesReleaseRequests() {
+    io.baton.proto.v1.Report.Builder report = io.baton.proto.v1.Report.newBuilder().setGroup("g");
+    AgentMessage oldReport = AgentMessage.newBuilder().setReport(report).build();
+    report.setHandlesReleaseRequests(true).addReleasingBuilder();
+    report.addDemotingBuilder();
+    report.addForcedBuilder();
+    AgentMessage newReport = AgentMessage.newBuilder().setReport(report).build();
+    CoordinatorMessage.Builder set = CoordinatorMessage.newBuilder();
+    var assignment = set.getCompleteSetBuilder().addAssignmentsBuilder();
+    var order = assignment.addLeasesBuilder().setEpoch(7);
+    CoordinatorMessage oldSet = set.build();
+    assignment.setAcceptsReleasing(true);
+    order.setReleaseRequestedAtRevision(9).setReleaseCauseValue(1);
+
+    assertThat(OlderMessages.at(FeatureLevel.SECOND, newReport)).isEqualTo(oldReport);
+    assertThat(OlderMessages.at(FeatureLevel.SECOND, set.build())).isEqualTo(oldSet);
+    assertThat(OlderMessages.at(FeatureLevel.THIRD, newReport)).isEqualTo(newReport);
+    assertThat(OlderMessages.at(FeatureLevel.THIRD, set.build())).isNotEqualTo(oldSet);
+  }
+
   // ------------------------------------------------------------------ agent to coordinator
 
   @Test
   void theFirstWordArrives() {
-    byte[] said = Wire.agentSays(new Outbound.Open("a", 2, 3, "c", 4));
+    byte[] said = Wire.agentSays(FeatureLevel.LATEST, new Outbound.Open("a", 2, 3, "c", 4));
 
     assertThat(Wire.coordinatorHearsOpen(said)).isEqualTo(new Open("a", 2, 3, "c"));
   }
@@ -122,7 +146,7 @@ final class WireTest {
   }
 
   private static void assertHeard(Outbound said, FromAgent heard) {
-    assertThat(Wire.coordinatorHears(Wire.agentSays(said))).isEqualTo(heard);
+    assertThat(Wire.coordinatorHears(Wire.agentSays(FeatureLevel.LATEST, said))).isEqualTo(heard);
   }
 
   // ------------------------------------------------------------------ coordinator to agent
@@ -184,7 +208,7 @@ final class WireTest {
             null,
             List.of(new GroupCheck("c", kind, target, free, 2, 3, 4, 5)));
 
-    assertThat(Wire.agentHears(wire.coordinatorSays(said)))
+    assertThat(Wire.agentHears(wire.coordinatorSays(FeatureLevel.LATEST, said)))
         .isInstanceOfSatisfying(
             Inbound.Assignment.class,
             heard ->
@@ -227,7 +251,7 @@ final class WireTest {
   }
 
   private void assertHeard(ToAgent said, Inbound heard) {
-    assertThat(Wire.agentHears(wire.coordinatorSays(said))).isEqualTo(heard);
+    assertThat(Wire.agentHears(wire.coordinatorSays(FeatureLevel.LATEST, said))).isEqualTo(heard);
   }
 
   @Test
@@ -235,7 +259,7 @@ final class WireTest {
     LeaderHint hint = new LeaderHint(5, "n2", "n2:7000");
 
     assertThat(Wire.agentHearsHint(wire.coordinatorHints(hint)).address()).isEqualTo("n2:7000");
-    assertThat(Wire.agentHears(wire.coordinatorSays(new ToAgent.Leader(hint))))
+    assertThat(Wire.agentHears(wire.coordinatorSays(FeatureLevel.LATEST, new ToAgent.Leader(hint))))
         .isEqualTo(new Inbound.Leader(Wire.agentHearsHint(wire.coordinatorHints(hint))));
     assertThat(end(new Refusal.NotLeader(hint)))
         .isInstanceOfSatisfying(

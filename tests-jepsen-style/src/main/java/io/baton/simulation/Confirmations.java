@@ -1,0 +1,47 @@
+package io.baton.simulation;
+
+import io.baton.agent.internal.protocol.Inbound;
+import io.baton.agent.internal.protocol.Outbound;
+import java.util.HashMap;
+import java.util.Map;
+
+/**
+ * A lower bound for how long one process's leases are confirmed, computed from the keepalives that
+ * it sent and the acknowledgements that it received. Times are by the agent's clock.
+ */
+final class Confirmations {
+  private static final long LEAST_MARGIN = 250 * Scheduler.MILLI;
+
+  /** The drift bound on both sides, and a little more. */
+  private static final double SURE = 0.97;
+
+  private final Map<Long, Long> sentAt = new HashMap<>();
+  private long until = Long.MIN_VALUE;
+
+  long until() {
+    return until;
+  }
+
+  void sent(Outbound message, long now) {
+    if (message instanceof Outbound.KeepAlive keepAlive) {
+      sentAt.putIfAbsent(keepAlive.number(), now);
+    }
+  }
+
+  /** A message on the current stream. */
+  void received(Inbound message) {
+    if (message instanceof Inbound.Ack ack) {
+      Long sent = sentAt.remove(ack.number());
+      if (sent != null && !ack.covered().isEmpty()) {
+        long ttl = ack.covered().get(0).ttlMillis() * Scheduler.MILLI;
+        until = Math.max(until, sent + (long) (ttl * SURE) - Math.max(LEAST_MARGIN, ttl / 10));
+      }
+    }
+  }
+
+  /** Nothing that was sent before a suspension confirms anything after it (rule 12). */
+  void suspended() {
+    sentAt.clear();
+    until = Long.MIN_VALUE;
+  }
+}

@@ -1,0 +1,50 @@
+package io.baton.simulation;
+
+import io.baton.agent.internal.protocol.Tenure;
+import java.util.HashSet;
+import java.util.Set;
+
+/**
+ * While the coordinators renew a lease that is being released, and their acknowledgements arrive,
+ * the agent neither freezes the lease nor interrupts its work. The agent may cut its own release
+ * short: a resignation at {@code demote-deadline}, and a close shortly before its timeout.
+ */
+final class StoppingWorkIsLeftAlone extends Invariant {
+  private final Set<Long> frozen = new HashSet<>();
+
+  /** Checks an agent that has just acted. */
+  void look(SimAgent agent, Work work, LeaseStory lease) {
+    Tenure tenure = work.tenure;
+    if (tenure.isReleaseRequested()
+        && !tenure.isRenewed()
+        && frozen.add(work.epoch())
+        && hasTime(agent, work, lease)
+        && agent.nanos() < agent.confirmedUntil()) {
+      violated(agent.id() + " stops renewing " + lease + ", which is still confirmed");
+    }
+  }
+
+  void interrupted(SimAgent agent, Work work, LeaseStory lease, World world) {
+    if (!work.tenure.isReleaseRequested()) {
+      return;
+    }
+    world.covered(Case.RELEASE_INTERRUPTED);
+    if (work.tenure.isRenewed() && hasTime(agent, work, lease) && !blocksFrozenLease(agent)) {
+      violated(agent.id() + " interrupts the work of " + lease + ", which still has time");
+    }
+  }
+
+  /** The promote deadline applies until a lease has started. */
+  private static boolean hasTime(SimAgent agent, Work work, LeaseStory lease) {
+    return lease.stands()
+        && lease.started
+        && !work.serviceFailed
+        && !agent.isNearCloseTimeout()
+        && agent.nanos() - work.tenure.demoteNanos() < work.resignedAt;
+  }
+
+  /** Callbacks run one at a time, and a lease that is no longer renewed cannot wait. */
+  private static boolean blocksFrozenLease(SimAgent agent) {
+    return agent.work().unfinished().stream().anyMatch(other -> !other.tenure.isRenewed());
+  }
+}
