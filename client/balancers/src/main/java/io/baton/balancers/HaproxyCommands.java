@@ -21,9 +21,9 @@ final class HaproxyCommands {
   }
 
   /**
-   * Nobody gets new connections before those who are not active are shut out. Their old ones are
-   * cut once somebody else is active: whoever stops in good order answers them first. HAProxy's own
-   * checks go on, and find out by themselves where nobody tells it any more.
+   * Marks inactive members down before it marks active ones up. An inactive member's connections
+   * are closed once another member is active, unless it is still finishing its work for a planned
+   * handover. HAProxy's own health checks keep running, in case this updater stops.
    *
    * @param servers those that the backend has
    */
@@ -32,11 +32,13 @@ final class HaproxyCommands {
         group.actives().values().stream()
             .filter(ActiveMember::started)
             .collect(Collectors.toMap(ActiveMember::member, member -> member, (one, other) -> one));
+    Set<String> releasing =
+        group.releasing().values().stream().map(ActiveMember::member).collect(Collectors.toSet());
     List<String> commands = new ArrayList<>();
     for (String server : servers) {
       if (!active.containsKey(server)) {
         commands.add("set server " + name(server) + " health down");
-        if (!active.isEmpty()) {
+        if (!active.isEmpty() && !releasing.contains(server)) {
           commands.add("shutdown sessions server " + name(server));
         }
       }

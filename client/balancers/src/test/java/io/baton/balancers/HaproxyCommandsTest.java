@@ -44,6 +44,23 @@ class HaproxyCommandsTest {
   }
 
   @Test
+  void aReleasingMemberKeepsItsConnectionsWhileAnotherSlotIsActive() {
+    GroupSnapshot other = group("b", "");
+    TreeMap<Integer, ActiveMember> holder =
+        new TreeMap<>(Map.of(1, new ActiveMember(1, 8, "a", "", Map.of(), true)));
+    GroupSnapshot releasing =
+        new GroupSnapshot("jobs", 9, true, 2, other.actives(), other.members(), holder);
+
+    assertThat(new HaproxyCommands("jobs").of(releasing, SERVERS))
+        .containsExactly("set server jobs/a health down", "set server jobs/b health up");
+
+    holder.putAll(other.actives());
+    GroupSnapshot aborted = new GroupSnapshot("jobs", 10, true, 2, holder, other.members());
+    assertThat(new HaproxyCommands("jobs").of(aborted, SERVERS))
+        .containsExactly("set server jobs/a health up", "set server jobs/b health up");
+  }
+
+  @Test
   void aNameStaysWhatTheConfigurationSays() {
     assertThat(new HaproxyCommands("jobs").of(group("b", "node-b:8080"), SERVERS))
         .contains("set server jobs/b health up")

@@ -7,26 +7,41 @@ import io.baton.agent.ActiveMember;
 import io.baton.agent.watch.GroupListener;
 import io.baton.agent.watch.GroupSnapshot;
 import io.baton.agent.watch.GroupWatch;
+import io.grpc.ConnectivityState;
 import io.grpc.EquivalentAddressGroup;
+import io.grpc.ManagedChannel;
 import io.grpc.NameResolver;
 import io.grpc.NameResolver.ResolutionResult;
+import io.grpc.NameResolverProvider;
 import io.grpc.NameResolverRegistry;
+import io.grpc.Server;
 import io.grpc.Status;
 import io.grpc.StatusOr;
 import io.grpc.SynchronizationContext;
+import io.grpc.health.v1.HealthCheckRequest;
+import io.grpc.health.v1.HealthCheckResponse;
+import io.grpc.health.v1.HealthCheckResponse.ServingStatus;
+import io.grpc.health.v1.HealthGrpc;
+import io.grpc.netty.shaded.io.grpc.netty.NettyChannelBuilder;
+import io.grpc.netty.shaded.io.grpc.netty.NettyServerBuilder;
+import io.grpc.protobuf.services.HealthStatusManager;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
 class ActiveResolverTest {
   private final List<StatusOr<List<EquivalentAddressGroup>>> heard = new ArrayList<>();
@@ -91,6 +106,46 @@ class ActiveResolverTest {
   }
 
   @Test
+  @Timeout(30)
+  void aReleaseRefusesNewCallsKeepsRunningOnesAndAnAbortResumes() throws Exception {
+    HealthStatusManager health = new HealthStatusManager();
+    Server server =
+        NettyServerBuilder.forAddress(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))
+            .addService(health.getHealthService())
+            .build()
+            .start();
+    ActiveMember holder = active(0, "127.0.0.1:" + server.getPort(), true);
+    NameResolverProvider provider = new TestProvider();
+    NameResolverRegistry.getDefaultRegistry().register(provider);
+    ManagedChannel channel =
+        NettyChannelBuilder.forTarget("release-test:///orders").usePlaintext().build();
+    try {
+      HealthGrpc.HealthBlockingStub stub = HealthGrpc.newBlockingStub(channel);
+      HealthCheckRequest request = HealthCheckRequest.getDefaultInstance();
+      assertThat(channel.getState(true)).isNotNull();
+      change(holder);
+      Iterator<HealthCheckResponse> running = stub.watch(request);
+      assertThat(running.next().getStatus()).isEqualTo(ServingStatus.SERVING);
+
+      change();
+      CountDownLatch routedAway = new CountDownLatch(1);
+      channel.notifyWhenStateChanged(ConnectivityState.READY, routedAway::countDown);
+      routedAway.await();
+      assertThatThrownBy(() -> stub.check(request)).hasMessageContaining("nobody is active");
+      health.setStatus("", ServingStatus.NOT_SERVING);
+      assertThat(running.next().getStatus()).isEqualTo(ServingStatus.NOT_SERVING);
+
+      change(holder);
+      assertThat(stub.withWaitForReady().check(request).getStatus())
+          .isEqualTo(ServingStatus.NOT_SERVING);
+    } finally {
+      channel.shutdownNow();
+      server.shutdownNow();
+      NameResolverRegistry.getDefaultRegistry().deregister(provider);
+    }
+  }
+
+  @Test
   void whoAdvertisesNoAddressIsNamed() {
     start(0);
     change(active(0, "", true));
@@ -121,6 +176,36 @@ class ActiveResolverTest {
                                 })
                             .build()))
         .hasMessageContaining("baton:///GROUP");
+  }
+
+  /** Gives a real channel a resolver whose group this test controls. */
+  private final class TestProvider extends NameResolverProvider {
+    @Override
+    public NameResolver newNameResolver(URI target, NameResolver.Args args) {
+      return new ActiveResolver(
+          "orders",
+          0,
+          listener -> {
+            group.set(listener);
+            return new Watch();
+          },
+          args.getSynchronizationContext());
+    }
+
+    @Override
+    public String getDefaultScheme() {
+      return "release-test";
+    }
+
+    @Override
+    protected boolean isAvailable() {
+      return true;
+    }
+
+    @Override
+    protected int priority() {
+      return 0;
+    }
   }
 
   private final class Watch implements GroupWatch {

@@ -91,6 +91,35 @@ final class PointerTest {
   }
 
   @Test
+  void anAbortedHandoverRestoresTheHolderUnderTheSameEpoch() {
+    service(Map.of());
+    var unused =
+        client
+            .resource(
+                new PodBuilder()
+                    .withNewMetadata()
+                    .withNamespace(SPACE)
+                    .withName("a")
+                    .addToLabels("app", "jobs")
+                    .endMetadata()
+                    .build())
+            .create();
+    List<Pointer> pointers =
+        List.of(
+            new SlicePointer(client, SPACE, "jobs"),
+            new LabelPointer(client, SPACE, "baton.io/role", "active"));
+    pointers.forEach(pointer -> pointer.leadTo(active(7, "a", "10.1.0.7:8080"), 10));
+
+    pointers.forEach(pointer -> pointer.leadTo(Optional.empty(), 11));
+    assertThat(addresses()).isEmpty();
+    assertThat(labelled()).isEmpty();
+
+    pointers.forEach(pointer -> pointer.leadTo(active(7, "a", "10.1.0.7:8080"), 12));
+    assertThat(addresses()).containsExactly("10.1.0.7");
+    assertThat(labelled()).containsExactly("a");
+  }
+
+  @Test
   void whatANewerPictureHasWrittenStays() {
     service(Map.of());
     new SlicePointer(client, SPACE, "jobs").leadTo(active(9, "b", "10.1.0.9:8080"), 12);

@@ -132,6 +132,27 @@ final class ProxyTest {
   }
 
   @Test
+  void aReleaseHoldsNewConnectionsAndAnAbortResumesWithoutCuttingAny() throws Exception {
+    try (Service one = Service.start("one");
+        Socket open = new Socket(InetAddress.getLoopbackAddress(), proxy.port())) {
+      active(7, one.address());
+      open.getOutputStream().write("before".getBytes(StandardCharsets.UTF_8));
+      await().atMost(PATIENCE).until(() -> proxy.connections() == 2);
+
+      active(7, "");
+      CompletableFuture<String> held = CompletableFuture.supplyAsync(() -> ask("hello"));
+      await().atMost(PATIENCE).until(() -> proxy.connections() == 3);
+      open.getOutputStream().write(" during".getBytes(StandardCharsets.UTF_8));
+
+      active(7, one.address());
+      open.getOutputStream().write(" after".getBytes(StandardCharsets.UTF_8));
+      open.shutdownOutput();
+      assertThat(open.getInputStream()).hasContent("one before during after");
+      assertThat(held.get()).isEqualTo("one hello");
+    }
+  }
+
+  @Test
   void whoWasOnTheWayToADeadOneIsLedToTheNext() throws Exception {
     String nobody;
     try (Service dead = Service.start("dead")) {
