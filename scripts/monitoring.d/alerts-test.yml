@@ -242,3 +242,32 @@ tests:
         eval_time: 15m
         exp_samples:
           - {labels: '{alertname="BatonCommandFailing", instance="often"}', value: 1}
+
+  - name: a forced stop fires for ten minutes, and a clean stop never does
+    interval: 1m
+    input_series:
+      - {series: 'baton_stops_total{cluster="a", instance="n1", kind="forced"}', values: 0x2 1x17}
+      - {series: 'baton_stops_total{cluster="a", instance="n2", kind="forced"}', values: 0x20}
+      - {series: 'baton_stops_total{cluster="b", instance="m1", kind="clean"}', values: 0+1x20}
+    promql_expr_test:
+      - {expr: *firing, eval_time: 2m}
+      - expr: *firing
+        eval_time: 4m
+        exp_samples:
+          - {labels: '{alertname="BatonForcedStop", cluster="a"}', value: 1}
+      - {expr: *firing, eval_time: 14m}
+
+  - name: a command must run on the active member, but not on a standby or during a restart
+    interval: 1m
+    input_series:
+      - {series: 'baton_agent_active{instance="dead", group="g", member="a"}', values: 1x5}
+      - {series: 'baton_run_command_up{instance="dead", group="g", member="a"}', values: 1 0x4}
+      - {series: 'baton_agent_active{instance="standby", group="g", member="b"}', values: 0x5}
+      - {series: 'baton_run_command_up{instance="standby", group="g", member="b"}', values: 0x5}
+      - {series: 'baton_agent_active{instance="restarted", group="h", member="a"}', values: 1x5}
+      - {series: 'baton_run_command_up{instance="restarted", group="h", member="a"}', values: 1 1 1 0 1 1}
+    promql_expr_test:
+      - expr: *firing
+        eval_time: 3m30s
+        exp_samples:
+          - {labels: '{alertname="BatonCommandDown", instance="dead", group="g", member="a"}', value: 1}

@@ -117,6 +117,14 @@ groups:
           summary: "Group {{ $labels.group }} has failed over."
           action: "Try: baton history {{ $labels.group }} --handovers"
 
+      - alert: BatonForcedStop
+        # The coordinator that leads at that moment counts a stop, so the rule sums over all of them.
+        expr: sum by (cluster) (increase(baton_stops_total{kind="forced"}[10m])) > 0
+        labels: {severity: warning}
+        annotations:
+          summary: "A holder was stopped by force in the last 10 minutes, so its work may be incomplete."
+          action: "Find the group and the reason with: baton history --handovers. If it needs more time, raise demote-deadline."
+
       - alert: BatonGroupFlapping
         expr: max by (cluster, group) (baton_group_flapping) == 1
         labels: {severity: warning}
@@ -166,6 +174,14 @@ groups:
         annotations:
           summary: "One renewal in a hundred of {{ $labels.instance }} takes more than a second."
           action: "Look at the network, the member's pauses and the coordinators' disks, or raise the TTL."
+
+      - alert: BatonCommandDown
+        expr: baton_run_command_up == 0 and on (cluster, instance, group, member) baton_agent_active == 1
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: "Member {{ $labels.member }} of group {{ $labels.group }} is active, but its command is not running."
+          action: "Read the supervisor's log. To move the role: baton switchover {{ $labels.group }}"
 
       - alert: BatonCommandFailing
         expr: increase(baton_run_failures_total[15m]) > 3
