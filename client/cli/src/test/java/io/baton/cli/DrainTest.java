@@ -20,8 +20,11 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** A drain is done when nothing is left; its end says what still stands in the way. */
 @Timeout(30)
@@ -29,6 +32,11 @@ final class DrainTest {
   private static final DrainResponse TAKEN = DrainResponse.getDefaultInstance();
 
   private final FakeCoordinator coordinator = new FakeCoordinator();
+
+  @BeforeEach
+  void emptyHistory() {
+    coordinator.history = List.of();
+  }
 
   @AfterEach
   void stop() {
@@ -126,14 +134,15 @@ final class DrainTest {
         members(on("rack1", "cart", "a"), on("rack1", "search", "a"), on("rack2", "cart", "b"));
     Lease waits = lease("search", "a").toBuilder().setDrainWaitsFor("cart").build();
     coordinator
-        .replies(TAKEN)
         .replies(members)
+        .replies(TAKEN)
         .replies(members)
         .replies(leases(lease("cart", "a"), waits, lease("cart", "b")))
         .replies(members)
         .replies(leases(waits, lease("cart", "b")))
         .replies(members)
-        .replies(leases(lease("cart", "b")));
+        .replies(leases(lease("cart", "b")))
+        .replies(members);
 
     CommandRun run = run("drain --host rack1");
 
@@ -145,21 +154,99 @@ final class DrainTest {
   }
 
   @Test
-  void aHostOnWhichNobodyRunsIsDrainedWithAWarning() {
+  void aHostThatNoPresentMemberReportsIsRefused() {
     Member gone = on("rak1", "cart", "c").toBuilder().setPresence(Presence.PRESENCE_GONE).build();
-    coordinator
-        .replies(TAKEN)
-        .replies(members(on("rack1", "cart", "a"), on("rack2", "cart", "b"), gone))
-        .replies(members(on("rack1", "cart", "a")));
+    coordinator.replies(members(on("rack1", "cart", "a"), on("rack2", "cart", "b"), gone));
 
     CommandRun run = run("drain --host rak1");
 
-    assertThat(run.out()).isEqualTo("Host rak1 is drained.\n");
+    assertThat(run.code()).isEqualTo(5);
+    assertThat(run.out()).isEmpty();
     assertThat(run.err())
-        .isEqualTo(
-            "baton: warning: no member says that it runs on rak1 now;"
-                + " members run on: rack1, rack2\n");
+        .contains("no present member reports that host (reported hosts: rack1, rack2)")
+        .contains("nothing was drained", "--skip-host-check");
+    assertThat(coordinator.requests(DrainRequest.class)).isEmpty();
+  }
+
+  @Test
+  void aHostCanBeDrainedAheadOfItsFirstMember() {
+    coordinator.replies(members()).replies(TAKEN).replies(members());
+
+    CommandRun run = run("drain --host rack9 --skip-host-check");
+
     assertThat(run.code()).isZero();
+    assertThat(run.out()).isEqualTo("Host rack9 is drained.\n");
+    assertThat(run.err()).contains("warning: cannot verify host rack9");
+  }
+
+  @Test
+  void aLeaseHolderWithoutAHostMightBeOnTheHost() {
+    Member holder = on("", "search", "old").toBuilder().setEpoch(7).build();
+    coordinator.replies(members(on("rack1", "cart", "a"), holder, on("", "search", "standby")));
+
+    CommandRun run = run("drain --host rack1");
+
+    assertThat(run.code()).isEqualTo(5);
+    assertThat(run.err()).contains("report no host and might run on it: old of search. Upgrade");
+    assertThat(coordinator.requests(DrainRequest.class)).isEmpty();
+  }
+
+  @Test
+  void aLeaseThatMovesToAMemberWithoutAHostFailsTheDrain() {
+    Member standby = on("", "cart", "old");
+    coordinator
+        .replies(members(on("rack1", "cart", "a"), standby))
+        .replies(TAKEN)
+        .replies(members(on("rack1", "cart", "a"), standby))
+        .replies(leases(lease("cart", "old")))
+        .replies(members(on("rack1", "cart", "a"), standby.toBuilder().setEpoch(9).build()));
+
+    CommandRun run = run("drain --host rack1");
+
+    assertThat(run.code()).isEqualTo(5);
+    assertThat(run.out()).isEmpty();
+    assertThat(run.err()).contains("old of cart", "the members that report the host are drained");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "VM1, vm1",
+    "vm1, VM1",
+    "vm1, vm1.example.com",
+    "vm1.example.com., vm1",
+    "vm1.a, vm1.a"
+  })
+  void aHostIsDrainedUnderTheNameThatItsMembersReport(String typed, String reported) {
+    coordinator.replies(members(on(reported, "cart", "a"), on("vm10", "cart", "b"))).replies(TAKEN);
+
+    assertThat(run("drain --no-wait --host " + typed).code()).isZero();
+    assertThat(coordinator.requests(DrainRequest.class).get(0).getHost()).isEqualTo(reported);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "vm1, vm1, vm1.example.com, several names",
+    "vm1, vm1.a, vm1.b, several names",
+    "vm1.c, vm1.a, vm1.b, no present member"
+  })
+  void aHostNameWithoutExactlyOneMatchIsRefused(
+      String typed, String one, String other, String error) {
+    coordinator.replies(members(on(one, "cart", "a"), on(other, "cart", "b")));
+
+    CommandRun run = run("drain --host " + typed);
+
+    assertThat(run.code()).isEqualTo(5);
+    assertThat(run.err()).contains(error);
+  }
+
+  @Test
+  void undrainMatchesHostNamesLikeDrain() {
+    coordinator.replies(status("vm1.example.com", "")).replies(TAKEN);
+
+    assertThat(run("undrain --host VM1").out())
+        .isEqualTo("Host vm1.example.com may be active again.\n");
+    assertThat(coordinator.requests(DrainRequest.class).get(0).getHost())
+        .isEqualTo("vm1.example.com");
   }
 
   // ------------------------------------------------------------------ the end of a drain

@@ -1,6 +1,8 @@
 package io.baton.cli;
 
 import com.google.protobuf.Message;
+import io.baton.proto.v1.AbortHandoverRequest;
+import io.baton.proto.v1.AbortHandoverResponse;
 import io.baton.proto.v1.AcknowledgeRequest;
 import io.baton.proto.v1.AcknowledgeResponse;
 import io.baton.proto.v1.AddCoordinatorRequest;
@@ -17,10 +19,13 @@ import io.baton.proto.v1.DrainRequest;
 import io.baton.proto.v1.DrainResponse;
 import io.baton.proto.v1.ErrorCode;
 import io.baton.proto.v1.ErrorDetail;
+import io.baton.proto.v1.Event;
 import io.baton.proto.v1.ExplainRequest;
 import io.baton.proto.v1.ExplainResponse;
 import io.baton.proto.v1.FailoverRequest;
 import io.baton.proto.v1.FailoverResponse;
+import io.baton.proto.v1.ForceHandoverRequest;
+import io.baton.proto.v1.ForceHandoverResponse;
 import io.baton.proto.v1.GetGroupRequest;
 import io.baton.proto.v1.GetGroupResponse;
 import io.baton.proto.v1.GetStatusRequest;
@@ -69,6 +74,7 @@ import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A coordinator that says what a test wants: replies and failures are queued; the last one stays.
@@ -101,6 +107,9 @@ final class FakeCoordinator implements AutoCloseable {
 
   /** As a leader is that answers for a newer follower. */
   volatile boolean isOlderThanItSays;
+
+  /** If set, history is served from this list instead of from the queued replies. */
+  volatile @Nullable List<Event> history;
 
   FakeCoordinator() {
     try {
@@ -324,7 +333,30 @@ final class FakeCoordinator implements AutoCloseable {
 
     @Override
     public void listEvents(ListEventsRequest request, StreamObserver<ListEventsResponse> observer) {
-      answer(request, ListEventsResponse.class, observer);
+      List<Event> events = history;
+      if (events == null) {
+        answer(request, ListEventsResponse.class, observer);
+        return;
+      }
+      ListEventsResponse.Builder page =
+          ListEventsResponse.newBuilder().setRevision(request.getFromRevision() - 1);
+      events.stream()
+          .filter(event -> event.getRevision() >= request.getFromRevision())
+          .forEach(event -> page.addEvents(event).setRevision(event.getRevision()));
+      observer.onNext(page.build());
+      observer.onCompleted();
+    }
+
+    @Override
+    public void forceHandover(
+        ForceHandoverRequest request, StreamObserver<ForceHandoverResponse> observer) {
+      answer(request, ForceHandoverResponse.class, observer);
+    }
+
+    @Override
+    public void abortHandover(
+        AbortHandoverRequest request, StreamObserver<AbortHandoverResponse> observer) {
+      answer(request, AbortHandoverResponse.class, observer);
     }
 
     @Override

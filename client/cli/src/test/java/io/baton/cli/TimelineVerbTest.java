@@ -38,7 +38,7 @@ class TimelineVerbTest {
   void allOfHistoryIsReadForWhatWasSoBefore() {
     coordinator
         .replies(page(3, event(1, "GROUP_CREATED", ""), joined(2)))
-        .replies(page(0, granted(3)));
+        .replies(page(0, granted(3), started(3)));
 
     CommandRun run = run(Terminal.NONE, "timeline scheduler");
 
@@ -59,7 +59,10 @@ class TimelineVerbTest {
             .build();
     coordinator
         .replies(lasting)
-        .replies(page(0, joined(71), granted(72)).toBuilder().setCompactedRevision(70).build())
+        .replies(
+            page(0, joined(71), granted(72), started(72)).toBuilder()
+                .setCompactedRevision(70)
+                .build())
         .replies(lasting)
         .replies(GetStatusResponse.getDefaultInstance());
 
@@ -97,7 +100,7 @@ class TimelineVerbTest {
 
   @Test
   void blocksAreForTerminalsThatShowThem() {
-    coordinator.replies(page(0, event(1, "GROUP_CREATED", ""), joined(2), granted(3)));
+    coordinator.replies(page(0, event(1, "GROUP_CREATED", ""), joined(2), granted(3), started(3)));
 
     assertThat(run(terminal(StandardCharsets.UTF_8, 80), "timeline scheduler").out())
         .contains("\u2588\u2588\u2588");
@@ -108,7 +111,7 @@ class TimelineVerbTest {
 
   @Test
   void itIsAsWideAsTheTerminalOrAsAsked() {
-    coordinator.replies(page(0, event(1, "GROUP_CREATED", ""), joined(2), granted(3)));
+    coordinator.replies(page(0, event(1, "GROUP_CREATED", ""), joined(2), granted(3), started(3)));
 
     assertThat(columns(terminal(StandardCharsets.US_ASCII, 200), "")).isEqualTo(120);
     assertThat(columns(terminal(StandardCharsets.US_ASCII, 200), " --width 80")).isEqualTo(60);
@@ -118,7 +121,7 @@ class TimelineVerbTest {
   /** Its lines stand beneath one another, or say nothing. */
   @Test
   void thePictureIsNotBroken() {
-    coordinator.replies(page(0, event(1, "GROUP_CREATED", ""), joined(2), granted(3)));
+    coordinator.replies(page(0, event(1, "GROUP_CREATED", ""), joined(2), granted(3), started(3)));
 
     assertThat(columns(terminal(StandardCharsets.US_ASCII, 80), " --width 200")).isEqualTo(120);
     assertThat(run(terminal(StandardCharsets.US_ASCII, 80), "timeline scheduler --since 65m").out())
@@ -196,6 +199,10 @@ class TimelineVerbTest {
     return event(revision, "MEMBER_JOINED", "sched-a").toBuilder()
         .putDetails("readiness", "READY")
         .build();
+  }
+
+  private static Event started(long epoch) {
+    return event(epoch + 1, "LEASE_STARTED", "sched-a").toBuilder().setEpoch(epoch).build();
   }
 
   private static Event granted(long revision) {

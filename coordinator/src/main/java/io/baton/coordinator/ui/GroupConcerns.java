@@ -44,8 +44,13 @@ public final class GroupConcerns {
     };
   }
 
+  /** How many slots have a holder that has started. */
+  static int started(Group group) {
+    return (int) group.getLeasesList().stream().filter(Lease::getStarted).count();
+  }
+
   private void ofSlots(long atMillis) {
-    int held = group.getLeasesCount();
+    int held = started(group);
     if (held == 0) {
       found.add(new Concern(true, "no active: " + whyNone(), command("explain")));
       return;
@@ -56,6 +61,14 @@ public final class GroupConcerns {
     if (standBys() < 1) {
       warn("no stand-by could take over", "explain");
     }
+    some(
+        group.getLeasesList().stream()
+            .filter(lease -> lease.hasRelease() && lease.getRevokedAtRevision() == 0)
+            .map(Lease::getMember)
+            .distinct()
+            .toList(),
+        "finishing work for a handover",
+        "leases");
     long late = atMillis - group.getSpec().getPromoteMillis() / 2;
     some(
         group.getLeasesList().stream()
@@ -80,6 +93,12 @@ public final class GroupConcerns {
   private String whyNone() {
     if (group.getMembersPresent() == 0) {
       return "no member is present";
+    }
+    if (group.getLeasesCount() > 0) {
+      Lease lease = group.getLeases(0);
+      return lease.getRevokedAtRevision() == 0
+          ? lease.getMember() + " is still starting"
+          : "a handover is under way";
     }
     if (group.getHeldBackCount() > 0) {
       return "held back by " + group.getHeldBack(0).getRule();

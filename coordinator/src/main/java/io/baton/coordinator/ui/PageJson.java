@@ -11,12 +11,14 @@ import io.baton.proto.v1.Lease;
 import io.baton.proto.v1.ListCoordinatorsResponse;
 import io.baton.proto.v1.Member;
 import io.baton.proto.v1.Presence;
+import io.baton.proto.v1.StopKind;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /** What the stream says of the cluster, of a group and of a handover; each a line. Pure. */
@@ -45,18 +47,21 @@ final class PageJson {
             .limit(NAMED)
             .map(one -> member(one, leases.getOrDefault(one.getId(), List.of())))
             .toList();
-    return GSON.toJson(
-        Map.of(
-            "name", group.getName(),
-            "mode", word(group.getSpec().getMode()).replace(' ', '-'),
-            "ttlMillis", group.getSpec().getTtlMillis(),
-            "deleting", group.getDeleting(),
-            "held", group.getLeasesCount(),
-            "wanted", GroupConcerns.wanted(group),
-            "present", group.getMembersPresent(),
-            "members", named,
-            "more", members.size() - named.size(),
-            "concerns", GroupConcerns.of(group, members, atMillis)));
+    Map<String, Object> row =
+        new TreeMap<>(
+            Map.of(
+                "name", group.getName(),
+                "mode", word(group.getSpec().getMode()).replace(' ', '-'),
+                "ttlMillis", group.getSpec().getTtlMillis(),
+                "deleting", group.getDeleting(),
+                "held", GroupConcerns.started(group),
+                "wanted", GroupConcerns.wanted(group),
+                "present", group.getMembersPresent(),
+                "members", named,
+                "more", members.size() - named.size(),
+                "concerns", GroupConcerns.of(group, members, atMillis)));
+    row.put("releasing", group.getLeasesList().stream().filter(Lease::hasRelease).count());
+    return GSON.toJson(row);
   }
 
   private static Map<String, Object> member(Member member, List<Lease> leases) {
@@ -69,7 +74,8 @@ final class PageJson {
   }
 
   private static String holding(List<Lease> leases) {
-    if (leases.stream().allMatch(lease -> lease.getRevokedAtRevision() != 0)) {
+    if (leases.stream()
+        .allMatch(lease -> lease.getRevokedAtRevision() != 0 || lease.hasRelease())) {
       return "stopping";
     }
     return leases.stream().anyMatch(Lease::getStarted) ? "active" : "starting";
@@ -94,6 +100,7 @@ final class PageJson {
             "to", event.getMember(),
             "cause", word(handover.getCause()),
             "failover", FAILOVERS.contains(handover.getCause().name()),
+            "forced", handover.getStop() == StopKind.STOP_KIND_FORCED,
             "beganMillis", beganMillis(event),
             "atMillis", event.getAtMillis()));
   }

@@ -23,12 +23,13 @@ async function load(group, before) {
   const row = rowOf(group);
   // History is dear to read, and has little news while the group's row is the same.
   const same = before && before.row === row;
-  const [{ members = [], next }, { rules = {} }, { events = [] }] = await Promise.all([
+  const [{ members = [], next }, { rules = {} }, { events = [] }, { leases = [] }] = await Promise.all([
     read('ListMembers', { group, page: { limit: MEMBERS } }),
     same ? before : read('Explain', { group }).catch(noSuchSlot),
     same ? before : read('ListEvents', { group, newestFirst: true, limit: EVENTS }),
+    row?.releasing > 0 ? read('ListLeases', { group }) : {},
   ]);
-  return { row, members, next, rules, events, knownAt: performance.now() };
+  return { row, members, next, rules, events, leases, knownAt: performance.now() };
 }
 
 function noSuchSlot(failure) {
@@ -64,17 +65,30 @@ function draw(name, loaded) {
 
 function standing(group, member) {
   if (member.presence === 'PRESENCE_GONE') return 'gone';
+  if (member.stopping) return 'stopping';
+  if (member.starting) return 'starting';
   if (member.role !== 'ROLE_ACTIVE') return member.drained ? 'drained' : word(member.readiness);
   const told = group.members.find((one) => one.id === member.id && one.slots > 0);
   return told?.state ?? 'active';
 }
 
-function memberRow(group, member, { rules, knownAt }) {
+/** Describes a handover that waits for the member, and what happens at its deadline. */
+function releaseNote(member, leases) {
+  const release = leases.find((lease) => lease.member === member.id && lease.release && !lease.revokedAtRevision)?.release;
+  if (!release) return '';
+  const since = `finishing its work since ${moment(release.requestedAtMillis ?? 0, now())} (${word(release.cause)})`;
+  if (release.remainingMillis === undefined) return since;
+  const aborts = release.onDeadline === 'ON_DEMOTE_DEADLINE_ABORT' && release.cause !== 'CAUSE_HANDOVER_ABORTED';
+  return `${since}; ${aborts ? 'aborted' : 'forced'} in ${span(Number(release.remainingMillis))}`;
+}
+
+function memberRow(group, member, { rules, leases, knownAt }) {
   const { id, site = {}, progress = {}, metadata = {} } = member;
   const role = standing(group, member);
-  const holds = member.role === 'ROLE_ACTIVE';
+  const holds = Boolean(member.role === 'ROLE_ACTIVE' || member.starting || member.stopping);
   const notes = [
     holds && (member.slotsHeld > 1 ? count(member.slotsHeld, 'slot') : `epoch ${member.epoch}`),
+    releaseNote(member, leases),
     role === 'gone' && `${word(member.goneCause)}, ${moment(member.goneAtMillis ?? 0, now())}`,
     member.readinessDetail || (member.excludedBy && (rules[member.excludedBy] ?? member.excludedBy)),
     progress.position && `position ${number(progress.position)}`,

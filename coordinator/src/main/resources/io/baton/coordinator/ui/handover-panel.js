@@ -6,6 +6,8 @@ import { groupLink } from './groups.js';
 import { state } from './live.js';
 import { instant, number, span, word } from './words.js';
 
+const STOPS = { STOP_KIND_CLEAN: ['ok', 'clean'], STOP_KIND_FORCED: ['warning', 'forced'] };
+
 export function handoverPanel(group, revision) {
   const isFailover = () => state.handovers.some((one) => one.failover && String(one.revision) === revision);
   return { title: () => `${isFailover() ? 'Failover' : 'Handover'} of ${group}`, live: false, load: () => load(group, revision), draw };
@@ -32,6 +34,7 @@ function draw({ forgotten, event, choice }) {
     ['Active at', `${instant(event.atMillis)} UTC`],
     ['Cause', h('b', null, word(handover.cause))],
     ['Seen', handover.detail && h('pre', null, handover.detail)],
+    ['Stop', STOPS[handover.stop] && [pill(...STOPS[handover.stop]), ' ', handover.stopDetail ?? '']],
     ['Ordered by', orderedBy.name],
     ['Reason', orderedBy.reason],
     ['Position', handover.position && `${number(handover.position)}, of ${handover.from}`],
@@ -52,7 +55,7 @@ function phases(handover, next) {
   const stopped = handover.endedCause === 'CAUSE_STOPPED';
   const steps = [
     ['Detected', silentFirst ? `${handover.from} was silent` : 'the cluster learnt of it', detected],
-    ['Decided', 'the lease was revoked', handover.decidedAtMillis],
+    ['Decided', 'the holder was told to stop', handover.decidedAtMillis],
     ['Freed', stopped ? `${handover.from} said that it had stopped` : 'the lease ended', handover.freedAtMillis],
     ['Granted', `${next} got the lease`, handover.grantedAtMillis],
     ['Active', `${next} had started`, handover.activeAtMillis],

@@ -21,7 +21,10 @@ const at = (stretch, millis) => `left:${(100 * share(stretch, millis)).toFixed(2
 const between = (stretch, from, to) =>
   `${at(stretch, from)};width:${(100 * Math.max(0, share(stretch, to) - share(stretch, from))).toFixed(2)}%`;
 
-const toneOf = (handovers) => (handovers.some((one) => one.failover) ? 'down' : 'info');
+const toneOf = (handovers) => {
+  if (handovers.some((one) => one.failover)) return 'down';
+  return handovers.some((one) => one.forced) ? 'warning' : 'info';
+};
 
 /**
  * The groups with the newest handovers get a lane each, and the others share one.
@@ -82,7 +85,7 @@ function mark(heap, { stretch, zoomTo }) {
   const place = { style: at(stretch, first.atMillis), 'data-key': first.revision };
   const when = `${instant(first.atMillis).slice(0, 19)} UTC`;
   if (heap.length === 1) {
-    const label = `${first.failover ? 'Failover' : 'Handover'} of ${first.group} from ${first.from} to ${first.to}, ${first.cause}, ${when}`;
+    const label = `${first.failover ? 'Failover' : 'Handover'} of ${first.group} from ${first.from} to ${first.to}, ${first.cause}${first.forced ? ', forced stop' : ''}, ${when}`;
     return h('a', { ...place, class: `mark ${toneOf(heap)}`, href: causeOf(first), title: label, 'aria-label': label });
   }
   const label = `${count(heap.length, 'handover')} from ${when} on: zoom in`;

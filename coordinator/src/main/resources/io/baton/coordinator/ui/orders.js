@@ -13,11 +13,11 @@ const choice = (label, name, options) =>
 export async function askSwitchover(group, members) {
   const { leases = [] } = await read('ListLeases', { group: group.name }).catch(() => ({}));
   if (leases.length === 0) return fill(byId('outcome'), 'No holder is known now; nothing was done.');
-  const fit = members.filter((member) => member.presence === 'PRESENCE_PRESENT' && !member.excludedBy && member.role !== 'ROLE_ACTIVE');
+  const fit = members.filter((member) => member.presence === 'PRESENCE_PRESENT' && !member.excludedBy && member.role !== 'ROLE_ACTIVE' && !member.starting && !member.stopping);
   const who = leases.length === 1 ? leases[0].member : 'The holder';
   return ask({
     title: `Switch over ${group.name}?`,
-    effect: `${who} is told to stop, and then the next one starts. In between nobody does ${leases.length === 1 ? 'the' : "that slot's"} work.`,
+    effect: `${who} is told to stop. Once it has finished its work, the next one starts. In between nobody does ${leases.length === 1 ? 'the' : "that slot's"} work.`,
     fields: [
       leases.length > 1 && choice('Slot', 'lease', leases.map((lease, index) => [index, `${number(lease.slot ?? 0)}, held by ${lease.member}`])),
       choice('To', 'to', [['', 'the best candidate'], ...fit.map(({ id }) => [id, id])]),

@@ -89,11 +89,11 @@ function nothing() {
 }
 
 function line(handover) {
-  const { group, slot, from, to, cause, failover, atMillis, beganMillis } = handover;
+  const { group, slot, from, to, cause, failover, forced, atMillis, beganMillis } = handover;
   return h('li', { 'data-key': handover.revision },
     h('time', null, moment(atMillis, now())),
     h('a', { href: causeOf(handover) }, group, slot > 0 && ` slot ${slot}`, ' ', h('span', null, `${from} → ${to}`)),
-    h('span', null, pill(failover ? 'down' : 'info', cause)),
+    h('span', null, failover ? pill('down', cause) : pill(forced ? 'warning' : 'info', forced ? `${cause}, forced` : cause)),
     h('span', { class: 'figure muted' }, `took ${span(atMillis - beganMillis)}`));
 }
 

@@ -4,10 +4,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.JsonParser;
 import io.baton.proto.v1.Event;
+import io.baton.proto.v1.Group;
 import io.baton.proto.v1.Handover;
+import io.baton.proto.v1.Lease;
+import io.baton.proto.v1.Member;
+import io.baton.proto.v1.PendingRelease;
+import io.baton.proto.v1.StopKind;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Where a handover begins on the timeline. */
+/** What the page is told about handovers. */
 final class PageJsonTest {
   @Test
   void aFailoverBeginsWithTheHoldersLastWord() {
@@ -17,6 +23,28 @@ final class PageJsonTest {
   @Test
   void silenceAfterTheDetectionIsNotCountedTwice() {
     assertThat(began(100_000, 117_000, 15_000)).isEqualTo(100_000);
+  }
+
+  @Test
+  void aForcedStopIsMarked() {
+    Handover.Builder forced = Handover.newBuilder().setStop(StopKind.STOP_KIND_FORCED);
+
+    assertThat(PageJson.handover(Event.newBuilder().setHandover(forced).build()))
+        .contains("\"forced\":true");
+  }
+
+  @Test
+  void aHolderWithAPendingReleaseIsStopping() {
+    Lease.Builder lease =
+        Lease.newBuilder()
+            .setMember("a")
+            .setStarted(true)
+            .setRelease(PendingRelease.getDefaultInstance());
+    List<Member> members = List.of(Member.newBuilder().setId("a").build());
+
+    assertThat(PageJson.row(Group.newBuilder().addLeases(lease).build(), members, 0))
+        .contains(
+            "\"state\":\"stopping\"", "\"releasing\":1", "a is finishing work for a handover");
   }
 
   private static long began(long detectedMillis, long freedMillis, long silentMillis) {

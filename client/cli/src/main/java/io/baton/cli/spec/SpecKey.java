@@ -32,6 +32,7 @@ record SpecKey(String name, String field, WireField wire, Set<Mode> modes) {
           key("keepalive", "keepalive_millis"),
           key("promote-deadline", "promote_millis"),
           key("demote-deadline", "demote_millis"),
+          key("on-demote-deadline", "on_demote_deadline"),
           key("failover", "failover.kind"),
           key("disconnect-grace", "failover.disconnect_grace_millis"),
           key("lock-delay", "failover.lock_delay_millis"),

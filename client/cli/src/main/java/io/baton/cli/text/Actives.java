@@ -12,7 +12,7 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 
 /**
- * How many slots of a group are held, of how many there should be.
+ * How many slots of a group have a holder that has started, of how many there should be.
  *
  * @param holders their members, by id
  */
@@ -21,9 +21,14 @@ record Actives(int held, int wanted, List<String> holders) {
   static final int NAMED = 3;
 
   static Actives of(GetStatusResponse status, Group group) {
-    List<String> holders =
-        group.getLeasesList().stream().map(Lease::getMember).distinct().sorted().toList();
-    return new Actives(group.getLeasesCount(), wanted(status, group), holders);
+    List<Lease> started = started(group);
+    List<String> holders = started.stream().map(Lease::getMember).distinct().sorted().toList();
+    return new Actives(started.size(), wanted(status, group), holders);
+  }
+
+  /** A holder counts as active only once it has reported that it started. */
+  static List<Lease> started(Group group) {
+    return group.getLeasesList().stream().filter(Lease::getStarted).toList();
   }
 
   private static int wanted(GetStatusResponse status, Group group) {

@@ -3,6 +3,7 @@ package io.baton.cli.text;
 import io.baton.operator.internal.Times;
 import io.baton.operator.internal.Words;
 import io.baton.proto.v1.Cause;
+import io.baton.proto.v1.StopKind;
 import java.util.List;
 
 /** Who became active after whom, and why. */
@@ -16,7 +17,13 @@ public final class ChangeTable {
    * @param freeMillis below 0: not known
    */
   public record Row(
-      long atMillis, String slots, String from, String to, Cause cause, long freeMillis) {}
+      long atMillis,
+      String slots,
+      String from,
+      String to,
+      Cause cause,
+      StopKind stop,
+      long freeMillis) {}
 
   /** One row a change, in the order given. */
   public static String table(List<Row> rows, boolean severalSlots, Display display) {
@@ -28,6 +35,8 @@ public final class ChangeTable {
         .text("FROM", r -> orNobody(r.from()))
         .text("TO", r -> orNobody(r.to()))
         .text("CAUSE", r -> Words.of(r.cause()))
+        .text("STOP", r -> Words.of(r.stop()))
+        .ifAny()
         .number("FREE FOR", r -> r.freeMillis() < 0 ? "" : Times.span(r.freeMillis()))
         .render(rows, display);
   }

@@ -28,7 +28,7 @@ public record Diagnosis(String of, Health health, List<String> problems) {
   /** One group. */
   public static Diagnosis ofGroup(GetStatusResponse status, Group group) {
     Actives actives = Actives.of(status, group);
-    String active = group.getLeasesCount() == 0 ? "" : ", active: " + actives.names();
+    String active = actives.held() == 0 ? "" : ", active: " + actives.names();
     return new Diagnosis(
         "group " + group.getName() + (Health.isUnknown(status) ? "" : active),
         Health.of(status, group),

@@ -28,10 +28,10 @@ public record Display(int columns, boolean coloured) {
   private static String colourOf(String word) {
     return switch (word) {
       case "ACTIVE", "OK", "READY", "LEADER" -> Lines.GREEN;
-      case "WARNING", "STARTING", "SYNCING", "SUSPECT", "DELETING" -> Lines.YELLOW;
+      case "WARNING", "STARTING", "STOPPING", "SYNCING", "SUSPECT", "DELETING" -> Lines.YELLOW;
       case "DOWN", "UNHEALTHY", "UNKNOWN", "UNREACHABLE", "NO" -> Lines.RED;
       case "GONE", "PASSIVE", "SKIPPED" -> Lines.FAINT;
-      default -> word.startsWith("REVOKED") ? Lines.YELLOW : "";
+      default -> word.startsWith("REVOKED") || word.startsWith("RELEASING") ? Lines.YELLOW : "";
     };
   }
 }

@@ -92,7 +92,23 @@ public final class ExplanationText {
     String where = "Slot " + slot + " of " + group;
     return why.getHolder().isEmpty()
         ? where + " is free."
-        : where + " is held by " + why.getHolder() + " under epoch " + why.getEpoch() + ".";
+        : where
+            + " is held by "
+            + why.getHolder()
+            + " under epoch "
+            + why.getEpoch()
+            + "."
+            + phase(why);
+  }
+
+  /** Says nothing about a lease that is simply active, or if the coordinator is too old to tell. */
+  private static String phase(ExplainResponse why) {
+    String state = LeaseText.state(why.getLease());
+    String note = LeaseText.note(why.getLease());
+    if (!why.hasLease() || (state.equals("ACTIVE") && note.isEmpty())) {
+      return "";
+    }
+    return "\nThe lease is " + state + (note.isEmpty() ? "" : ": " + note) + ".";
   }
 
   private static String choice(ExplainResponse why) {

@@ -25,7 +25,11 @@ public final class GroupText {
       line(
           text,
           "Slot " + lease.getSlot(),
-          lease.getMember() + ", epoch " + lease.getEpoch() + ", " + Tables.state(lease));
+          lease.getMember() + ", epoch " + lease.getEpoch() + ", " + LeaseText.state(lease));
+      String note = LeaseText.note(lease);
+      if (!note.isEmpty()) {
+        line(text, "  Handover", note);
+      }
     }
     String withheld = WithheldText.text(group);
     if (!withheld.isEmpty()) {

@@ -36,6 +36,8 @@ public final class HandoverTable {
         .text("FROM", e -> e.getHandover().getFrom())
         .text("TO", Event::getMember)
         .text("CAUSE", e -> Words.of(e.getHandover().getCause()))
+        .text("STOP", e -> Words.of(e.getHandover().getStop()))
+        .ifAny()
         .number("SILENT FOR", e -> silent(e.getHandover()))
         .ifAny()
         .optional()
@@ -65,6 +67,9 @@ public final class HandoverTable {
     List<String> parts = new ArrayList<>();
     if (!handover.getDetail().isEmpty()) {
       parts.add(handover.getDetail());
+    }
+    if (!handover.getStopDetail().isEmpty()) {
+      parts.add("forced: " + handover.getStopDetail());
     }
     if (handover.hasOrderedBy()) {
       Actor by = handover.getOrderedBy();

@@ -26,7 +26,7 @@ public enum Health {
     if (group.getDeleting()) {
       return DELETING;
     }
-    if (group.getLeasesCount() == 0) {
+    if (Actives.started(group).isEmpty()) {
       return DOWN;
     }
     return Problems.ofGroup(status, group).isEmpty() ? OK : WARNING;

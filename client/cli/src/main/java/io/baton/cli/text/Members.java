@@ -54,6 +54,7 @@ final class Members {
     }
     if (member.getStartFailed()
         && member.getRole() == Role.ROLE_PASSIVE
+        && !member.getStarting()
         && !member.getReadinessDetail().startsWith(NOT_STARTED)) {
       notes.add(NOT_STARTED);
     }

@@ -75,7 +75,7 @@ public final class PictureLines {
         Integer.toString(slot.getSlot()),
         slot.getMember()
             + " "
-            + (slot.getRevoked() ? "STOPPING" : state)
+            + (slot.getReleasing() ? "RELEASING" : slot.getRevoked() ? "STOPPING" : state)
             + " epoch "
             + slot.getEpoch());
   }

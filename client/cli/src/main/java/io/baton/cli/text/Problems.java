@@ -104,20 +104,30 @@ final class Problems {
     if (group.getDeleting()) {
       return problems;
     }
-    if (group.getLeasesCount() == 0) {
+    Actives actives = Actives.of(status, group);
+    List<String> starting = LeaseText.starting(group);
+    if (actives.held() == 0 && !starting.isEmpty()) {
+      problems.add(
+          name
+              + " has no active yet; starting: "
+              + Actives.names(starting)
+              + ". Try: baton leases "
+              + name);
+    } else if (actives.held() == 0) {
       String look = group.getHeldBackCount() > 0 ? "explain " : "members ";
       problems.add(name + " has no active: " + whyNone(group) + ". Try: baton " + look + name);
     } else if (lacksStandBy(status, group)) {
       problems.add(name + " has no stand-by that could take over. Try: baton members " + name);
     }
-    Actives actives = Actives.of(status, group);
     if (actives.held() > 0 && actives.held() < actives.wanted()) {
       String look =
           group.getSpec().getMode() == Mode.MODE_ALL_ACTIVE
               ? ". Try: baton members " + name
               : ": see its slots above";
-      problems.add(name + " has an active for " + actives.count() + " slots only" + look);
+      String why = starting.isEmpty() ? look : "; starting: " + Actives.names(starting);
+      problems.add(name + " has an active for " + actives.count() + " slots only" + why);
     }
+    LeaseText.releaseProblem(group, status.getAtMillis()).ifPresent(problems::add);
     problems.addAll(operators(group));
     for (Lease lease : group.getLeasesList()) {
       if (!lease.getStarted()
@@ -139,7 +149,8 @@ final class Problems {
       }
     }
     for (String warning : group.getWarningsList()) {
-      problems.add(name + ": " + warning + tryTtl(status, group));
+      problems.add(
+          name + ": " + warning + (warning.contains("safe TTL") ? tryTtl(status, group) : ""));
     }
     return problems;
   }
@@ -207,6 +218,9 @@ final class Problems {
   private static String whyNone(Group group) {
     if (group.getMembersPresent() == 0) {
       return "no member is present";
+    }
+    if (group.getLeasesCount() > 0) {
+      return "a handover is under way";
     }
     if (group.getHeldBackCount() > 0) {
       return "held back by " + group.getHeldBack(0).getRule();

@@ -122,23 +122,22 @@ public final class StatusText {
       line.append("   ").append(actives.count()).append(" active");
     }
     if (group.getLeasesCount() > LEASES_SHOWN) {
-      return line.append("   ").append(actives.names()).toString();
+      return line.append("   ").append(actives.names()).toString().stripTrailing();
     }
     for (Lease lease : group.getLeasesList()) {
-      line.append("   active ").append(lease.getMember());
+      line.append(lease.getStarted() ? "   active " : "   granted to ").append(lease.getMember());
       line.append("   epoch ").append(lease.getEpoch());
       line.append("   since ").append(Times.instant(lease.getGrantedAtMillis()));
-      if (!Tables.state(lease).equals("ACTIVE")) {
-        line.append("   ").append(Tables.state(lease));
+      if (!LeaseText.state(lease).equals("ACTIVE")) {
+        line.append("   ").append(LeaseText.state(lease));
       }
     }
     return line.toString();
   }
 
   private static String wasActive(Group group) {
-    return group.getLeasesCount() == 0
-        ? "   had no active"
-        : "   active was " + Tables.actives(group.getLeasesList());
+    List<Lease> started = Actives.started(group);
+    return started.isEmpty() ? "   had no active" : "   active was " + Tables.actives(started);
   }
 
   private List<Member> membersOf(Group group) {

@@ -35,7 +35,7 @@ public final class Tables {
   }
 
   private static String actives(Group group) {
-    return actives(group.getLeasesList());
+    return actives(Actives.started(group));
   }
 
   /** Who holds them: some names, or their number. */
@@ -46,7 +46,7 @@ public final class Tables {
   private static String epochs(Group group) {
     return group.getLeasesCount() > Actives.NAMED
         ? ""
-        : group.getLeasesList().stream()
+        : Actives.started(group).stream()
             .map(lease -> Long.toString(lease.getEpoch()))
             .collect(Collectors.joining(", "));
   }
@@ -87,7 +87,13 @@ public final class Tables {
   }
 
   static String role(Member member) {
-    return isGone(member) ? "" : Words.of(member.getRole());
+    if (isGone(member)) {
+      return "";
+    }
+    if (member.getStopping()) {
+      return "STOPPING";
+    }
+    return member.getStarting() ? "STARTING" : Words.of(member.getRole());
   }
 
   /** Whether it has left, or was lost. */
@@ -115,7 +121,7 @@ public final class Tables {
         .number("SLOT", Lease::getSlot)
         .text("MEMBER", Lease::getMember)
         .number("EPOCH", Lease::getEpoch)
-        .text("STATE", Tables::state)
+        .text("STATE", LeaseText::state)
         .text("GRANTED", l -> Times.instant(l.getGrantedAtMillis()))
         .optional()
         .text("ADDRESS", Lease::getAddress)
@@ -125,6 +131,7 @@ public final class Tables {
         .optional()
         .number("LAST RENEWAL", l -> Times.span(l.getRenewedMillisAgo()) + " ago")
         .optional()
+        .message("NOTE", LeaseText::note)
         .render(leases, display);
   }
 
@@ -147,14 +154,6 @@ public final class Tables {
       return "shared";
     }
     return claim.getPermits() == 1 ? "" : Integer.toString(claim.getPermits());
-  }
-
-  /** What a lease is about to do, in one word and its cause. */
-  static String state(Lease lease) {
-    if (lease.getRevokedAtRevision() != 0) {
-      return "REVOKED (" + Words.of(lease.getRevokeCause()) + ")";
-    }
-    return lease.getStarted() ? "ACTIVE" : "STARTING";
   }
 
   /** One row a coordinator. */

@@ -5,6 +5,7 @@ import io.baton.operator.internal.Words;
 import io.baton.proto.v1.Actor;
 import io.baton.proto.v1.GetStatusResponse;
 import io.baton.proto.v1.Group;
+import io.baton.proto.v1.Lease;
 import io.baton.proto.v1.Noted;
 import java.util.ArrayList;
 import java.util.List;
@@ -62,6 +63,14 @@ public final class TopText {
 
   private static String note(GetStatusResponse status, Group group) {
     List<String> notes = new ArrayList<>();
+    List<String> starting = LeaseText.starting(group);
+    if (!starting.isEmpty()) {
+      notes.add("starting: " + Actives.names(starting));
+    }
+    List<Lease> releasing = LeaseText.releasing(group);
+    if (!releasing.isEmpty()) {
+      notes.add("releasing: " + Tables.actives(releasing));
+    }
     if (group.hasPaused()) {
       notes.add("paused" + by(group.getPaused()));
     }

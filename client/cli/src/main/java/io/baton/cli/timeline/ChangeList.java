@@ -55,6 +55,7 @@ record ChangeList(List<Joint> joints) {
     return first.from().equals(change.from())
         && first.to().equals(change.to())
         && first.cause() == change.cause()
+        && first.stop() == change.stop()
         && !joint.slots().contains(change.slot());
   }
 }

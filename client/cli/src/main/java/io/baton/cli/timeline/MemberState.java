@@ -2,8 +2,12 @@ package io.baton.cli.timeline;
 
 /** What a member was, in one word: where several fit, the one that an operator would say first. */
 enum MemberState {
-  /** It holds a lease. */
+  /** It holds a lease, and has started. */
   ACTIVE('#', '\u2588'),
+  /** It holds a lease, but has not started yet. */
+  STARTING('<', '<'),
+  /** It is finishing its work for a planned handover. */
+  RELEASING('>', '>'),
   /** A candidate. */
   PASSIVE('-', '\u2581'),
   SYNCING('~', '\u2592'),

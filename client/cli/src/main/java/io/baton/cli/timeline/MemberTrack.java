@@ -2,13 +2,13 @@ package io.baton.cli.timeline;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
-import java.util.TreeSet;
+import java.util.Map;
+import java.util.TreeMap;
 
 /** One member through time: what is known of it now, and its spans so far. */
 final class MemberTrack {
   private final List<Span> spans = new ArrayList<>();
-  private final Set<Integer> slots = new TreeSet<>();
+  private final Map<Integer, MemberState> slots = new TreeMap<>();
   private MemberState presence;
   private boolean drained;
   private MemberState shown;
@@ -30,8 +30,14 @@ final class MemberTrack {
     drained = now;
   }
 
-  void holds(int slot) {
-    slots.add(slot);
+  /** Records a lease as ACTIVE, STARTING or RELEASING. */
+  void holds(int slot, MemberState phase) {
+    slots.put(slot, phase);
+  }
+
+  /** Changes the phase of a lease, if the member holds it. */
+  void advance(int slot, MemberState phase) {
+    slots.replace(slot, phase);
   }
 
   void gaveUp(int slot) {
@@ -65,8 +71,13 @@ final class MemberTrack {
   }
 
   private MemberState state() {
-    if (!slots.isEmpty()) {
+    if (slots.containsValue(MemberState.ACTIVE)) {
       return MemberState.ACTIVE;
+    }
+    if (!slots.isEmpty()) {
+      return slots.containsValue(MemberState.RELEASING)
+          ? MemberState.RELEASING
+          : MemberState.STARTING;
     }
     return switch (presence) {
       case GONE, ABSENT -> presence;

@@ -1,7 +1,9 @@
 package io.baton.cli.timeline;
 
+import io.baton.operator.internal.StopEvents;
 import io.baton.proto.v1.Cause;
 import io.baton.proto.v1.Event;
+import io.baton.proto.v1.StopKind;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -25,6 +27,7 @@ final class Replay {
     private String last = "";
     private long freedMillis = -1;
     private Cause why = Cause.CAUSE_UNSPECIFIED;
+    private StopKind stop = StopKind.STOP_KIND_UNSPECIFIED;
   }
 
   private final String group;
@@ -76,7 +79,12 @@ final class Replay {
   /** Whether an event tells what became of a lease that was granted. */
   private static boolean isOfLease(Event event) {
     return switch (event.getType()) {
-      case "LEASE_STARTED", "LEASE_REVOKED", "LEASE_ENDED" -> true;
+      case "LEASE_STARTED",
+          "LEASE_RELEASE_REQUESTED",
+          "LEASE_RELEASE_ABORTED",
+          "LEASE_REVOKED",
+          "LEASE_ENDED" ->
+          true;
       default -> false;
     };
   }
@@ -91,9 +99,13 @@ final class Replay {
     SlotTrack slot = slot(event);
     if (slot.holder.isEmpty()) {
       slot.holder = event.getMember();
-      member(event.getMember()).holds(event.getSlot());
+      member(event.getMember()).holds(event.getSlot(), phaseBefore(event));
       member(event.getMember()).settle(begin);
     }
+  }
+
+  private static MemberState phaseBefore(Event event) {
+    return event.getType().equals("LEASE_STARTED") ? MemberState.STARTING : MemberState.ACTIVE;
   }
 
   private void take(Event event) {
@@ -111,6 +123,10 @@ final class Replay {
       case "HOST_UNDRAINED" -> drainedHosts.remove(event.getDetailsOrDefault("host", ""));
       case "GROUP_REMOVED" -> drainedMembers.clear();
       case "LEASE_GRANTED" -> granted(event);
+      case "LEASE_STARTED", "LEASE_RELEASE_ABORTED" ->
+          member(event.getMember()).advance(event.getSlot(), MemberState.ACTIVE);
+      case "LEASE_RELEASE_REQUESTED" ->
+          member(event.getMember()).advance(event.getSlot(), MemberState.RELEASING);
       case "LEASE_REVOKED" -> revocations.put(event.getEpoch(), event.getCause());
       case "LEASE_ENDED" -> ended(event);
       case "CLUSTER_RESTORED" -> restored();
@@ -136,11 +152,13 @@ final class Replay {
     String from = event.getDetailsOrDefault("previous", slot.last);
     long free = slot.freedMillis < 0 ? -1 : now - slot.freedMillis;
     changes.add(
-        new ActiveChange(now, event.getSlot(), from, event.getMember(), event.getCause(), free));
+        new ActiveChange(
+            now, event.getSlot(), from, event.getMember(), event.getCause(), slot.stop, free));
+    slot.stop = StopKind.STOP_KIND_UNSPECIFIED;
     slot.freedMillis = -1;
     if (!lastsAlone(event)) {
       slot.holder = event.getMember();
-      member(event.getMember()).holds(event.getSlot());
+      member(event.getMember()).holds(event.getSlot(), MemberState.STARTING);
     }
   }
 
@@ -151,6 +169,7 @@ final class Replay {
     slot.last = event.getMember();
     slot.freedMillis = now;
     slot.why = revoked == null ? event.getCause() : revoked;
+    slot.stop = StopEvents.kind(event);
     member(event.getMember()).gaveUp(event.getSlot());
   }
 
@@ -194,7 +213,9 @@ final class Replay {
         (index, slot) -> {
           if (slot.freedMillis >= 0) {
             long free = until - slot.freedMillis;
-            all.add(new ActiveChange(slot.freedMillis, index, slot.last, "", slot.why, free));
+            all.add(
+                new ActiveChange(
+                    slot.freedMillis, index, slot.last, "", slot.why, slot.stop, free));
           }
         });
     all.sort(Comparator.comparingLong(ActiveChange::atMillis));

@@ -7,8 +7,10 @@ import io.baton.operator.internal.Times;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** The picture: a line a member, a column a step of time, and what happened beneath. */
@@ -18,6 +20,10 @@ public final class TimelineText {
 
   /** What a terminal has to be able to show where blocks are asked for. */
   public static final String BLOCKS = "\u2588\u2581\u2592\u00b7";
+
+  /** Usually too short to be drawn, so the legend lists them only if they are. */
+  private static final Set<MemberState> TRANSITIONS =
+      Set.of(MemberState.STARTING, MemberState.RELEASING);
 
   private static final int LEAST_COLUMNS = 10;
   private static final String CHANGES = "changes";
@@ -110,16 +116,20 @@ public final class TimelineText {
 
   private String row(Map.Entry<String, Timeline.Track> member) {
     Timeline.Track row = member.getValue();
-    MemberState outside = timeline.history().complete() ? MemberState.ABSENT : MemberState.UNKNOWN;
     StringBuilder cells = new StringBuilder();
-    for (int column = 0; column < steps.count(); column++) {
-      MemberState state = row.mostly(steps.begin(column), steps.begin(column + 1), outside);
-      cells.append(state.sign(blocks));
-    }
+    states(row).forEach(state -> cells.append(state.sign(blocks)));
     if (timeline.severalSlots() && row.slotsHeld() > 0) {
       cells.append("  ").append(row.slotsHeld()).append(row.slotsHeld() == 1 ? " slot" : " slots");
     }
     return line(member.getKey(), cells.toString());
+  }
+
+  /** The state of a member in each column. */
+  private List<MemberState> states(Timeline.Track row) {
+    MemberState outside = timeline.history().complete() ? MemberState.ABSENT : MemberState.UNKNOWN;
+    return IntStream.range(0, steps.count())
+        .mapToObj(column -> row.mostly(steps.begin(column), steps.begin(column + 1), outside))
+        .toList();
   }
 
   private String line(String name, String cells) {
@@ -139,8 +149,13 @@ public final class TimelineText {
   private String legend() {
     return Stream.of(MemberState.values())
         .filter(state -> state != MemberState.ABSENT && state != MemberState.UNKNOWN)
+        .filter(state -> !TRANSITIONS.contains(state) || isDrawn(state))
         .map(state -> state.sign(blocks) + " " + state)
         .collect(Collectors.joining("   "));
+  }
+
+  private boolean isDrawn(MemberState state) {
+    return rows.values().stream().anyMatch(row -> states(row).contains(state));
   }
 
   /** What history no longer tells. */
@@ -191,6 +206,7 @@ public final class TimelineText {
         first.from(),
         first.to(),
         first.cause(),
+        first.stop(),
         joint.freeMillis());
   }
 }

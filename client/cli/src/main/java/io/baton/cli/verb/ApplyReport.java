@@ -105,6 +105,9 @@ final class ApplyReport {
       group.add("diff", diff);
       group.add("spec", PlainJson.of(change.result().getAfter()));
       group.addProperty("specRevision", change.result().getSpecRevision());
+      JsonArray warnings = new JsonArray();
+      change.result().getWarningsList().forEach(warnings::add);
+      group.add("warnings", warnings);
       all.add(group);
     }
     return all;

@@ -1,9 +1,13 @@
 package io.baton.cli.verb;
 
+import io.baton.cli.text.StillDrained;
 import io.baton.operator.ExitCode;
 import io.baton.operator.internal.Failure;
+import io.baton.operator.internal.HostCheck;
 import io.baton.proto.v1.DrainRequest;
+import io.baton.proto.v1.GetStatusResponse;
 import io.baton.proto.v1.MemberName;
+import java.util.Optional;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -18,7 +22,9 @@ final class DrainTarget {
   @Option(
       names = "--host",
       paramLabel = "HOST",
-      description = "Every member that says it runs there, in all groups.")
+      description =
+          "Every member that reports this host, in all groups. Case is ignored, "
+              + "and a short name matches a fully qualified one.")
   String host = "";
 
   @Option(names = "--reason", paramLabel = "TEXT", description = "Kept in the history.")
@@ -31,6 +37,27 @@ final class DrainTarget {
   /** For people, at the beginning of a sentence. */
   String name() {
     return isHost() ? "Host " + host : member + " of " + group;
+  }
+
+  /** Replaces the host as it was typed with the name that the cluster knows. */
+  void useHost(String known, DrainRequest.Builder request, Context context) {
+    if (!known.equals(host)) {
+      context.notice("the cluster knows host " + host + " as " + known);
+      host = known;
+      request.setHost(known);
+    }
+  }
+
+  /** If the target is a host, matches it against the hosts that are drained. */
+  void useDrainedHost(GetStatusResponse status, DrainRequest.Builder request, Context context) {
+    if (isHost()) {
+      useHost(HostCheck.resolve(host, status.getDrainedHostsList()), request, context);
+    }
+  }
+
+  /** Explains why undraining the target does not let it become active; empty if it does. */
+  Optional<String> stillDrained(GetStatusResponse before) {
+    return isHost() ? StillDrained.host(before, host) : StillDrained.member(before, group, member);
   }
 
   /** Throws {@link Failure} where nothing is named, or two things. */

@@ -1,12 +1,18 @@
 package io.baton.cli.verb;
 
-import io.baton.cli.text.Tables;
+import io.baton.cli.text.DrainText;
 import io.baton.operator.Drain;
 import io.baton.operator.ExitCode;
+import io.baton.operator.ForcedStop;
+import io.baton.operator.Operator;
 import io.baton.operator.internal.ClusterClient;
 import io.baton.operator.internal.Deadline;
-import io.baton.operator.internal.Everything;
-import io.baton.proto.v1.Member;
+import io.baton.operator.internal.DrainProgress;
+import io.baton.operator.internal.Failure;
+import io.baton.operator.internal.Releases;
+import io.baton.proto.v1.AbortHandoverResponse;
+import io.baton.proto.v1.DrainRequest;
+import io.baton.proto.v1.GetStatusResponse;
 import java.time.Duration;
 import java.util.List;
 import picocli.CommandLine.Command;
@@ -24,13 +30,31 @@ import picocli.CommandLine.Option;
     },
     footer = {
       "",
-      "--timeout bounds the waiting; without it: until no lease has left for 1m. What is left then "
-          + "is named, the exit code is 7, and the drain goes on."
+      "--timeout limits the whole wait. By default the command waits as long as a holder is "
+          + "finishing its work (up to its group's demote-deadline), and gives up after 1m without "
+          + "progress. After a timeout (exit code 7) or Ctrl-C the drain continues. An aborted "
+          + "handover exits with 1, a host that cannot be verified with 5, a forced stop with 0."
     })
 final class DrainVerb extends Verb {
   private static final Duration PATIENCE = Duration.ofMinutes(1);
+  private static final String LATER_NOT_FORCED =
+      "handovers that begin after this command exits are not forced";
 
   @Mixin DrainTarget target = new DrainTarget();
+
+  @Option(
+      names = "--force",
+      description = "Revoke each lease without waiting for its holder to finish its work.")
+  boolean force;
+
+  @Option(names = "--abort", description = "Abort the pending handovers, and undrain.")
+  boolean abort;
+
+  @Option(
+      names = "--skip-host-check",
+      description =
+          "Drain the host even if no member reports it, or if a lease holder reports no host.")
+  boolean skipHostCheck;
 
   @Option(
       names = "--no-wait",
@@ -44,47 +68,78 @@ final class DrainVerb extends Verb {
 
   @Override
   ExitCode run(ClusterClient cluster) {
-    Duration asked = context.timeoutOr(Duration.ZERO);
-    if (!asked.isZero()) {
-      cluster.endBy(Deadline.in(asked));
+    DrainRequest.Builder request = target.request(context);
+    validateOptions();
+    Duration timeout = context.timeoutOr(Duration.ZERO);
+    if (!timeout.isZero()) {
+      cluster.endBy(Deadline.in(timeout));
     }
-    Drain drain = context.operator(cluster).drain(target.request(context).build());
+    Operator operator = context.operator(cluster);
+    if (abort) {
+      abort(operator, request);
+      return ExitCode.OK;
+    }
+    HostDrainCheck check = new HostDrainCheck(context, cluster, skipHostCheck);
     if (target.isHost()) {
-      warnOfAnEmptyHost(new Everything(cluster, false).members(""));
+      target.useHost(check.before(target.host), request, context);
     }
+    DrainRequest order = request.build();
+    Drain drain = force ? operator.forceDrain(order) : operator.drain(order);
     if (!wait) {
       context.print(
           drain.begun(),
           () -> target.name() + " is being drained. What it still holds: baton leases");
+      if (force) {
+        context.notice(LATER_NOT_FORCED);
+      }
       return ExitCode.OK;
     }
-    if (asked.isZero()) {
-      drain.awaitWhileLeasesLeave(PATIENCE, context::notice);
-    } else {
-      drain.await(asked, context::notice);
+    List<ForcedStop> stops =
+        InterruptNotice.during(context, interrupted(order), () -> await(drain, timeout));
+    if (target.isHost()) {
+      check.after(target.host);
     }
-    context.print(drain.begun(), () -> target.name() + " is drained.");
+    report(drain, stops);
     return ExitCode.OK;
   }
 
-  /** It may be down, and it may be misspelt. */
-  private void warnOfAnEmptyHost(List<Member> members) {
-    List<String> hosts =
-        members.stream()
-            .filter(member -> !Tables.isGone(member))
-            .map(member -> member.getSite().getHost())
-            .filter(host -> !host.isEmpty())
-            .distinct()
-            .sorted()
-            .toList();
-    if (!hosts.contains(target.host)) {
-      context.notice(
-          "warning: no member says that it runs on "
-              + target.host
-              + " now; "
-              + (hosts.isEmpty()
-                  ? "none names its host"
-                  : "members run on: " + String.join(", ", hosts)));
+  private void validateOptions() {
+    if (force && abort) {
+      throw new Failure(ExitCode.USAGE, "--abort cannot be combined with --force");
     }
+    if (skipHostCheck && !target.isHost()) {
+      throw new Failure(ExitCode.USAGE, "--skip-host-check requires --host");
+    }
+  }
+
+  private List<String> interrupted(DrainRequest order) {
+    return List.of(
+        "interrupted; the drain continues. What it still holds: baton leases",
+        force ? LATER_NOT_FORCED : Releases.options(DrainProgress.command(order)));
+  }
+
+  private List<ForcedStop> await(Drain drain, Duration timeout) {
+    if (timeout.isZero()) {
+      drain.awaitWhileLeasesLeave(PATIENCE, context::notice);
+    } else {
+      drain.await(timeout, context::notice);
+    }
+    return drain.forcedStops();
+  }
+
+  private void report(Drain drain, List<ForcedStop> stops) {
+    if (context.json()) {
+      ForcedStopJson.print(context, drain.begun(), PlainJson.of(drain.begun()), stops);
+    } else {
+      context.tell(DrainText.drained(target.name(), stops));
+    }
+  }
+
+  private void abort(Operator operator, DrainRequest.Builder request) {
+    GetStatusResponse before = operator.status();
+    target.useDrainedHost(before, request, context);
+    AbortHandoverResponse reply = operator.abortDrain(request.build());
+    String state = target.stillDrained(before).orElse(target.name() + " is no longer drained.");
+    context.print(reply, () -> DrainText.aborted(reply.getAborted()) + " " + state);
   }
 }

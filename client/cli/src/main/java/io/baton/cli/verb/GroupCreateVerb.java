@@ -3,8 +3,10 @@ package io.baton.cli.verb;
 import io.baton.cli.text.GroupText;
 import io.baton.operator.ExitCode;
 import io.baton.operator.internal.ClusterClient;
+import io.baton.operator.internal.FeatureLevels;
 import io.baton.proto.v1.CreateGroupRequest;
 import io.baton.proto.v1.CreateGroupResponse;
+import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -27,6 +29,7 @@ final class GroupCreateVerb extends Verb {
 
   @Override
   ExitCode run(ClusterClient cluster) {
+    FeatureLevels.requireSupportFor(List.of(spec.spec()), cluster);
     CreateGroupRequest request =
         CreateGroupRequest.newBuilder()
             .setActor(context.actor(reason))

@@ -4,10 +4,12 @@ import io.baton.cli.text.GroupText;
 import io.baton.operator.ExitCode;
 import io.baton.operator.internal.ClusterClient;
 import io.baton.operator.internal.Failure;
+import io.baton.operator.internal.FeatureLevels;
 import io.baton.operator.internal.Times;
 import io.baton.proto.v1.GetGroupRequest;
 import io.baton.proto.v1.UpdateGroupRequest;
 import io.baton.proto.v1.UpdateGroupResponse;
+import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -38,8 +40,10 @@ final class GroupSetVerb extends Verb {
   ExitCode run(ClusterClient cluster) {
     if (spec.isEmpty()) {
       throw new Failure(
-          ExitCode.USAGE, "nothing to set: give --ttl, --promote-deadline or --demote-deadline");
+          ExitCode.USAGE,
+          "nothing to set: give --ttl, --promote-deadline, --demote-deadline or --on-demote-deadline");
     }
+    FeatureLevels.requireSupportFor(List.of(spec.spec()), cluster);
     UpdateGroupRequest request =
         UpdateGroupRequest.newBuilder()
             .setActor(context.actor(reason))

@@ -5,13 +5,17 @@ import io.baton.cli.text.ExplanationText;
 import io.baton.operator.ExitCode;
 import io.baton.operator.Switchover;
 import io.baton.operator.internal.ClusterClient;
+import io.baton.operator.internal.Deadline;
 import io.baton.operator.internal.Failure;
 import io.baton.operator.internal.Handover;
+import io.baton.operator.internal.Releases;
 import io.baton.operator.internal.Times;
 import io.baton.proto.v1.ExplainRequest;
 import io.baton.proto.v1.SwitchoverRequest;
 import io.baton.proto.v1.SwitchoverResponse;
 import java.time.Duration;
+import java.util.List;
+import java.util.function.Consumer;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -19,8 +23,17 @@ import picocli.CommandLine.Parameters;
 /** A planned handover from the active to another healthy member. */
 @Command(
     name = "switchover",
-    description = "Hand a group's activity on to another member, in good order.",
-    footer = {"", "--timeout bounds the waiting too; without it: 1m, and the deadline."})
+    description = {
+      "Hand the active role over to another member.",
+      "The holder first finishes its work, for up to the group's demote-deadline. Then the group's "
+          + "on-demote-deadline setting forces the stop or aborts the handover."
+    },
+    footer = {
+      "",
+      "--timeout limits the whole wait. By default the command waits for 1m, plus --deadline, plus "
+          + "the time that the group allows the holder to stop. After a timeout (exit code 7) or "
+          + "Ctrl-C the handover continues. An aborted handover exits with 1, a forced one with 0."
+    })
 final class SwitchoverVerb extends Verb {
   private static final Duration HANDOVER = Duration.ofMinutes(1);
 
@@ -50,6 +63,16 @@ final class SwitchoverVerb extends Verb {
               + " Default: not at all.")
   Duration deadline = Duration.ZERO;
 
+  @Option(
+      names = "--force",
+      description =
+          "Revoke the lease without waiting for the holder to finish its work. If a handover is"
+              + " pending, force that one.")
+  boolean force;
+
+  @Option(names = "--abort", description = "Abort the pending handover; the holder keeps the role.")
+  boolean abort;
+
   @Option(names = "--reason", paramLabel = "TEXT", description = "Kept in the history.")
   String reason = "";
 
@@ -65,7 +88,11 @@ final class SwitchoverVerb extends Verb {
 
   @Override
   ExitCode run(ClusterClient cluster) {
-    requireSlot();
+    validateOptions();
+    Duration timeout = context.timeoutOr(Duration.ZERO);
+    if (!timeout.isZero()) {
+      cluster.endBy(Deadline.in(timeout));
+    }
     SwitchoverRequest order =
         SwitchoverRequest.newBuilder()
             .setActor(context.actor(reason))
@@ -74,21 +101,43 @@ final class SwitchoverVerb extends Verb {
             .setFrom(from)
             .setTo(to)
             .setWaitMillis(deadline.toMillis())
+            .setForce(force)
             .build();
+    if (abort) {
+      SwitchoverAbort.run(context, cluster, order);
+      return ExitCode.OK;
+    }
     Switchover switchover = context.operator(cluster).switchover(order);
     SwitchoverResponse begun = switchover.begun();
     if (!wait) {
       context.print(begun, () -> announcement(order, begun));
       return ExitCode.OK;
     }
-    Duration patience = context.timeoutOr(patienceByDefault(deadline));
-    Switchover.Result result = switchover.await(patience, step -> tell(cluster, step));
+    Consumer<Switchover.Step> steps = step -> tell(cluster, step);
+    Switchover.Result result =
+        InterruptNotice.during(
+            context,
+            interrupted(order, begun),
+            () ->
+                timeout.isZero()
+                    ? switchover.awaitWhileHolderFinishes(patienceByDefault(deadline), steps)
+                    : switchover.await(timeout, steps));
     if (context.json()) {
-      context.print(begun, () -> done(begun, result), display -> "");
+      ForcedStopJson.print(
+          context, begun, done(begun, result), result.forcedStop().stream().toList());
     } else {
       context.tell(Handover.summary(order, result));
     }
     return ExitCode.OK;
+  }
+
+  private static List<String> interrupted(SwitchoverRequest order, SwitchoverResponse begun) {
+    return List.of(
+        "interrupted; the handover of "
+            + Handover.where(order)
+            + " continues: "
+            + Handover.watch(order, begun),
+        Releases.options(Handover.command(order, begun)));
   }
 
   /** What programs ask for once it is over. */
@@ -104,7 +153,11 @@ final class SwitchoverVerb extends Verb {
     return json;
   }
 
-  private void requireSlot() {
+  private void validateOptions() {
+    if (abort && (force || !to.isEmpty() || !deadline.isZero())) {
+      throw new Failure(
+          ExitCode.USAGE, "--abort cannot be combined with --force, --to or --deadline");
+    }
     if (slot < 0) {
       throw new Failure(ExitCode.USAGE, "--slot: " + slot + " is less than 0");
     }

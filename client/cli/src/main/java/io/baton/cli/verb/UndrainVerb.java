@@ -1,6 +1,5 @@
 package io.baton.cli.verb;
 
-import io.baton.cli.text.StillDrained;
 import io.baton.operator.ExitCode;
 import io.baton.operator.Operator;
 import io.baton.operator.internal.ClusterClient;
@@ -27,14 +26,12 @@ final class UndrainVerb extends Verb {
 
   @Override
   ExitCode run(ClusterClient cluster) {
-    DrainRequest request = target.request(context).build();
+    DrainRequest.Builder request = target.request(context);
     Operator operator = context.operator(cluster);
     GetStatusResponse before = operator.status();
-    DrainResponse reply = operator.undrain(request);
-    Optional<String> left =
-        target.isHost()
-            ? StillDrained.host(before, target.host)
-            : StillDrained.member(before, target.group, target.member);
+    target.useDrainedHost(before, request, context);
+    DrainResponse reply = operator.undrain(request.build());
+    Optional<String> left = target.stillDrained(before);
     context.print(reply, () -> left.orElse(target.name() + " may be active again."));
     if (context.json()) {
       left.ifPresent(context::notice);

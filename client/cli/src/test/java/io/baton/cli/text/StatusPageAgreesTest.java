@@ -13,6 +13,7 @@ import io.baton.proto.v1.Lease;
 import io.baton.proto.v1.Member;
 import io.baton.proto.v1.Mode;
 import io.baton.proto.v1.Noted;
+import io.baton.proto.v1.PendingRelease;
 import io.baton.proto.v1.Presence;
 import io.baton.proto.v1.Readiness;
 import java.util.ArrayList;
@@ -30,6 +31,14 @@ final class StatusPageAgreesTest {
       List.of(
           group -> {},
           group -> group.setDeleting(true),
+          group ->
+              group
+                  .getLeasesBuilderList()
+                  .forEach(lease -> lease.setRelease(PendingRelease.getDefaultInstance())),
+          group ->
+              group.getLeasesBuilderList().stream()
+                  .limit(1)
+                  .forEach(lease -> lease.setStarted(false).setGrantedAtMillis(NOW_MILLIS)),
           group -> group.setPaused(Noted.getDefaultInstance()),
           group -> group.setFlappingSinceRevision(3),
           group -> group.addDrained("m9"),

@@ -64,6 +64,25 @@ class TimelineTest {
   }
 
   @Test
+  void startsReleasesAbortsAndForcedStopsAreShown() {
+    created();
+    joined("a", "READY").joined("b", "READY").grantedOnly("a", "", Cause.CAUSE_FREE_SLOT, 0);
+    long epoch = epoch("a", 0);
+    at(10).lease("LEASE_STARTED", "a", Cause.CAUSE_UNSPECIFIED, 0, epoch);
+    at(20).lease("LEASE_RELEASE_REQUESTED", "a", Cause.CAUSE_SWITCHOVER, 0, epoch);
+    at(30).lease("LEASE_RELEASE_ABORTED", "a", Cause.CAUSE_REQUESTED, 0, epoch);
+    at(40).lease("LEASE_RELEASE_REQUESTED", "a", Cause.CAUSE_SWITCHOVER, 0, epoch);
+    events.add(
+        at(50).event("LEASE_ENDED", "a").setEpoch(epoch).putDetails("stop", "forced").build());
+    granted("b", "a", Cause.CAUSE_SWITCHOVER, 0);
+
+    assertThat(row("a", cells(new long[] {0, 10, 20, 30, 40, 50, 60}))).isEqualTo("<#>#>-");
+    assertThat(picture(60, 60, 80, false))
+        .contains("< STARTING   > RELEASING")
+        .containsPattern("a +b +SWITCHOVER +FORCED");
+  }
+
+  @Test
   void aRestoreEndsEveryLease() {
     created();
     joined("a", "READY").granted("a", "", Cause.CAUSE_FREE_SLOT, 0);
@@ -132,7 +151,7 @@ class TimelineTest {
   void aSharedSlotsGrantThatLastsAloneSaysNothingOfThePresent() {
     created();
     joined("a", "READY").joined("b", "READY");
-    at(10).granted("b", "a", Cause.CAUSE_SESSION_EXPIRED, 0);
+    at(10).grantedOnly("b", "a", Cause.CAUSE_SESSION_EXPIRED, 0);
     at(20).gone("b");
     compacted = events.size();
 
@@ -235,6 +254,11 @@ class TimelineTest {
   }
 
   private void granted(String member, String previous, Cause cause, int slot) {
+    grantedOnly(member, previous, cause, slot);
+    lease("LEASE_STARTED", member, Cause.CAUSE_UNSPECIFIED, slot, epoch(member, slot));
+  }
+
+  private void grantedOnly(String member, String previous, Cause cause, int slot) {
     Event.Builder event = event("LEASE_GRANTED", member).setCause(cause).setSlot(slot);
     events.add(
         (previous.isEmpty() ? event : event.putDetails("previous", previous))

@@ -3,11 +3,15 @@ package io.baton.operator.internal;
 import io.baton.operator.Drain;
 import io.baton.operator.Operator;
 import io.baton.operator.Switchover;
+import io.baton.proto.v1.AbortHandoverRequest;
+import io.baton.proto.v1.AbortHandoverResponse;
 import io.baton.proto.v1.Actor;
 import io.baton.proto.v1.AppliedGroup;
 import io.baton.proto.v1.DrainRequest;
 import io.baton.proto.v1.DrainResponse;
 import io.baton.proto.v1.Event;
+import io.baton.proto.v1.ForceHandoverRequest;
+import io.baton.proto.v1.ForceHandoverResponse;
 import io.baton.proto.v1.GetStatusResponse;
 import io.baton.proto.v1.GroupSpec;
 import io.baton.proto.v1.GroupToApply;
@@ -20,6 +24,7 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -72,15 +77,70 @@ public final class ClusterOperator implements Operator {
   public Switchover switchover(SwitchoverRequest order) {
     Deadline sent = Deadline.in(Duration.ZERO);
     SwitchoverRequest signed = order.toBuilder().setActor(signed(order.getActor())).build();
-    SwitchoverResponse begun =
-        clients.get().command((stub, id) -> stub.switchover(signed.toBuilder().setId(id).build()));
-    return new Switching(clients, order, sent, begun);
+    Optional<SwitchoverResponse> forced =
+        order.getForce() ? control().forcePending(signed) : Optional.empty();
+    return new Switching(clients, order, sent, forced.orElseGet(() -> send(signed)));
+  }
+
+  private SwitchoverResponse send(SwitchoverRequest order) {
+    return clients
+        .get()
+        .command((stub, id) -> stub.switchover(order.toBuilder().setId(id).build()));
+  }
+
+  @Override
+  public ForceHandoverResponse forceHandovers(ForceHandoverRequest request) {
+    control().requireSupport("force");
+    return control().force(request.getSelector(), signed(request.getActor()));
+  }
+
+  @Override
+  public AbortHandoverResponse abortHandovers(AbortHandoverRequest request) {
+    control().requireSupport("abort");
+    return control().abort(request.getSelector(), signed(request.getActor()));
+  }
+
+  private HandoverControl control() {
+    return new HandoverControl(clients.get());
   }
 
   @Override
   public Drain drain(DrainRequest order) {
+    return startDrain(order);
+  }
+
+  @Override
+  public Drain forceDrain(DrainRequest order) {
+    Leaving drain = startDrain(order);
+    drain.force();
+    return drain;
+  }
+
+  private Leaving startDrain(DrainRequest order) {
     Deadline sent = Deadline.in(Duration.ZERO);
-    return new Leaving(clients, order, sent, send(order.toBuilder().setUndrain(false).build()));
+    DrainRequest signed =
+        order.toBuilder().setUndrain(false).setActor(signed(order.getActor())).build();
+    return new Leaving(clients, signed, sent, send(signed));
+  }
+
+  @Override
+  public AbortHandoverResponse abortDrain(DrainRequest order) {
+    // Undraining also withdraws requests, but aborting first counts them and records the reason.
+    int aborted =
+        control().isSupported()
+            ? control()
+                .abort(HandoverControl.selector(order), signed(order.getActor()))
+                .getAborted()
+            : 0;
+    return AbortHandoverResponse.newBuilder()
+        .setRevision(undrain(order).getRevision())
+        .setAborted(aborted)
+        .build();
+  }
+
+  @Override
+  public String verifyHost(String host) {
+    return HostCheck.verify(host, new Everything(clients.get(), false).members(""));
   }
 
   @Override

@@ -21,9 +21,19 @@ public record Deadline(long nanos) {
     return new Deadline(nanos + (time.compareTo(LONGEST) < 0 ? time : LONGEST).toNanos());
   }
 
+  /** Returns the later of the two deadlines. */
+  Deadline orLater(Deadline other) {
+    return other.nanos - nanos > 0 ? other : this;
+  }
+
   /** Time left; zero once it has passed. */
   public Duration left() {
     return Duration.ofNanos(Math.max(0, nanos - System.nanoTime()));
+  }
+
+  /** Time since this moment; zero if it is in the future. */
+  Duration elapsed() {
+    return Duration.ofNanos(Math.max(0, System.nanoTime() - nanos));
   }
 
   /** Whether none is left. */

@@ -19,6 +19,7 @@ public final class EventStream extends WatchStream<WatchResponse> {
   private final LongSupplier oldestRevision;
   private String group = "";
   private Predicate<Event> wantsMore = event -> false;
+  private Runnable afterBatch = () -> {};
   private long next;
 
   EventStream(
@@ -51,6 +52,11 @@ public final class EventStream extends WatchStream<WatchResponse> {
     return run(until);
   }
 
+  /** Sets a task that runs after each batch of events and each heartbeat, about once a second. */
+  void afterEachBatch(Runnable task) {
+    afterBatch = task;
+  }
+
   @Override
   WatchCall<?, WatchResponse> open(Endpoint endpoint, Channels over) {
     WatchRequest request = WatchRequest.newBuilder().setFromRevision(next).setGroup(group).build();
@@ -69,6 +75,7 @@ public final class EventStream extends WatchStream<WatchResponse> {
       }
     }
     next = Math.max(next, response.getRevision() + 1);
+    afterBatch.run();
     return true;
   }
 

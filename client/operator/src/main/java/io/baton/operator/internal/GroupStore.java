@@ -80,6 +80,7 @@ public final class GroupStore {
    */
   public void apply(
       List<GroupToApply> groups, Mode mode, BiConsumer<GroupToApply, AppliedGroup> known) {
+    FeatureLevels.requireSupportFor(groups.stream().map(GroupToApply::getSpec).toList(), cluster);
     HelloResponse hello = cluster.hello();
     if (!hello.getFeaturesList().contains(APPLY_GROUPS)) {
       insistOnWholeSpecs(hello);

@@ -1,11 +1,13 @@
 package io.baton.operator.internal;
 
+import io.baton.operator.ForcedStop;
 import io.baton.operator.Switchover;
 import io.baton.proto.v1.Cause;
 import io.baton.proto.v1.Event;
 import io.baton.proto.v1.SwitchoverRequest;
 import io.baton.proto.v1.SwitchoverResponse;
 import java.util.Locale;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,12 +20,16 @@ public final class Handover {
   public enum State {
     /** Ordered: it begins when somebody is a candidate for it. */
     WAITING,
+    /** The holder is finishing its work, and its lease is still valid. */
+    RELEASING,
     /** Under way. */
     RUNNING,
     /** Somebody else is active. */
     DONE,
     /** The order came to nothing; {@link #why} says what happened instead. */
     NOT_BEGUN,
+    /** The release request was withdrawn; {@link #why} says by whom. */
+    ABORTED,
     /** The group is being deleted, so nobody will be. */
     GROUP_DELETED
   }
@@ -31,13 +37,15 @@ public final class Handover {
   private final SwitchoverRequest order;
   private final long oldEpoch;
   private long plannedAt;
-  private long revokedAt;
+  private long begunAt;
   private long endedAt;
   private long grantedAt;
   private long startedAt;
   private String holder = "";
   private long epoch;
   private String why = "";
+  private Optional<ForcedStop> forcedStop = Optional.empty();
+  private @Nullable Event revocation;
   private State state = State.RUNNING;
 
   /**
@@ -58,7 +66,12 @@ public final class Handover {
 
   /** Whether more is to come. */
   public boolean isOpen() {
-    return state == State.WAITING || state == State.RUNNING;
+    return state == State.WAITING || state == State.RELEASING || state == State.RUNNING;
+  }
+
+  /** Present once the former holder has stopped, unless it stopped cleanly. */
+  Optional<ForcedStop> forcedStop() {
+    return forcedStop;
   }
 
   /** Who is active now; empty while nobody is. */
@@ -66,7 +79,7 @@ public final class Handover {
     return state == State.DONE ? holder : "";
   }
 
-  /** Why it has not begun and will not by this order; empty in any other state. */
+  /** Why the handover did not begin or was aborted; empty in any other state. */
   public String why() {
     return why;
   }
@@ -95,6 +108,8 @@ public final class Handover {
   private @Nullable String onLease(Event event) {
     return switch (event.getType()) {
       case "SWITCHOVER_PLANNED" -> planned(event);
+      case "LEASE_RELEASE_REQUESTED" -> event.getEpoch() == oldEpoch ? requested(event) : null;
+      case "LEASE_RELEASE_ABORTED" -> event.getEpoch() == oldEpoch ? aborted(event) : null;
       case "LEASE_REVOKED" -> revoked(event);
       case "LEASE_ENDED" -> ended(event);
       case "LEASE_GRANTED" -> granted(event);
@@ -137,6 +152,9 @@ public final class Handover {
   }
 
   private String dropped(Event event) {
+    if (event.getCause() == Cause.CAUSE_REQUESTED) {
+      return "it was aborted " + StopEvents.abortedBy(event);
+    }
     return event.getCause() == Cause.CAUSE_DEADLINE_PASSED
         ? (order.getTo().isEmpty() ? "nobody was a" : order.getTo() + " was no")
             + " candidate within "
@@ -145,9 +163,9 @@ public final class Handover {
         : "the order was dropped: " + Words.of(event.getCause());
   }
 
-  private boolean isOfThisOrder(Event revocation) {
-    String target = revocation.getDetailsOrDefault("target", "");
-    return revocation.getCause() == Cause.CAUSE_SWITCHOVER
+  private boolean isOfThisOrder(Event event) {
+    String target = event.getDetailsOrDefault("target", "");
+    return event.getCause() == Cause.CAUSE_SWITCHOVER
         && (order.getTo().isEmpty() || target.equals(order.getTo()));
   }
 
@@ -172,10 +190,46 @@ public final class Handover {
 
   // ------------------------------------------------------------------ from then on
 
-  private String revoked(Event event) {
+  private @Nullable String revoked(Event event) {
     if (event.getEpoch() != oldEpoch) {
       return line(event, "did not become active: " + Words.of(event.getCause()));
     }
+    revocation = event;
+    String trigger = StopEvents.trigger(event);
+    if (state == State.WAITING || (state == State.RUNNING && trigger.isEmpty())) {
+      return begin(event, State.RUNNING, "told to step down");
+    }
+    state = State.RUNNING;
+    begunAt = begunAt == 0 ? event.getAtMillis() : begunAt;
+    return switch (trigger) {
+      // The holder has stopped, and LEASE_ENDED follows in the same round.
+      case "STOPPED" -> null;
+      case "DEADLINE_PASSED" -> line(event, "demote-deadline passed, forcing the stop");
+      case "REQUESTED" -> line(event, "forcing the stop" + by(event));
+      default ->
+          line(
+              event,
+              "lease revoked: " + (trigger.isEmpty() ? Words.of(event.getCause()) : trigger));
+    };
+  }
+
+  private @Nullable String requested(Event event) {
+    return state == State.RELEASING
+        ? null
+        : begin(event, State.RELEASING, "asked to finish and step down");
+  }
+
+  /** While the order waits for a candidate, the abort concerns an earlier handover. */
+  private @Nullable String aborted(Event event) {
+    if (state == State.WAITING) {
+      return null;
+    }
+    state = State.ABORTED;
+    why = StopEvents.abortedBy(event);
+    return line(event, "handover aborted");
+  }
+
+  private String begin(Event event, State next, String what) {
     boolean waited = state == State.WAITING;
     if (waited && !isOfThisOrder(event)) {
       return notBegun(
@@ -185,11 +239,9 @@ public final class Handover {
               + Words.of(event.getCause())
               + to(event));
     }
-    state = State.RUNNING;
-    revokedAt = event.getAtMillis();
-    return waited
-        ? line(event, "told to step down", revokedAt - plannedAt)
-        : line(event, "told to step down");
+    state = next;
+    begunAt = event.getAtMillis();
+    return waited ? line(event, what, begunAt - plannedAt) : line(event, what);
   }
 
   private String ended(Event event) {
@@ -198,15 +250,22 @@ public final class Handover {
           event, event.getMember() + "'s lease ended meanwhile: " + Words.of(event.getCause()));
     }
     boolean first = event.getEpoch() == oldEpoch;
-    long began = first ? revokedAt : grantedAt;
     if (first) {
+      state = State.RUNNING;
       endedAt = event.getAtMillis();
+      begunAt = begunAt == 0 ? endedAt : begunAt;
+      forcedStop = StopEvents.forcedStop(event, revocation);
     }
-    String how =
-        event.getCause() == Cause.CAUSE_STOPPED
-            ? "reported PASSIVE, lease released"
-            : "lease ended without its word: " + Words.of(event.getCause());
-    return line(event, how, event.getAtMillis() - began);
+    return line(event, ending(event), event.getAtMillis() - (first ? begunAt : grantedAt));
+  }
+
+  private static String ending(Event ended) {
+    if (ended.getCause() != Cause.CAUSE_STOPPED && !StopEvents.isClean(ended)) {
+      return "lease ended without its word: " + Words.of(ended.getCause());
+    }
+    return StopEvents.isForced(ended)
+        ? "stopped by force, lease released"
+        : "reported PASSIVE, lease released";
   }
 
   private String granted(Event event) {
@@ -233,7 +292,7 @@ public final class Handover {
 
   /** From the order to step down until the new active has started. */
   public long tookMillis() {
-    return startedAt - revokedAt;
+    return startedAt - begunAt;
   }
 
   /** How much of that nobody was active. */
@@ -245,7 +304,16 @@ public final class Handover {
 
   /** The last line, once it is done. */
   public static String summary(SwitchoverRequest order, Switchover.Result result) {
-    return "Done in "
+    return result
+            .forcedStop()
+            .map(
+                stop ->
+                    "Forced: "
+                        + stop.member()
+                        + " did not stop cleanly ("
+                        + stop.reason()
+                        + "). Handed over in ")
+            .orElse("Done in ")
         + Times.span(result.took().toMillis())
         + ". "
         + (order.getSlot() == 0 ? "Without" : "Slot " + order.getSlot() + " without")
@@ -264,15 +332,30 @@ public final class Handover {
     return "baton watch " + order.getGroup() + " --from-revision " + begun.getRevision();
   }
 
+  /**
+   * The command that addresses this handover, to which {@code --force} or {@code --abort} is added.
+   */
+  public static String command(SwitchoverRequest order, SwitchoverResponse begun) {
+    return "baton switchover "
+        + order.getGroup()
+        + (order.getSlot() == 0 ? "" : " --slot " + order.getSlot())
+        + " --from "
+        + begun.getFrom();
+  }
+
   private String line(Event event, String what) {
     return line(event, event.getMember().isEmpty() ? event.getGroup() : event.getMember(), what);
   }
 
   private String line(Event event, String who, String what) {
+    return line(event.getAtMillis(), who, what);
+  }
+
+  /** Formats a line of progress. */
+  String line(long atMillis, String who, String what) {
     String where = order.getSlot() == 0 ? "" : "slot " + order.getSlot() + ": ";
     String line =
-        String.format(
-            Locale.ROOT, "%s  %-12s  %s%s", Times.clock(event.getAtMillis()), who, where, what);
+        String.format(Locale.ROOT, "%s  %-12s  %s%s", Times.clock(atMillis), who, where, what);
     return Words.printable(line);
   }
 

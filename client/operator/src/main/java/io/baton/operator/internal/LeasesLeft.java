@@ -3,6 +3,8 @@ package io.baton.operator.internal;
 import io.baton.proto.v1.Lease;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -47,6 +49,25 @@ public final class LeasesLeft {
     return byHolder.values().stream().mapToInt(List::size).sum();
   }
 
+  /** The members that hold them, as {@link #holder} names them. */
+  Set<String> holders() {
+    return byHolder.keySet();
+  }
+
+  /** The leases whose holders are finishing their work. */
+  List<Lease> releasing() {
+    return byHolder.values().stream().flatMap(List::stream).filter(Releases::isPending).toList();
+  }
+
+  /** One line for each holder that is finishing its work, with the deadline that applies. */
+  List<String> releaseLines(long nowMillis) {
+    return byHolder.entrySet().stream()
+        .filter(entry -> entry.getValue().stream().anyMatch(Releases::isPending))
+        .limit(NAMED)
+        .map(entry -> entry.getKey() + slots(entry.getValue()) + why(entry.getValue(), nowMillis))
+        .toList();
+  }
+
   /** What to say of progress; nothing where the holders are the same. */
   public List<String> since(LeasesLeft before) {
     if (byHolder.keySet().equals(before.byHolder.keySet())) {
@@ -56,9 +77,10 @@ public final class LeasesLeft {
   }
 
   /** One line a holder: what it waits for, and where to look. */
-  public List<String> lines() {
+  public List<String> lines(long nowMillis) {
     List<String> lines = new ArrayList<>();
-    byHolder.forEach((holder, leases) -> lines.add("  " + holder + slots(leases) + why(leases)));
+    byHolder.forEach(
+        (holder, leases) -> lines.add("  " + holder + slots(leases) + why(leases, nowMillis)));
     if (lines.size() <= NAMED) {
       return lines;
     }
@@ -71,7 +93,12 @@ public final class LeasesLeft {
     return leases.size() == 1 ? "" : ", " + leases.size() + " slots";
   }
 
-  private static String why(List<Lease> leases) {
+  private static String why(List<Lease> leases, long nowMillis) {
+    Optional<Lease> releasing = leases.stream().filter(Releases::isPending).findFirst();
+    if (releasing.isPresent()) {
+      return ": still finishing its work, "
+          + Releases.progress(releasing.get().getRelease(), nowMillis);
+    }
     Lease first = leases.get(0);
     if (!first.getDrainWaitsFor().isEmpty()) {
       return ": its turn comes after group " + first.getDrainWaitsFor();

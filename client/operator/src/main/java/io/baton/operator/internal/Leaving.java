@@ -2,63 +2,97 @@ package io.baton.operator.internal;
 
 import io.baton.operator.Drain;
 import io.baton.operator.ExitCode;
+import io.baton.operator.ForcedStop;
 import io.baton.proto.v1.DrainRequest;
 import io.baton.proto.v1.DrainResponse;
+import io.baton.proto.v1.Event;
 import io.baton.proto.v1.Lease;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
-/** Follows a drain until who is drained holds no lease any more. */
-record Leaving(
-    Supplier<ClusterClient> clients, DrainRequest order, Deadline sent, DrainResponse begun)
-    implements Drain {
+/** Follows a drain until the drained members hold no lease. One thread waits at a time. */
+final class Leaving implements Drain {
   private static final Duration PAUSE = Duration.ofMillis(250);
   private static final Set<ExitCode> NO_ANSWER =
       Set.of(ExitCode.UNREACHABLE, ExitCode.NO_LEADER, ExitCode.OUTCOME_OPEN);
 
+  private final Supplier<ClusterClient> clients;
+  private final DrainRequest order;
+  private final Deadline sent;
+  private final DrainResponse begun;
+  private final DrainHistory history;
+  private volatile boolean forced;
+
+  Leaving(Supplier<ClusterClient> clients, DrainRequest order, Deadline sent, DrainResponse begun) {
+    this.clients = clients;
+    this.order = order;
+    this.sent = sent;
+    this.begun = begun;
+    this.history = new DrainHistory(order.getMember().getGroup(), begun.getRevision());
+  }
+
+  @Override
+  public DrainResponse begun() {
+    return begun;
+  }
+
+  @Override
+  public List<ForcedStop> forcedStops() {
+    return history.forcedStops();
+  }
+
+  /** Forces the handovers that are pending now, and those that later polls find. */
+  void force() {
+    forced = true;
+    var unused = leftOnceAnswered(sent);
+  }
+
   @Override
   public void await(Duration patience, Consumer<String> progress) {
-    follow(patience, () -> sent.plus(patience), progress);
+    follow(patience, false, progress);
   }
 
   @Override
   public void awaitWhileLeasesLeave(Duration patience, Consumer<String> progress) {
-    follow(patience, () -> Deadline.in(patience), progress);
+    follow(patience, true, progress);
   }
 
-  /** The end is asked for at the beginning, and whenever a lease has left. */
-  private void follow(Duration patience, Supplier<Deadline> end, Consumer<String> progress) {
-    Deadline deadline = end.get();
+  private void follow(Duration patience, boolean extend, Consumer<String> progress) {
+    Deadline deadline = extend ? Deadline.in(patience) : sent.plus(patience);
+    DrainProgress report = new DrainProgress(order, progress);
     LeasesLeft before = LeasesLeft.NONE;
     LeasesLeft left = leftOnceAnswered(deadline);
     while (!left.isEmpty()) {
-      left.since(before).forEach(progress);
+      Optional<Event> abort = history.abortAmong(left);
+      if (abort.isPresent()) {
+        throw report.aborted(abort.get());
+      }
+      report.update(before, left);
+      if (extend) {
+        deadline = extended(deadline, patience, before, left);
+      }
       if (deadline.passed()) {
-        throw new Failure(ExitCode.OUTCOME_OPEN, ended(left, patience));
+        throw report.timedOut(left, patience);
       }
       deadline.pause(PAUSE);
       before = left;
       left = leftOnceAnswered(deadline);
-      if (left.count() < before.count()) {
-        deadline = end.get();
-      }
     }
   }
 
-  private List<String> ended(LeasesLeft left, Duration patience) {
-    List<String> lines = new ArrayList<>();
-    lines.add(
-        (order.getHost().isEmpty() ? member() : "Host " + order.getHost())
-            + " is not empty after "
-            + Times.setting(patience.toMillis())
-            + "; the drain goes on. What is left:");
-    lines.addAll(left.lines());
-    return lines;
+  /** The leader ends a pending release at its deadline, and a forced stop takes one more TTL. */
+  private static Deadline extended(
+      Deadline deadline, Duration patience, LeasesLeft before, LeasesLeft left) {
+    OptionalLong ttlMillis = left.releasing().stream().mapToLong(Lease::getTtlMillis).max();
+    return ttlMillis.isPresent() || left.count() < before.count()
+        ? deadline.orLater(Deadline.in(patience.plusMillis(ttlMillis.orElse(0))))
+        : deadline;
   }
 
   /** Coordinators may be between two leaders: the order stands, and they are asked again. */
@@ -84,10 +118,18 @@ record Leaving(
                 .map(member -> LeasesLeft.holder(member.getGroup(), member.getId()))
                 .collect(Collectors.toSet());
     List<Lease> leases = drained.isEmpty() ? List.of() : leases(all);
-    return LeasesLeft.of(
-        leases.stream()
-            .filter(l -> drained.contains(LeasesLeft.holder(l.getGroup(), l.getMember())))
-            .toList());
+    LeasesLeft left =
+        LeasesLeft.of(
+            leases.stream()
+                .filter(l -> drained.contains(LeasesLeft.holder(l.getGroup(), l.getMember())))
+                .toList());
+    history.catchUp(clients.get(), drained);
+    if (forced && !left.releasing().isEmpty() && history.abortAmong(left).isEmpty()) {
+      var unused =
+          new HandoverControl(clients.get())
+              .force(HandoverControl.selector(order), order.getActor());
+    }
+    return left;
   }
 
   private List<Lease> leases(Everything all) {

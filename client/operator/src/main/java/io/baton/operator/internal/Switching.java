@@ -6,6 +6,8 @@ import io.baton.proto.v1.Event;
 import io.baton.proto.v1.SwitchoverRequest;
 import io.baton.proto.v1.SwitchoverResponse;
 import java.time.Duration;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
@@ -16,28 +18,44 @@ record Switching(
     Deadline sent,
     SwitchoverResponse begun)
     implements Switchover {
+  /** With less time left than this, the group's deadline is looked up without delay. */
+  private static final Duration URGENT = Duration.ofSeconds(5);
 
   @Override
   public Result await(Duration patience, Consumer<Step> steps) {
+    return follow(patience, false, steps);
+  }
+
+  @Override
+  public Result awaitWhileHolderFinishes(Duration patience, Consumer<Step> steps) {
+    return follow(patience, true, steps);
+  }
+
+  private Result follow(Duration patience, boolean extend, Consumer<Step> steps) {
     Handover handover = new Handover(order, begun.getEpoch());
+    ReleaseMonitor monitor = new ReleaseMonitor(clients.get(), order, begun, handover, steps);
+    Deadline end = sent.plus(patience);
+    EventStream events = clients.get().events();
+    events.afterEachBatch(
+        () ->
+            monitor
+                .poll(extend && end.left().compareTo(URGENT) < 0)
+                .filter(needed -> extend)
+                .ifPresent(needed -> events.extendTo(Deadline.in(needed.plus(patience)))));
     boolean ended =
-        clients
-            .get()
-            .events()
-            .follow(
-                begun.getRevision(),
-                order.getGroup(),
-                sent.plus(patience),
-                event -> goesOn(handover, event, steps));
+        events.follow(
+            begun.getRevision(), order.getGroup(), end, event -> goesOn(handover, event, steps));
     if (!ended) {
-      throw outOfTime(handover.state() == Handover.State.WAITING, patience);
+      Duration waited = extend ? sent.elapsed().truncatedTo(ChronoUnit.SECONDS) : patience;
+      throw outOfTime(handover.state(), waited);
     }
     judge(handover);
     return new Result(
         handover.active(),
         handover.epoch(),
         Duration.ofMillis(handover.tookMillis()),
-        Duration.ofMillis(handover.freeMillis()));
+        Duration.ofMillis(handover.freeMillis()),
+        handover.forcedStop());
   }
 
   private static boolean goesOn(Handover handover, Event event, Consumer<Step> steps) {
@@ -48,7 +66,21 @@ record Switching(
     return handover.isOpen();
   }
 
-  private Failure outOfTime(boolean waits, Duration patience) {
+  private Failure outOfTime(Handover.State state, Duration patience) {
+    if (state == Handover.State.RELEASING) {
+      return new Failure(
+          ExitCode.OUTCOME_OPEN,
+          List.of(
+              begun.getFrom()
+                  + " is still finishing its work after "
+                  + Times.setting(patience.toMillis())
+                  + "; the handover of "
+                  + Handover.where(order)
+                  + " continues: "
+                  + Handover.watch(order, begun),
+              Releases.options(Handover.command(order, begun))));
+    }
+    boolean waits = state == Handover.State.WAITING;
     return new Failure(
         ExitCode.OUTCOME_OPEN,
         "the handover of "
@@ -65,6 +97,17 @@ record Switching(
     int slot = order.getSlot();
     if (handover.state() == Handover.State.GROUP_DELETED) {
       throw new Failure(ExitCode.FAILED, "group " + group + " was deleted meanwhile");
+    }
+    if (handover.state() == Handover.State.ABORTED) {
+      throw new Failure(
+          ExitCode.FAILED,
+          "the handover of "
+              + Handover.where(order)
+              + " was aborted "
+              + handover.why()
+              + "; "
+              + begun.getFrom()
+              + " keeps the role");
     }
     if (handover.state() == Handover.State.NOT_BEGUN) {
       throw new Failure(

@@ -24,6 +24,7 @@ abstract class WatchStream<R> {
   private final Consumer<String> notices;
   private final Duration timeout;
   private Deadline contactBy;
+  private @Nullable Deadline until;
 
   /** Something came since the last loss. */
   private boolean alive;
@@ -61,12 +62,13 @@ abstract class WatchStream<R> {
   }
 
   /** Until there is enough (true) or the time is up (false); null: for ever. */
-  final boolean run(@Nullable Deadline until) {
+  final boolean run(@Nullable Deadline end) {
+    until = end;
     contactBy = Deadline.in(timeout);
     while (until == null || !until.passed()) {
       Endpoint endpoint = route.any();
       try (WatchCall<?, R> call = open(endpoint, channels)) {
-        if (deliver(call, until)) {
+        if (deliver(call)) {
           return true;
         }
       }
@@ -74,8 +76,13 @@ abstract class WatchStream<R> {
     return false;
   }
 
+  /** Postpones the end of the running watch, unless it already ends later. */
+  final void extendTo(Deadline end) {
+    until = until == null ? null : until.orLater(end);
+  }
+
   /** True: it is enough. False: this stream is of no more use. */
-  private boolean deliver(WatchCall<?, R> call, @Nullable Deadline until) {
+  private boolean deliver(WatchCall<?, R> call) {
     while (true) {
       Duration patience = until == null ? SILENCE : until.leftAtMost(SILENCE);
       WatchCall.Item<R> item = call.poll(patience);

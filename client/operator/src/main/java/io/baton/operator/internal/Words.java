@@ -5,6 +5,7 @@ import io.baton.proto.v1.Mode;
 import io.baton.proto.v1.Presence;
 import io.baton.proto.v1.Readiness;
 import io.baton.proto.v1.Role;
+import io.baton.proto.v1.StopKind;
 import java.util.Arrays;
 import java.util.Locale;
 import java.util.Optional;
@@ -45,6 +46,10 @@ public final class Words {
 
   public static String of(Role role) {
     return strip(role.name(), "ROLE_");
+  }
+
+  public static String of(StopKind stop) {
+    return strip(stop.name(), "STOP_KIND_");
   }
 
   public static String of(Mode mode) {

@@ -1,0 +1,94 @@
+package io.baton.cli.text;
+
+import io.baton.operator.internal.Releases;
+import io.baton.operator.internal.Times;
+import io.baton.operator.internal.Words;
+import io.baton.proto.v1.Cause;
+import io.baton.proto.v1.Group;
+import io.baton.proto.v1.Lease;
+import io.baton.proto.v1.PendingRelease;
+import java.util.List;
+import java.util.Optional;
+
+/** Describes the state of leases, including handovers that wait for the holder. Pure. */
+final class LeaseText {
+  private LeaseText() {}
+
+  /** The state in one word, with its cause if the lease is ending. */
+  static String state(Lease lease) {
+    if (lease.getRevokedAtRevision() != 0) {
+      return "REVOKED (" + Words.of(lease.getRevokeCause()) + ")";
+    }
+    if (lease.hasRelease()) {
+      return "RELEASING (" + Words.of(lease.getRelease().getCause()) + ")";
+    }
+    return lease.getStarted() ? "ACTIVE" : "STARTING";
+  }
+
+  /** Details of a pending or aborted handover; empty if there is neither. */
+  static String note(Lease lease) {
+    if (Releases.isPending(lease)) {
+      PendingRelease release = lease.getRelease();
+      return "since "
+          + Times.second(release.getRequestedAtMillis())
+          + " ("
+          + Releases.origin(release)
+          + "); "
+          + Releases.deadline(release);
+    }
+    return lease.getHandoverAbortedAtRevision() == 0
+        ? ""
+        : "a handover was aborted at revision " + lease.getHandoverAbortedAtRevision();
+  }
+
+  /** The group's leases whose holders are finishing their work. */
+  static List<Lease> releasing(Group group) {
+    return group.getLeasesList().stream().filter(Releases::isPending).toList();
+  }
+
+  /** The members that hold a lease of the group that they have not started yet. */
+  static List<String> starting(Group group) {
+    return group.getLeasesList().stream()
+        .filter(lease -> !lease.getStarted() && lease.getRevokedAtRevision() == 0)
+        .map(Lease::getMember)
+        .distinct()
+        .sorted()
+        .toList();
+  }
+
+  /** One line about the group's pending handovers, with the command to try. */
+  static Optional<String> releaseProblem(Group group, long nowMillis) {
+    List<Lease> leases = releasing(group);
+    if (leases.isEmpty()) {
+      return Optional.empty();
+    }
+    Lease first = leases.get(0);
+    return Optional.of(
+        first.getMember()
+            + " of "
+            + group.getName()
+            + " is finishing its work ("
+            + Releases.origin(first.getRelease())
+            + "), "
+            + Releases.progress(first.getRelease(), nowMillis)
+            + (leases.size() == 1 ? "" : "; " + leases.size() + " handovers are pending")
+            + ". Try: "
+            + remedy(group, first));
+  }
+
+  private static String remedy(Group group, Lease lease) {
+    Cause cause = lease.getRelease().getCause();
+    if (cause == Cause.CAUSE_SWITCHOVER) {
+      String slot = lease.getSlot() == 0 ? "" : " --slot " + lease.getSlot();
+      return "wait, or baton switchover "
+          + group.getName()
+          + slot
+          + " --from "
+          + lease.getMember()
+          + " with --force or --abort";
+    }
+    return cause == Cause.CAUSE_DRAINED
+        ? "wait, or repeat the baton drain command with --force or --abort"
+        : "baton leases " + group.getName();
+  }
+}

@@ -1,0 +1,173 @@
+package io.baton.cli;
+
+import static io.baton.cli.ReleaseSamples.forcedEnd;
+import static io.baton.cli.ReleaseSamples.levels;
+import static io.baton.cli.ReleaseSamples.ofHolder;
+import static io.baton.cli.ReleaseSamples.releasing;
+import static io.baton.proto.v1.OnDemoteDeadline.ON_DEMOTE_DEADLINE_FORCE;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.baton.operator.Operator;
+import io.baton.proto.v1.AbortHandoverResponse;
+import io.baton.proto.v1.Cause;
+import io.baton.proto.v1.DrainRequest;
+import io.baton.proto.v1.DrainResponse;
+import io.baton.proto.v1.ForceHandoverRequest;
+import io.baton.proto.v1.ForceHandoverResponse;
+import io.baton.proto.v1.GetStatusResponse;
+import io.baton.proto.v1.ListLeasesResponse;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** {@code baton drain} with a holder that first finishes its work. */
+@Timeout(30)
+final class DrainReleaseTest {
+  private static final DrainResponse TAKEN = DrainResponse.newBuilder().setRevision(50).build();
+  private static final ListLeasesResponse NONE = ListLeasesResponse.getDefaultInstance();
+  private static final ListLeasesResponse PENDING =
+      ListLeasesResponse.newBuilder()
+          .addLeases(releasing(Cause.CAUSE_DRAINED, ON_DEMOTE_DEADLINE_FORCE))
+          .build();
+
+  private final FakeCoordinator coordinator = new FakeCoordinator();
+
+  @BeforeEach
+  void emptyHistory() {
+    coordinator.history = List.of();
+  }
+
+  @AfterEach
+  void stop() {
+    coordinator.close();
+  }
+
+  @Test
+  void theDefaultTimeoutDoesNotRunWhileAHolderFinishes() {
+    coordinator.replies(TAKEN);
+    for (int poll = 0; poll < 6; poll++) {
+      coordinator.replies(PENDING);
+    }
+    coordinator.replies(NONE);
+    List<String> progress = new ArrayList<>();
+
+    try (Operator operator = Operator.builder(coordinator.address()).connect()) {
+      operator
+          .drain("scheduler", "sched-a")
+          .awaitWhileLeasesLeave(Duration.ofMillis(1), progress::add);
+    }
+
+    assertThat(String.join("\n", progress))
+        .containsPattern(
+            "sched-a of scheduler: still finishing its work, .+ so far; the stop is forced in 4m 48s")
+        .containsOnlyOnce("to force: baton drain scheduler sched-a --force");
+  }
+
+  @Test
+  void anExplicitTimeoutLeavesTheDrainRunning() {
+    coordinator.replies(TAKEN).replies(PENDING);
+
+    CommandRun run = run("drain scheduler sched-a --timeout 500ms");
+
+    assertThat(run.code()).isEqualTo(7);
+    assertThat(run.err()).contains("the drain goes on", "still finishing its work", "--abort");
+  }
+
+  @Test
+  void aForcedStopIsReportedEvenIfNoPollSawItsLease() {
+    coordinator.history = List.of(forcedEnd(52));
+    coordinator.replies(TAKEN).replies(NONE);
+
+    CommandRun run = run("drain scheduler sched-a");
+
+    assertThat(run.code()).isZero();
+    assertThat(run.out())
+        .isEqualTo(
+            """
+            Forced: sched-a of scheduler is drained, but 1 stop was not clean:
+              sched-a of scheduler: killed with SIGKILL
+            """);
+    assertThat(run("drain scheduler sched-a -o json=v2").out())
+        .contains("\"forced\": true", "\"epoch\": 42");
+  }
+
+  @Test
+  void earlierStopsAndOtherMembersAreIgnored() {
+    coordinator.history =
+        List.of(forcedEnd(50), forcedEnd(52).toBuilder().setMember("other").build());
+    coordinator.replies(TAKEN).replies(NONE);
+
+    assertThat(run("drain scheduler sched-a").out())
+        .isEqualTo("sched-a of scheduler is drained.\n");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "deadline, 1, aborted because sched-a did not stop within demote-deadline",
+    "operator, 1, aborted by bob@desk",
+    "undrained, 1, aborted because bob@desk ended the drain",
+    "no_successor, 0, is drained."
+  })
+  void anAbortFailsTheDrainUnlessTheClusterRetries(String reason, int code, String message) {
+    coordinator.history =
+        List.of(ofHolder(51, "LEASE_RELEASE_ABORTED", Cause.CAUSE_REQUESTED, 0, "reason", reason));
+    coordinator.replies(TAKEN).replies(PENDING).replies(NONE);
+
+    CommandRun run = run("drain scheduler sched-a");
+
+    assertThat(run.code()).isEqualTo(code);
+    assertThat(run.out() + run.err()).contains(message);
+  }
+
+  @Test
+  void forceIsRepeatedForEachHandoverOfTheDrain() {
+    ForceHandoverResponse forced = ForceHandoverResponse.newBuilder().setForced(1).build();
+    coordinator
+        .replies(TAKEN)
+        .replies(PENDING)
+        .replies(forced)
+        .replies(PENDING)
+        .replies(forced)
+        .replies(NONE);
+
+    assertThat(run("drain scheduler sched-a --force").code()).isZero();
+    assertThat(coordinator.requests(ForceHandoverRequest.class))
+        .extracting(request -> request.getSelector().getMember().getMember())
+        .containsExactly("sched-a", "sched-a");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"3, Aborted 1 handover.", "2, No handover was pending."})
+  void abortAlsoUndrainsAtAnyFeatureLevel(int level, String message) {
+    coordinator
+        .replies(GetStatusResponse.newBuilder().addDrainedHosts("rack1").build())
+        .replies(levels(level, level));
+    if (level == 3) {
+      coordinator.replies(AbortHandoverResponse.newBuilder().setAborted(1).build());
+    }
+    coordinator.replies(TAKEN);
+
+    assertThat(run("drain --host rack1 --abort").out())
+        .isEqualTo(message + " Host rack1 is no longer drained.\n");
+    assertThat(coordinator.requests(DrainRequest.class))
+        .extracting(DrainRequest::getUndrain)
+        .containsExactly(true);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"--force --abort", "--skip-host-check"})
+  void contradictoryOptionsAreRejected(String options) {
+    assertThat(run("drain scheduler sched-a " + options).code()).isEqualTo(2);
+    assertThat(coordinator.requests).isEmpty();
+  }
+
+  private CommandRun run(String line) {
+    return ReleaseSamples.run(coordinator, line);
+  }
+}

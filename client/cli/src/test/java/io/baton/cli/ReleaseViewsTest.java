@@ -1,0 +1,195 @@
+package io.baton.cli;
+
+import static io.baton.cli.ReleaseSamples.levels;
+import static io.baton.cli.ReleaseSamples.releasing;
+import static io.baton.proto.v1.OnDemoteDeadline.ON_DEMOTE_DEADLINE_ABORT;
+import static io.baton.proto.v1.OnDemoteDeadline.ON_DEMOTE_DEADLINE_FORCE;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.baton.proto.v1.Cause;
+import io.baton.proto.v1.ExplainResponse;
+import io.baton.proto.v1.GetStatusRequest;
+import io.baton.proto.v1.GetStatusResponse;
+import io.baton.proto.v1.GroupSpec;
+import io.baton.proto.v1.HelloRequest;
+import io.baton.proto.v1.Lease;
+import io.baton.proto.v1.ListEventsResponse;
+import io.baton.proto.v1.ListLeasesResponse;
+import io.baton.proto.v1.ListMembersResponse;
+import io.baton.proto.v1.Role;
+import io.baton.proto.v1.StopKind;
+import io.baton.proto.v1.UpdateGroupRequest;
+import io.baton.proto.v1.UpdateGroupResponse;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** How the read-only commands show starts, pending releases and stops; and the new setting. */
+@Timeout(30)
+final class ReleaseViewsTest {
+  private static final Lease PENDING = releasing(Cause.CAUSE_SWITCHOVER, ON_DEMOTE_DEADLINE_FORCE);
+
+  private final FakeCoordinator coordinator = new FakeCoordinator();
+
+  @AfterEach
+  void stop() {
+    coordinator.close();
+  }
+
+  @Test
+  void aGroupWhoseOnlyHolderIsStartingIsDown() {
+    coordinator.replies(status(Samples.lease().toBuilder().setStarted(false).build()));
+
+    CommandRun check = run("status --check scheduler");
+
+    assertThat(check.code()).isEqualTo(11);
+    assertThat(check.out())
+        .startsWith("DOWN: group scheduler\n")
+        .contains("has no active yet; starting: sched-b");
+    assertThat(run("status").out()).contains("granted to sched-b").doesNotContain("active sched-b");
+    assertThat(run("top").out()).containsPattern("DOWN +0 of 1 .*starting: sched-b");
+  }
+
+  @Test
+  void aPendingReleaseIsAWarning() {
+    coordinator.replies(status(PENDING));
+
+    CommandRun check = run("status --check scheduler");
+
+    assertThat(check.code()).isEqualTo(10);
+    assertThat(check.out())
+        .contains(
+            "sched-a of scheduler is finishing its work (SWITCHOVER to sched-b, by bob@desk), 12s so"
+                + " far; the stop is forced in 4m 48s");
+    assertThat(run("status").out()).contains("RELEASING (SWITCHOVER)");
+    assertThat(run("top").out()).contains("releasing: sched-a");
+  }
+
+  @Test
+  void leasesShowTheDeadlineOfAPendingReleaseButNotOfAForcedOne() {
+    Lease forced =
+        PENDING.toBuilder()
+            .setSlot(1)
+            .setRevokedAtRevision(60)
+            .setRevokeCause(Cause.CAUSE_SWITCHOVER)
+            .build();
+    coordinator.replies(
+        ListLeasesResponse.newBuilder().addLeases(PENDING).addLeases(forced).build());
+
+    assertThat(run("leases").out())
+        .containsPattern("RELEASING \\(SWITCHOVER\\) .* since 08:06:45 ")
+        .contains("REVOKED (SWITCHOVER)")
+        .containsOnlyOnce("the stop is forced in 4m 48s");
+  }
+
+  @Test
+  void explainShowsAPendingRelease() {
+    coordinator.replies(
+        ExplainResponse.newBuilder().setHolder("sched-a").setLease(PENDING).build());
+
+    assertThat(run("explain scheduler").out())
+        .contains("The lease is RELEASING (SWITCHOVER)", "forced in 4m 48s");
+  }
+
+  @Test
+  void membersShowStartingAndStopping() {
+    coordinator.replies(
+        ListMembersResponse.newBuilder()
+            .addMembers(Samples.member("sched-a").setRole(Role.ROLE_ACTIVE).setStopping(true))
+            .addMembers(Samples.member("sched-b").setStarting(true))
+            .build());
+
+    assertThat(run("members").out())
+        .containsPattern("sched-a +STOPPING")
+        .containsPattern("sched-b +STARTING");
+  }
+
+  @Test
+  void historyDistinguishesCleanStopsForcedStopsAndCrashes() {
+    ListEventsResponse.Builder history = ListEventsResponse.newBuilder();
+    history
+        .addEventsBuilder()
+        .mergeFrom(Samples.failedOver())
+        .getHandoverBuilder()
+        .setCause(Cause.CAUSE_SERVICE_FAILED);
+    history
+        .addEventsBuilder()
+        .mergeFrom(Samples.handedOver())
+        .getHandoverBuilder()
+        .setCause(Cause.CAUSE_SWITCHOVER)
+        .setStop(StopKind.STOP_KIND_CLEAN);
+    history
+        .addEventsBuilder()
+        .mergeFrom(Samples.handedOver())
+        .getHandoverBuilder()
+        .setCause(Cause.CAUSE_DRAINED)
+        .setStop(StopKind.STOP_KIND_FORCED)
+        .setStopDetail("killed");
+    coordinator.replies(history.build());
+
+    assertThat(run("history --handovers").out())
+        .contains("SERVICE_FAILED")
+        .containsPattern("SWITCHOVER +CLEAN")
+        .containsPattern("DRAINED +FORCED .*forced: killed");
+  }
+
+  @Test
+  void onlyATtlWarningSuggestsAnotherTtl() {
+    GetStatusResponse.Builder status = status(Samples.lease()).toBuilder();
+    status.getGroupsBuilder(0).addWarnings("zones has no effect");
+    coordinator.replies(status.build());
+
+    assertThat(run("status").out()).contains("scheduler: zones has no effect\n");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "group set g --on-demote-deadline abort, 2, upgrade the coordinators",
+    "group create g --on-demote-deadline force, 2, upgrade the coordinators",
+    "group set g --on-demote-deadline abort, 3, level 2; run baton cluster raise-level",
+    "apply -f -, 2, nothing was changed"
+  })
+  void aSettingThatTheClusterCouldDropIsRefused(String line, int latest, String remedy) {
+    coordinator.features("whole-specs", "apply-groups");
+    coordinator.replies(levels(2, latest));
+
+    CommandRun run =
+        CommandRun.reading(
+            "group: g\non-demote-deadline: abort",
+            (line + " -e " + coordinator.address()).split(" "));
+
+    assertThat(run.code()).isEqualTo(5);
+    assertThat(run.err()).contains("cannot set on-demote-deadline", remedy);
+    assertThat(coordinator.requests)
+        .hasOnlyElementsOfTypes(GetStatusRequest.class, HelloRequest.class);
+  }
+
+  @Test
+  void groupSetSendsTheDeadlineAndItsAction() {
+    coordinator
+        .replies(levels(3, 3))
+        .replies(UpdateGroupResponse.newBuilder().setGroup(Samples.group()).build());
+
+    assertThat(run("group set g --demote-deadline 24h --on-demote-deadline abort").code()).isZero();
+    assertThat(coordinator.requests(UpdateGroupRequest.class).get(0).getSpec())
+        .isEqualTo(
+            GroupSpec.newBuilder()
+                .setDemoteMillis(86_400_000)
+                .setOnDemoteDeadline(ON_DEMOTE_DEADLINE_ABORT)
+                .build());
+    assertThat(run("group set g --on-demote-deadline wait").err()).contains("abort, force");
+  }
+
+  private GetStatusResponse status(Lease lease) {
+    return Samples.status(coordinator.address(), coordinator.address()).toBuilder()
+        .setGroups(
+            0, Samples.group().toBuilder().clearWarnings().setCandidates(1).setLeases(0, lease))
+        .build();
+  }
+
+  private CommandRun run(String line) {
+    return ReleaseSamples.run(coordinator, line);
+  }
+}

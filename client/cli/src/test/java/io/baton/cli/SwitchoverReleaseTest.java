@@ -1,0 +1,264 @@
+package io.baton.cli;
+
+import static io.baton.cli.ReleaseSamples.forcedEnd;
+import static io.baton.cli.ReleaseSamples.levels;
+import static io.baton.cli.ReleaseSamples.ofHolder;
+import static io.baton.cli.ReleaseSamples.releasing;
+import static io.baton.proto.v1.OnDemoteDeadline.ON_DEMOTE_DEADLINE_ABORT;
+import static io.baton.proto.v1.OnDemoteDeadline.ON_DEMOTE_DEADLINE_FORCE;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.baton.operator.Operator;
+import io.baton.operator.Switchover;
+import io.baton.operator.internal.Deadline;
+import io.baton.proto.v1.AbortHandoverRequest;
+import io.baton.proto.v1.AbortHandoverResponse;
+import io.baton.proto.v1.Cause;
+import io.baton.proto.v1.Event;
+import io.baton.proto.v1.ForceHandoverRequest;
+import io.baton.proto.v1.ForceHandoverResponse;
+import io.baton.proto.v1.GetGroupRequest;
+import io.baton.proto.v1.GetGroupResponse;
+import io.baton.proto.v1.Lease;
+import io.baton.proto.v1.ListLeasesResponse;
+import io.baton.proto.v1.SwitchoverRequest;
+import io.baton.proto.v1.SwitchoverResponse;
+import io.baton.proto.v1.WatchResponse;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** {@code baton switchover} with a holder that first finishes its work. */
+@Timeout(30)
+final class SwitchoverReleaseTest {
+  private static final SwitchoverResponse BEGUN =
+      SwitchoverResponse.newBuilder().setRevision(50).setFrom("sched-a").setEpoch(42).build();
+  private static final Event REQUESTED =
+      ofHolder(50, "LEASE_RELEASE_REQUESTED", Cause.CAUSE_SWITCHOVER, 0);
+  private static final Event CLEAN_END =
+      ofHolder(52, "LEASE_ENDED", Cause.CAUSE_STOPPED, 9_000, "stop", "clean");
+  private static final Event GRANTED =
+      Samples.event(53, "LEASE_GRANTED", "sched-b", 53, Cause.CAUSE_SWITCHOVER, 9_000);
+  private static final Event STARTED =
+      Samples.event(54, "LEASE_STARTED", "sched-b", 53, Cause.CAUSE_UNSPECIFIED, 9_200);
+  private static final Lease PENDING = releasing(Cause.CAUSE_SWITCHOVER, ON_DEMOTE_DEADLINE_FORCE);
+
+  private final FakeCoordinator coordinator = new FakeCoordinator();
+  private final ScheduledExecutorService heartbeats = Executors.newSingleThreadScheduledExecutor();
+
+  @AfterEach
+  void stop() {
+    heartbeats.shutdownNow();
+    coordinator.close();
+  }
+
+  @Test
+  void aCleanStopIsDone() {
+    coordinator.replies(BEGUN).replies(group());
+    happens(REQUESTED, revoked("STOPPED"), CLEAN_END, GRANTED, STARTED);
+
+    assertThat(run("switchover scheduler").out())
+        .isEqualTo(
+            """
+            08:06:57.980  sched-a       asked to finish and step down
+            08:07:06.980  sched-a       reported PASSIVE, lease released     (9.00 s)
+            08:07:06.980  sched-b       granted epoch 53
+            08:07:07.180  sched-b       reported ACTIVE                      (200 ms)
+            Done in 9.20 s. Without an active: 200 ms.
+            """);
+    assertThat(run("switchover scheduler -o json=v2").out()).contains("\"forced\": false");
+  }
+
+  @Test
+  void aLongWaitShowsTheDeadlineAndHowToEndIt() {
+    coordinator
+        .replies(BEGUN)
+        .replies(group(releasing(Cause.CAUSE_SWITCHOVER, ON_DEMOTE_DEADLINE_ABORT)));
+    finishesOnce(() -> !coordinator.requests(GetGroupRequest.class).isEmpty());
+
+    assertThat(run("switchover scheduler").out())
+        .containsPattern(
+            "sched-a +still finishing its work, .+ so far; the handover is aborted in 4m 48s")
+        .contains("to force: baton switchover scheduler --from sched-a --force; to abort: ")
+        .contains("Done in");
+  }
+
+  @Test
+  void theDefaultTimeoutIsExtendedToTheDemoteDeadline() {
+    coordinator.replies(BEGUN).replies(group(PENDING));
+    Duration patience = Duration.ofSeconds(2);
+    try (Operator operator = Operator.builder(coordinator.address()).connect()) {
+      Switchover switchover = operator.switchover("scheduler", "");
+      finishesOnce(Deadline.in(patience.plusMillis(200))::passed);
+
+      assertThat(switchover.awaitWhileHolderFinishes(patience, step -> {}).active())
+          .isEqualTo("sched-b");
+    }
+  }
+
+  @Test
+  void anExplicitTimeoutIsNotExtendedAndLeavesTheHandoverRunning() {
+    coordinator.replies(BEGUN).replies(group(PENDING));
+    finishesOnce(() -> false);
+
+    CommandRun run = run("switchover scheduler --timeout 2s");
+
+    assertThat(run.code()).isEqualTo(7);
+    assertThat(run.err())
+        .contains(
+            "sched-a is still finishing its work after 2s; the handover of scheduler continues")
+        .contains("--force", "--abort");
+    assertThat(coordinator.requests(AbortHandoverRequest.class)).isEmpty();
+  }
+
+  @Test
+  void aForcedStopSucceedsButIsNotReportedAsDone() {
+    coordinator.replies(BEGUN);
+    happens(REQUESTED, revoked("DEADLINE_PASSED"), forcedEnd(52), GRANTED, STARTED);
+
+    CommandRun run = run("switchover scheduler");
+
+    assertThat(run.code()).isZero();
+    assertThat(run.out())
+        .contains("demote-deadline passed, forcing the stop")
+        .contains(
+            "Forced: sched-a did not stop cleanly (killed with SIGKILL). Handed over in 9.20 s.")
+        .doesNotContain("Done");
+    for (String format : List.of("json", "json=v2")) {
+      assertThat(run("switchover scheduler -o " + format).out())
+          .contains(
+              "\"forced\": true", "\"reason\": \"killed with SIGKILL\"", "\"from\": \"sched-a\"");
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"CAUSE_FORCED, within the TTL", "CAUSE_SESSION_EXPIRED, SESSION_EXPIRED"})
+  void anOlderClusterRevealsAForcedStopByItsCause(Cause cause, String reason) {
+    coordinator.replies(BEGUN);
+    happens(
+        ofHolder(50, "LEASE_REVOKED", Cause.CAUSE_SWITCHOVER, 0),
+        ofHolder(52, "LEASE_ENDED", cause, 5_000),
+        GRANTED,
+        STARTED);
+
+    assertThat(run("switchover scheduler").out())
+        .containsPattern("Forced: sched-a .*" + reason)
+        .doesNotContain("Done");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "deadline, because sched-a did not stop within demote-deadline",
+    "operator, by bob@desk",
+    "spec_changed, because the group's settings changed"
+  })
+  void anAbortFailsTheWaitingCommand(String reason, String message) {
+    coordinator.replies(BEGUN);
+    happens(
+        REQUESTED,
+        ofHolder(51, "LEASE_RELEASE_ABORTED", Cause.CAUSE_REQUESTED, 9_000, "reason", reason));
+
+    CommandRun run = run("switchover scheduler");
+
+    assertThat(run.code()).isEqualTo(1);
+    assertThat(run.err()).contains("was aborted " + message, "sched-a keeps the role");
+  }
+
+  @Test
+  void forceAppliesToThePendingHandoverInsteadOfStartingAnother() {
+    coordinator.replies(group(PENDING)).replies(ForceHandoverResponse.getDefaultInstance());
+    happens(revoked("REQUESTED"), forcedEnd(52), GRANTED, STARTED);
+
+    CommandRun run = run("switchover scheduler --force");
+
+    assertThat(run.out()).contains("forcing the stop, by bob@desk", "Forced: sched-a");
+    assertThat(
+            coordinator
+                .requests(ForceHandoverRequest.class)
+                .get(0)
+                .getSelector()
+                .getSlot()
+                .getGroup())
+        .isEqualTo("scheduler");
+    assertThat(coordinator.requests(SwitchoverRequest.class)).isEmpty();
+  }
+
+  @Test
+  void forceStartsAForcedSwitchoverIfNoneIsPending() {
+    coordinator.replies(group(Samples.lease())).replies(BEGUN);
+
+    assertThat(run("switchover scheduler --force --no-wait").code()).isZero();
+    assertThat(coordinator.requests(SwitchoverRequest.class).get(0).getForce()).isTrue();
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "3, 1, 0, Aborted the handover of scheduler. sched-a keeps the role",
+    "3, 0, 5, no handover of scheduler was aborted",
+    "2, 0, 5, 'feature level 3 is required, but the cluster is at level 2; run baton cluster raise-level'"
+  })
+  void abortSucceedsOnlyIfAHandoverWasAborted(int level, int aborted, int code, String message) {
+    coordinator
+        .replies(ListLeasesResponse.newBuilder().addLeases(PENDING).build())
+        .replies(levels(level, 3))
+        .replies(AbortHandoverResponse.newBuilder().setAborted(aborted).build());
+
+    CommandRun run = run("switchover scheduler --abort");
+
+    assertThat(run.code()).isEqualTo(code);
+    assertThat(run.out() + run.err()).contains(message);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"--force", "--to sched-b", "--deadline 5s"})
+  void abortRejectsOptionsThatStartAHandover(String option) {
+    assertThat(run("switchover scheduler --abort " + option).code()).isEqualTo(2);
+    assertThat(coordinator.requests).isEmpty();
+  }
+
+  private static Event revoked(String trigger) {
+    return ofHolder(51, "LEASE_REVOKED", Cause.CAUSE_SWITCHOVER, 9_000, "trigger", trigger);
+  }
+
+  private static GetGroupResponse group(Lease... leases) {
+    return GetGroupResponse.newBuilder()
+        .setRevision(50)
+        .setGroup(Samples.group().toBuilder().clearLeases().addAllLeases(List.of(leases)))
+        .build();
+  }
+
+  private static WatchResponse batch(Event... events) {
+    return WatchResponse.newBuilder().addAllEvents(List.of(events)).build();
+  }
+
+  private void happens(Event... events) {
+    coordinator.watch((request, observer) -> observer.onNext(batch(events)));
+  }
+
+  /** Sends the request, heartbeats until the condition holds, and then a clean handover. */
+  private void finishesOnce(BooleanSupplier condition) {
+    coordinator.watch(
+        (request, observer) -> {
+          observer.onNext(batch(REQUESTED));
+          Runnable beat =
+              () ->
+                  observer.onNext(
+                      condition.getAsBoolean()
+                          ? batch(revoked("STOPPED"), CLEAN_END, GRANTED, STARTED)
+                          : batch());
+          var unused = heartbeats.scheduleWithFixedDelay(beat, 50, 50, TimeUnit.MILLISECONDS);
+        });
+  }
+
+  private CommandRun run(String line) {
+    return ReleaseSamples.run(coordinator, line);
+  }
+}

@@ -1,0 +1,83 @@
+package io.baton.operator.internal;
+
+import io.baton.operator.ForcedStop;
+import io.baton.proto.v1.Event;
+import io.baton.proto.v1.ListEventsRequest;
+import io.baton.proto.v1.ListEventsResponse;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CopyOnWriteArrayList;
+
+/**
+ * Reads the history since a drain began, to find aborted handovers and forced stops. The list of
+ * leases cannot show these, because a lease may end between two polls. One thread reads at a time.
+ */
+final class DrainHistory {
+  private final String group;
+  private final List<ForcedStop> forcedStops = new CopyOnWriteArrayList<>();
+  private final Map<String, Event> aborts = new LinkedHashMap<>();
+  private final Map<Long, Event> revocations = new HashMap<>();
+  private long next;
+
+  /**
+   * Starts after the drain's own revision.
+   *
+   * @param group empty for all groups
+   */
+  DrainHistory(String group, long drainRevision) {
+    this.group = group;
+    this.next = drainRevision + 1;
+  }
+
+  /**
+   * Reads the events since the last call.
+   *
+   * @param drained the drained members, as {@link LeasesLeft#holder} names them
+   */
+  void catchUp(ClusterClient cluster, Set<String> drained) {
+    ListEventsResponse page;
+    do {
+      ListEventsRequest request =
+          ListEventsRequest.newBuilder().setGroup(group).setFromRevision(next).build();
+      page = cluster.read(false, stub -> stub.listEvents(request));
+      for (Event event : page.getEventsList()) {
+        String holder = LeasesLeft.holder(event.getGroup(), event.getMember());
+        if (drained.contains(holder)) {
+          take(holder, event);
+        }
+      }
+      next = page.getNextRevision() == 0 ? page.getRevision() + 1 : page.getNextRevision();
+    } while (page.getNextRevision() != 0);
+  }
+
+  private void take(String holder, Event event) {
+    switch (event.getType()) {
+      case "LEASE_RELEASE_ABORTED" -> {
+        if (StopEvents.endsDrain(event)) {
+          aborts.putIfAbsent(holder, event);
+        }
+      }
+      case "LEASE_REVOKED" -> revocations.put(event.getEpoch(), event);
+      case "LEASE_ENDED" ->
+          StopEvents.forcedStop(event, revocations.remove(event.getEpoch()))
+              .ifPresent(forcedStops::add);
+      default -> {}
+    }
+  }
+
+  /** Returns an aborted handover of a member that still holds a lease. */
+  Optional<Event> abortAmong(LeasesLeft left) {
+    return aborts.entrySet().stream()
+        .filter(abort -> left.holders().contains(abort.getKey()))
+        .map(Map.Entry::getValue)
+        .findFirst();
+  }
+
+  List<ForcedStop> forcedStops() {
+    return List.copyOf(forcedStops);
+  }
+}

@@ -1,0 +1,83 @@
+package io.baton.operator.internal;
+
+import io.baton.operator.ExitCode;
+import io.baton.proto.v1.DrainRequest;
+import io.baton.proto.v1.Event;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+
+/** Produces the messages of a drain that is being awaited. Belongs to the waiting thread. */
+public final class DrainProgress {
+  private final DrainRequest order;
+  private final Consumer<String> progress;
+  private ReportSchedule schedule = new ReportSchedule();
+  private boolean optionsShown;
+
+  DrainProgress(DrainRequest order, Consumer<String> progress) {
+    this.order = order;
+    this.progress = progress;
+  }
+
+  /**
+   * The command that addresses this drain, to which {@code --force} or {@code --abort} is added.
+   */
+  public static String command(DrainRequest order) {
+    return "baton drain "
+        + (order.hasHost()
+            ? "--host " + order.getHost()
+            : order.getMember().getGroup() + " " + order.getMember().getMember());
+  }
+
+  void update(LeasesLeft before, LeasesLeft left) {
+    List<String> changes = left.since(before);
+    changes.forEach(progress);
+    if (!changes.isEmpty()) {
+      schedule = new ReportSchedule();
+    }
+    if (left.releasing().isEmpty() || !schedule.takeIfDue()) {
+      return;
+    }
+    left.releaseLines(System.currentTimeMillis()).forEach(progress);
+    if (!optionsShown) {
+      optionsShown = true;
+      progress.accept(Releases.options(command(order)));
+    }
+  }
+
+  Failure timedOut(LeasesLeft left, Duration patience) {
+    List<String> lines = new ArrayList<>();
+    lines.add(
+        name()
+            + " is not empty after "
+            + Times.setting(patience.toMillis())
+            + "; the drain goes on. What is left:");
+    lines.addAll(left.lines(System.currentTimeMillis()));
+    if (!left.releasing().isEmpty()) {
+      lines.add(Releases.options(command(order)));
+    }
+    return new Failure(ExitCode.OUTCOME_OPEN, lines);
+  }
+
+  Failure aborted(Event abort) {
+    return new Failure(
+        ExitCode.FAILED,
+        List.of(
+            name()
+                + " is not empty: the handover of "
+                + abort.getGroup()
+                + " was aborted "
+                + StopEvents.abortedBy(abort)
+                + "; "
+                + abort.getMember()
+                + " keeps the role",
+            "to try again: " + command(order)));
+  }
+
+  private String name() {
+    return order.hasHost()
+        ? "Host " + order.getHost()
+        : LeasesLeft.holder(order.getMember().getGroup(), order.getMember().getMember());
+  }
+}

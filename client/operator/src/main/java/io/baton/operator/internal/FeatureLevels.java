@@ -1,0 +1,61 @@
+package io.baton.operator.internal;
+
+import io.baton.operator.ExitCode;
+import io.baton.proto.v1.GetStatusRequest;
+import io.baton.proto.v1.GetStatusResponse;
+import io.baton.proto.v1.GroupSpec;
+import io.baton.proto.v1.OnDemoteDeadline;
+import java.util.Collection;
+
+/**
+ * What a cluster supports, according to its leader.
+ *
+ * @param current the cluster's feature level
+ * @param latest the highest feature level that the leader knows
+ */
+public record FeatureLevels(int current, int latest) {
+  private static final int RELEASE_REQUESTS = 3;
+
+  static FeatureLevels of(ClusterClient cluster) {
+    GetStatusRequest request = GetStatusRequest.newBuilder().setWithoutGroups(true).build();
+    GetStatusResponse status = cluster.read(false, stub -> stub.getStatus(request));
+    // Version 0.1.0 reports neither level.
+    return new FeatureLevels(
+        Math.max(1, status.getFeatureLevel()), Math.max(1, status.getLatestLevel()));
+  }
+
+  /**
+   * Refuses specs with a setting that an older coordinator would drop without an error. Sends no
+   * request unless a spec has such a setting.
+   */
+  public static void requireSupportFor(Collection<GroupSpec> specs, ClusterClient cluster) {
+    if (specs.stream().noneMatch(GroupSpec::hasOnDemoteDeadline)) {
+      return;
+    }
+    FeatureLevels levels = of(cluster);
+    // During a rolling upgrade an older coordinator may become the leader at any time. That is
+    // harmless only for the default value.
+    boolean aborts =
+        specs.stream()
+            .anyMatch(s -> s.getOnDemoteDeadline() == OnDemoteDeadline.ON_DEMOTE_DEADLINE_ABORT);
+    if ((aborts ? levels.current : levels.latest) < RELEASE_REQUESTS) {
+      throw new Failure(
+          ExitCode.PRECONDITION,
+          "cannot set on-demote-deadline: " + levels.releaseRequestsMissing());
+    }
+  }
+
+  boolean hasReleaseRequests() {
+    return current >= RELEASE_REQUESTS;
+  }
+
+  /** The explanation and the remedy for a cluster without release requests. */
+  String releaseRequestsMissing() {
+    return "feature level "
+        + RELEASE_REQUESTS
+        + " is required, but the cluster is at level "
+        + current
+        + (latest < RELEASE_REQUESTS ? "; upgrade the coordinators, then run" : "; run")
+        + " baton cluster raise-level";
+  }
+}

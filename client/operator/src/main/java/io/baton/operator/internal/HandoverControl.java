@@ -1,0 +1,98 @@
+package io.baton.operator.internal;
+
+import io.baton.operator.ExitCode;
+import io.baton.proto.v1.AbortHandoverRequest;
+import io.baton.proto.v1.AbortHandoverResponse;
+import io.baton.proto.v1.Actor;
+import io.baton.proto.v1.Cause;
+import io.baton.proto.v1.DrainRequest;
+import io.baton.proto.v1.ForceHandoverRequest;
+import io.baton.proto.v1.ForceHandoverResponse;
+import io.baton.proto.v1.GetGroupRequest;
+import io.baton.proto.v1.GetGroupResponse;
+import io.baton.proto.v1.HandoverSelector;
+import io.baton.proto.v1.Lease;
+import io.baton.proto.v1.SlotName;
+import io.baton.proto.v1.SwitchoverRequest;
+import io.baton.proto.v1.SwitchoverResponse;
+import java.util.Optional;
+
+/** Forces and aborts pending handovers. Blocks, and belongs to the thread of its client. */
+final class HandoverControl {
+  private final ClusterClient cluster;
+
+  HandoverControl(ClusterClient cluster) {
+    this.cluster = cluster;
+  }
+
+  /** Selects every lease that a drain request covers. */
+  static HandoverSelector selector(DrainRequest drain) {
+    return drain.hasHost()
+        ? HandoverSelector.newBuilder().setHost(drain.getHost()).build()
+        : HandoverSelector.newBuilder().setMember(drain.getMember()).build();
+  }
+
+  boolean isSupported() {
+    return FeatureLevels.of(cluster).hasReleaseRequests();
+  }
+
+  /** Fails with the remedy if the cluster never has pending handovers to force or abort. */
+  void requireSupport(String verb) {
+    FeatureLevels levels = FeatureLevels.of(cluster);
+    if (!levels.hasReleaseRequests()) {
+      throw new Failure(
+          ExitCode.PRECONDITION,
+          "cannot "
+              + verb
+              + " a handover, because this cluster revokes leases at once: "
+              + levels.releaseRequestsMissing());
+    }
+  }
+
+  ForceHandoverResponse force(HandoverSelector selector, Actor actor) {
+    ForceHandoverRequest request =
+        ForceHandoverRequest.newBuilder().setSelector(selector).setActor(actor).build();
+    return cluster.command((stub, id) -> stub.forceHandover(request.toBuilder().setId(id).build()));
+  }
+
+  AbortHandoverResponse abort(HandoverSelector selector, Actor actor) {
+    AbortHandoverRequest request =
+        AbortHandoverRequest.newBuilder().setSelector(selector).setActor(actor).build();
+    return cluster.command((stub, id) -> stub.abortHandover(request.toBuilder().setId(id).build()));
+  }
+
+  /**
+   * Forces the pending handover that a switchover request describes.
+   *
+   * @return the revision to follow the handover from; empty if no such handover is pending
+   */
+  Optional<SwitchoverResponse> forcePending(SwitchoverRequest order) {
+    GetGroupRequest request = GetGroupRequest.newBuilder().setName(order.getGroup()).build();
+    GetGroupResponse before = cluster.read(false, stub -> stub.getGroup(request));
+    Optional<Lease> pending =
+        before.getGroup().getLeasesList().stream().filter(l -> matches(order, l)).findFirst();
+    if (pending.isEmpty()) {
+      return Optional.empty();
+    }
+    SlotName.Builder slot =
+        SlotName.newBuilder().setGroup(order.getGroup()).setSlot(order.getSlot());
+    // The holder may have stopped since the read. The events after the read tell either outcome.
+    var unused = force(HandoverSelector.newBuilder().setSlot(slot).build(), order.getActor());
+    Lease lease = pending.get();
+    return Optional.of(
+        SwitchoverResponse.newBuilder()
+            .setRevision(before.getRevision() + 1)
+            .setFrom(lease.getMember())
+            .setTo(lease.getRelease().getTarget())
+            .setEpoch(lease.getEpoch())
+            .build());
+  }
+
+  private static boolean matches(SwitchoverRequest order, Lease lease) {
+    return lease.getSlot() == order.getSlot()
+        && Releases.isPending(lease)
+        && lease.getRelease().getCause() != Cause.CAUSE_HANDOVER_ABORTED
+        && (order.getFrom().isEmpty() || order.getFrom().equals(lease.getMember()))
+        && (order.getTo().isEmpty() || order.getTo().equals(lease.getRelease().getTarget()));
+  }
+}

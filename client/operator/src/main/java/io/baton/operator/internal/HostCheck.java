@@ -1,0 +1,115 @@
+package io.baton.operator.internal;
+
+import io.baton.operator.ExitCode;
+import io.baton.proto.v1.Member;
+import io.baton.proto.v1.Presence;
+import java.util.Collection;
+import java.util.List;
+import java.util.Locale;
+
+/**
+ * Checks that a host drain covers every lease holder that might run on the host. The coordinators
+ * compare host names exactly, so this class also maps what an operator types to the name that the
+ * members report. Pure.
+ */
+public final class HostCheck {
+  private static final int MAX_NAMES = 10;
+
+  private HostCheck() {}
+
+  /**
+   * Returns the name under which the present members report the host.
+   *
+   * @throws Failure if a drain of that name might leave a lease holder on the host
+   */
+  public static String verify(String host, List<Member> members) {
+    List<String> reported = reportedHosts(members);
+    List<String> matches = matches(host, reported);
+    if (matches.isEmpty()) {
+      throw refuse(
+          host,
+          "no present member reports that host ("
+              + (reported.isEmpty() ? "none reports any" : "reported hosts: " + some(reported))
+              + "). Check the name, or drain the members by name: baton drain GROUP MEMBER");
+    }
+    if (matches.size() > 1) {
+      throw refuse(
+          host,
+          "members report several names that may mean it ("
+              + some(matches)
+              + "). Give all members of one machine the same host name, or drain each name that"
+              + " belongs to it");
+    }
+    requireHoldersReportHosts(host, members);
+    return matches.get(0);
+  }
+
+  /** Fails if a present member holds a lease and does not report where it runs. */
+  public static void requireHoldersReportHosts(String host, List<Member> members) {
+    List<String> unknown =
+        members.stream()
+            .filter(member -> isPresent(member) && member.getSite().getHost().isEmpty())
+            .filter(member -> member.getEpoch() != 0 || member.getSlotsHeld() > 0)
+            .map(member -> LeasesLeft.holder(member.getGroup(), member.getId()))
+            .toList();
+    if (!unknown.isEmpty()) {
+      throw refuse(
+          host,
+          "these lease holders report no host and might run on it: "
+              + some(unknown)
+              + ". Upgrade their agents or set their host, or drain those that run on it by name:"
+              + " baton drain GROUP MEMBER");
+    }
+  }
+
+  /** The distinct host names that present members report, sorted. */
+  public static List<String> reportedHosts(List<Member> members) {
+    return members.stream()
+        .filter(HostCheck::isPresent)
+        .map(member -> member.getSite().getHost())
+        .filter(host -> !host.isEmpty())
+        .distinct()
+        .sorted()
+        .toList();
+  }
+
+  /** Returns the only known name that matches the host, or else the host as it was given. */
+  public static String resolve(String host, Collection<String> known) {
+    List<String> matches = matches(host, known);
+    return matches.size() == 1 ? matches.get(0) : host;
+  }
+
+  private static List<String> matches(String host, Collection<String> known) {
+    String wanted = canonical(host);
+    return known.stream().filter(name -> mayBeSameHost(wanted, canonical(name))).toList();
+  }
+
+  /** Two qualified names in different domains are different hosts. */
+  private static boolean mayBeSameHost(String one, String other) {
+    return one.equals(other) || one.equals(shortName(other)) || other.equals(shortName(one));
+  }
+
+  private static String canonical(String host) {
+    return host.toLowerCase(Locale.ROOT).replaceFirst("\\.$", "");
+  }
+
+  private static String shortName(String host) {
+    return host.split("\\.", 2)[0];
+  }
+
+  private static boolean isPresent(Member member) {
+    return member.getPresence() != Presence.PRESENCE_GONE;
+  }
+
+  private static String some(List<String> names) {
+    String first = String.join(", ", names.subList(0, Math.min(MAX_NAMES, names.size())));
+    return names.size() > MAX_NAMES
+        ? first + " and " + (names.size() - MAX_NAMES) + " more"
+        : first;
+  }
+
+  private static Failure refuse(String host, String reason) {
+    return new Failure(
+        ExitCode.PRECONDITION, Words.printable("cannot verify host " + host + ": " + reason));
+  }
+}

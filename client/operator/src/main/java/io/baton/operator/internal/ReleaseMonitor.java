@@ -1,0 +1,94 @@
+package io.baton.operator.internal;
+
+import io.baton.operator.Switchover.Step;
+import io.baton.proto.v1.GetGroupRequest;
+import io.baton.proto.v1.Group;
+import io.baton.proto.v1.GroupSpec;
+import io.baton.proto.v1.Lease;
+import io.baton.proto.v1.PendingRelease;
+import io.baton.proto.v1.SwitchoverRequest;
+import io.baton.proto.v1.SwitchoverResponse;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/**
+ * Reports what a switchover is waiting for while the holder finishes its work. No events arrive in
+ * that phase, so the monitor reads the lease now and then. Belongs to the waiting thread.
+ */
+final class ReleaseMonitor {
+  private final ClusterClient cluster;
+  private final SwitchoverRequest order;
+  private final SwitchoverResponse begun;
+  private final Handover handover;
+  private final Consumer<Step> steps;
+  private final ReportSchedule schedule = new ReportSchedule();
+  private boolean reported;
+
+  ReleaseMonitor(
+      ClusterClient cluster,
+      SwitchoverRequest order,
+      SwitchoverResponse begun,
+      Handover handover,
+      Consumer<Step> steps) {
+    this.cluster = cluster;
+    this.order = order;
+    this.begun = begun;
+    this.handover = handover;
+    this.steps = steps;
+  }
+
+  /**
+   * Reports progress if a report is due.
+   *
+   * @param urgent makes the first report due now, because the caller is about to time out
+   * @return how much longer the handover may take by the group's settings; empty if not known now
+   */
+  Optional<Duration> poll(boolean urgent) {
+    if (handover.state() != Handover.State.RELEASING
+        || !(schedule.takeIfDue() || (urgent && !reported))) {
+      return Optional.empty();
+    }
+    Group group = readGroup();
+    return group.getLeasesList().stream()
+        .filter(lease -> lease.getSlot() == order.getSlot() && lease.getEpoch() == begun.getEpoch())
+        .filter(Releases::isPending)
+        .findFirst()
+        .flatMap(lease -> report(lease, group.getSpec()));
+  }
+
+  private Optional<Duration> report(Lease lease, GroupSpec spec) {
+    PendingRelease release = lease.getRelease();
+    long now = System.currentTimeMillis();
+    tell(now, lease, "still finishing its work, " + Releases.progress(release, now));
+    boolean first = !reported;
+    reported = true;
+    if (first && Releases.canAbort(release)) {
+      tell(now, lease, Releases.options(Handover.command(order, begun)));
+    }
+    // A deadline that has passed must not extend the wait again: without a leader it never applies.
+    long stopMillis =
+        release.hasRemainingMillis()
+            ? release.getRemainingMillis()
+            : first ? spec.getDemoteMillis() : 0;
+    return stopMillis == 0 && !first
+        ? Optional.empty()
+        : Optional.of(
+            Duration.ofMillis(stopMillis + spec.getTtlMillis() + spec.getPromoteMillis()));
+  }
+
+  private void tell(long nowMillis, Lease lease, String text) {
+    steps.accept(new Step(handover.line(nowMillis, lease.getMember(), text), false));
+  }
+
+  /** A failed read only skips one report; the event stream decides how the handover ends. */
+  private Group readGroup() {
+    GetGroupRequest request =
+        GetGroupRequest.newBuilder().setName(order.getGroup()).setLocal(true).build();
+    try {
+      return cluster.read(true, stub -> stub.getGroup(request)).getGroup();
+    } catch (Failure unanswered) {
+      return Group.getDefaultInstance();
+    }
+  }
+}
