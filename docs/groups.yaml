@@ -17,8 +17,11 @@ ttl: 5s                     # how long a silent member keeps its lease, so what 
 keepalive: 0s               # how often members renew, from 100ms to a third of ttl; 0s: who is active every fifth of
                             # ttl, who stands by every third
 promote-deadline: 30s       # how long onActive may take before the next candidate gets the slot
-demote-deadline: 10s        # how long onPassive may take in a planned handover, and never more than is left of ttl:
-                            # raise ttl, too, where it needs longer
+demote-deadline: 10s        # how long a planned handover waits for the holder to finish its work and stop; at most
+                            # 24h, and independent of ttl. Below feature level 3, or with an agent before 0.3.0, the
+                            # holder has one ttl at most
+on-demote-deadline: force   # what happens then. force: revoke the lease and interrupt the work. abort: the handover
+                            # fails, and the holder keeps the role; needs feature level 3
 
 # Failover: what happens when the active fails.
 failover: automatic         # manual: an operator decides. observe: the same, and history says what would have been done
@@ -31,7 +34,7 @@ flap-window: 10m            # `baton ack`. 0: as many as there are
 failback: stay              # preferred: the lease goes back to the member that is preferred, once that is well
 on-coordinator-loss: stop   # what an active does whose lease no coordinator has confirmed in time. hold-if-fenced: it
                             # works on, for resources that refuse an older epoch. hold-if-peers-agree: it works on while
-                            # all of its peers promise to start nothing; needs AgentBuilder.peers in every member
+                            # all of its peers promise to start nothing; every member needs a peer port
 
 # Who is preferred among candidates.
 max-lag: any                # how far a candidate's position may be behind the furthest that was reported: 0, 500, ...
