@@ -74,7 +74,8 @@ final class MembershipAcceptance {
   private MemberBuilder withPeerPort(String member) {
     return scenario
         .member(member)
-        .options("--peers=127.0.0.1:" + Ports.free(1).get(0), "--insecure-peers");
+        .options("--peers=127.0.0.1:" + Ports.free(1).get(0), "--insecure-peers")
+        .options("--state-directory=" + scenario.file(member + "-state"));
   }
 
   private static void assertSurvivesTwoTtls(ProcessHandle command) {
