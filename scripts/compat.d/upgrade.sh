@@ -1,13 +1,23 @@
 # shellcheck shell=bash
 # shellcheck disable=SC2154 # What scripts/compat and lib.sh set.
-# `scripts/compat upgrade`: the first release, built from this repository's history, becomes today's.
+# `scripts/compat upgrade`: upgrades a cluster of each release, built from this repository's history, to this version.
 
-released=5fbe061
-released_version=0.1.0
+# version, commit
+releases="\
+0.1.0 5fbe061
+0.2.0 a6e6529"
 
-# Sets old_home: the distribution of that release.
+# find_release VERSION-OR-COMMIT: prints its line of $releases.
+find_release() {
+  awk -v name="$1" '$1 == name || $2 == name { print; found = 1 } END { exit !found }' <<<"$releases" ||
+    fail "unknown release '$1'; --help lists the releases."
+}
+
+# build_released VERSION: sets old_home to the distribution of that release.
 build_released() {
-  local top sources=$root/target/released-$released
+  local top sources released released_version=$1
+  released=$(find_release "$1" | cut -d ' ' -f 2)
+  sources=$root/target/released-$released
   old_home=$sources/client/cli/target/baton
   [[ ! -e $sources/built ]] || return 0
   git -C "$root" cat-file -e "$released^{commit}" 2>/dev/null ||
@@ -29,31 +39,43 @@ class_path() (
   echo "$*"
 )
 
-# Compiles the members' program for the released agent; both agents run these same classes.
+# compile_member VERSION: compiles the members' program for the released agent; both agents run these same classes.
 compile_member() {
   local sources=$root/tests-jepsen-style/src/main/java
-  "$(dirname "$(readlink -f "$java")")/javac" -nowarn -proc:none --release 17 -d "$dir/member" \
+  "$(dirname "$(readlink -f "$java")")/javac" -nowarn -proc:none --release 17 -d "$dir/member-$1" \
     -cp "$(class_path "$old_home"/lib/{baton-agent,jspecify}-*.jar)" -sourcepath "$sources" \
     "$sources/io/baton/jepsen/cluster/AgentMain.java" ||
-    fail "the members' program could not be compiled for the agent of release $released_version."
+    fail "the members' program could not be compiled for the agent of release $1."
 }
 
-upgrade() {
-  local old_home agent old_member member
-  (($# == 0)) || fail "upgrade takes no arguments; see --help."
-  build_tests_if_needed
-  check_build_tools
-  choose_distribution
-  build_released
-  make_directory
-  install_agent
-  compile_member
+# upgrade_from VERSION: runs the trial; build_released and compile_member have prepared that release.
+upgrade_from() {
+  local agent old_member member
   agent=$dir/repository/io/baton/baton-agent/$version/baton-agent-$version.jar
-  old_member=$dir/member:$(libraries "$old_home")
-  member=$(class_path "$dir/member" "$agent" "$distribution"/lib/{slf4j,jspecify}-*.jar)
+  old_member=$dir/member-$1:$(libraries "$old_home")
+  member=$(class_path "$dir/member-$1" "$agent" "$distribution"/lib/{slf4j,jspecify}-*.jar)
+  echo "Upgrading from release $1:"
   "$java" -Xmx512m -XX:+UseSerialGC -Dslf4j.internal.verbosity=WARN \
     -Dslf4j.provider=org.slf4j.helpers.NOP_FallbackServiceProvider "-Dbaton.home=$distribution" \
     -cp "$tests_classpath" \
     io.baton.jepsen.trials.UpgradeMain \
-    "release $released_version" "$old_home" "$old_member" "this version" "$distribution" "$member"
+    "release $1" "$old_home" "$old_member" "this version" "$distribution" "$member"
+}
+
+# upgrade [VERSION-OR-COMMIT]
+upgrade() {
+  local old_home from chosen=$releases status=0
+  (($# <= 1)) || fail "upgrade takes at most one release; see --help."
+  (($# == 0)) || chosen=$(find_release "$1")
+  build_tests_if_needed
+  check_build_tools
+  choose_distribution
+  make_directory
+  install_agent
+  while read -r from _ <&3; do
+    build_released "$from"
+    compile_member "$from"
+    upgrade_from "$from" || status=$?
+  done 3<<<"$chosen"
+  return "$status"
 }

@@ -56,9 +56,15 @@ final class Answers {
    * @throws IllegalStateException it failed
    */
   static String run(Path home, String endpoint, String verb) throws InterruptedException {
+    return run(home, endpoint, "json", verb);
+  }
+
+  /** The same with the given value of {@code --output}. */
+  static String run(Path home, String endpoint, String format, String verb)
+      throws InterruptedException {
     List<String> command = new ArrayList<>();
     command.add(home.resolve("bin/baton").toString());
-    command.addAll(List.of("--endpoints", endpoint, "--output", "json", "--timeout", "60s"));
+    command.addAll(List.of("--endpoints", endpoint, "--output", format, "--timeout", "60s"));
     command.addAll(List.of(verb.split(" ", -1)));
     try {
       Process process = new ProcessBuilder(command).start();

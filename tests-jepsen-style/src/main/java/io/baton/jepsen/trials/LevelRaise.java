@@ -2,6 +2,7 @@ package io.baton.jepsen.trials;
 
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
+import io.baton.coordinator.state.FeatureLevel;
 import io.baton.jepsen.cluster.Await;
 import io.baton.jepsen.cluster.LocalCluster;
 import io.baton.operator.internal.Failure;
@@ -14,8 +15,6 @@ import java.util.Optional;
  * release are refused from then on, without harm to anybody.
  */
 final class LevelRaise {
-  private static final int RAISED = 2;
-
   private final LocalCluster cluster;
   private final Release old;
   private final Release today;
@@ -28,7 +27,7 @@ final class LevelRaise {
     this.promises = promises;
   }
 
-  /** Does it to a cluster whose every process is today's. */
+  /** Does it to a cluster whose coordinators all run this version. */
   static void run(Stage stage, Release old, Release today, Promises promises)
       throws InterruptedException {
     Bystanders members = new Bystanders(stage.members());
@@ -47,8 +46,8 @@ final class LevelRaise {
     var unused = command("cluster raise-level --reason upgraded");
     int level = status().get("featureLevel").getAsInt();
     promises.judge(
-        "the cluster is at level " + RAISED,
-        level == RAISED ? List.of() : List.of("it is at level " + level));
+        "the cluster is at level " + FeatureLevel.LATEST,
+        level == FeatureLevel.LATEST ? List.of() : List.of("it is at level " + level));
   }
 
   private JsonObject status() throws InterruptedException {

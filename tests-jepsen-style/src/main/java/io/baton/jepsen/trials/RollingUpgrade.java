@@ -86,19 +86,23 @@ final class RollingUpgrade {
     try (ledger) {
       // Agents and coordinators may come in any order: one agent is the first of all.
       String first = stage.active().id();
-      replaceMember(first);
+      replaceMember(first, today);
       replaceCoordinators(List.of(0, 1, 2), today);
       replaceCoordinators(List.of(0, 1), old);
       replaceCoordinators(List.of(0, 1), today);
       for (String member : members) {
         if (!member.equals(first)) {
-          replaceMember(member);
+          replaceMember(member, today);
         }
       }
     }
     judgeWhatIsLeft(ledger);
     judgeStates();
+    String downgraded = stage.standbys().get(0).id();
+    promises.say(downgraded + " goes back to the agent of " + old.name());
+    replaceMember(downgraded, old);
     LevelRaise.run(stage, old, today, promises);
+    MixedHandovers.run(stage, downgraded, old, today, promises);
   }
 
   // ------------------------------------------------------------------ coordinators
@@ -135,7 +139,7 @@ final class RollingUpgrade {
 
   // ------------------------------------------------------------------ members
 
-  private void replaceMember(String id) throws InterruptedException {
+  private void replaceMember(String id, Release release) throws InterruptedException {
     StageMember leaving =
         stage.members().stream().filter(m -> m.id().equals(id)).findFirst().orElseThrow();
     List<StageMember> others = stage.members().stream().filter(m -> m != leaving).toList();
@@ -143,7 +147,7 @@ final class RollingUpgrade {
     boolean active = leaving.process().active().isPresent();
     List<String> broken = new ArrayList<>();
     String how = "a standby, was replaced, and no role changed";
-    stage.installMembers(today.memberClasses());
+    stage.installMembers(release.memberClasses());
     if (active) {
       canary.begin();
       Finding handover = new Handover(stage, leaving, others).by(() -> close(leaving));
