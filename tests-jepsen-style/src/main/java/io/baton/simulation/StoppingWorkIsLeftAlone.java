@@ -15,11 +15,14 @@ final class StoppingWorkIsLeftAlone extends Invariant {
   /** Checks an agent that has just acted. */
   void look(SimAgent agent, Work work, LeaseStory lease) {
     Tenure tenure = work.tenure;
-    if (tenure.isReleaseRequested()
-        && !tenure.isRenewed()
-        && frozen.add(work.epoch())
-        && hasTime(agent, work, lease)
-        && agent.nanos() < agent.confirmedUntil()) {
+    if (!tenure.isReleaseRequested()) {
+      return;
+    }
+    boolean outOfTime =
+        tenure.isRenewed()
+            ? tenure.remainingToStopAt(agent.nanos()) == 0
+            : frozen.add(work.epoch());
+    if (outOfTime && hasTime(agent, work, lease) && agent.nanos() < agent.confirmedUntil()) {
       violated(agent.id() + " stops renewing " + lease + ", which is still confirmed");
     }
   }
