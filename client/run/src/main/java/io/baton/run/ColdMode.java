@@ -3,6 +3,7 @@ package io.baton.run;
 import io.baton.agent.Lease;
 import io.baton.run.guard.Program;
 import io.baton.run.guard.ProgramExit;
+import io.baton.run.os.Signal;
 import java.io.IOException;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -31,6 +32,11 @@ final class ColdMode implements CommandMode {
   public Optional<ProgramExit> standBy() {
     status.ready();
     return Optional.empty();
+  }
+
+  @Override
+  public boolean switchesRole(Signal signal) {
+    return false;
   }
 
   @Override

@@ -94,8 +94,14 @@ final class Command {
           "the command was killed because it had not stopped in time after "
               + settings.stop().signal());
     }
-    if (stopped.get().wasKilledByBaton()) {
-      throw new ForcedStopException(stopped.get().describe("the command"));
+    requireNotKilled();
+  }
+
+  /** Throws a {@link ForcedStopException} if the lease's expiry or the guard's death killed it. */
+  void requireNotKilled() {
+    CompletableFuture<ProgramExit> latest = exit;
+    if (latest != null && latest.isDone() && latest.join().wasKilledByBaton()) {
+      throw new ForcedStopException(latest.join().describe("the command"));
     }
   }
 

@@ -67,6 +67,10 @@ final class CommandKeeper {
                 task.run();
               } catch (InterruptedException paused) {
                 // A role change takes over.
+              } catch (RuntimeException | Error e) {
+                // No lease may be held for a command that is no longer watched.
+                status.log("cannot supervise the command: " + e);
+                giveUp("cannot supervise the command: " + e);
               }
             },
             "baton-command");

@@ -3,6 +3,7 @@ package io.baton.run;
 import io.baton.agent.Lease;
 import io.baton.run.guard.Program;
 import io.baton.run.guard.ProgramExit;
+import io.baton.run.os.Signal;
 import java.io.IOException;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -28,6 +29,9 @@ interface CommandMode {
    * @return the command's exit, after waiting for it; empty at once if no command needs to run
    */
   Optional<ProgramExit> standBy() throws IOException, InterruptedException;
+
+  /** Whether the signal would change the command's role. */
+  boolean switchesRole(Signal signal);
 
   /** Returns what the guard runs after it has killed the active command; null for nothing. */
   @Nullable Program cleanup(LeaseEnvironment environment);

@@ -5,6 +5,7 @@ import io.baton.agent.ForcedStopException;
 import io.baton.agent.Lease;
 import io.baton.agent.RoleListener;
 import io.baton.run.guard.GuardClient;
+import io.baton.run.os.Signal;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -18,12 +19,16 @@ import org.jspecify.annotations.Nullable;
  */
 final class CommandRoleListener implements RoleListener {
   private final RunSettings settings;
+  private final GuardClient guard;
   private final MemberStatus status;
   private final Command command;
   private final CommandMode mode;
   private final CommandKeeper keeper;
   private final LeaseDeadline leaseDeadline;
   private volatile @Nullable Lease lease;
+
+  /** The time to stop a warm command at shutdown; follows the group's setting once it is known. */
+  private volatile Duration shutdownGrace;
 
   /**
    * Creates the listener; nothing runs before {@link #start}.
@@ -33,6 +38,7 @@ final class CommandRoleListener implements RoleListener {
   CommandRoleListener(
       RunSettings settings, GuardClient guard, MemberStatus status, CommandMetrics metrics) {
     this.settings = settings;
+    this.guard = guard;
     this.status = status;
     command = new Command(settings, guard, metrics);
     RunSettings.Warm warm = settings.warm();
@@ -42,6 +48,7 @@ final class CommandRoleListener implements RoleListener {
             : new WarmMode(settings, warm, command, guard, status);
     keeper = new CommandKeeper(settings, mode, command, status, metrics);
     leaseDeadline = new LeaseDeadline(guard);
+    shutdownGrace = settings.stop().graceOrDefault();
   }
 
   /** Makes the member a standby. */
@@ -60,6 +67,15 @@ final class CommandRoleListener implements RoleListener {
   /** Passes renewals on to the guard. Call it several times a second. */
   void refreshDeadline() {
     leaseDeadline.refresh();
+  }
+
+  /** Passes a signal on to the command, unless it would change the command's role. */
+  void forward(Signal signal) {
+    if (mode.switchesRole(signal)) {
+      status.log("warning: not forwarding " + signal + ", because it switches the command's role");
+    } else {
+      guard.forward(signal);
+    }
   }
 
   /** Kills the command at once if it runs under a lease. Any thread may call this. */
@@ -89,6 +105,7 @@ final class CommandRoleListener implements RoleListener {
   @Override
   public void onPassive(Cause cause) {
     Lease ending = Objects.requireNonNull(lease);
+    shutdownGrace = Objects.requireNonNullElse(settings.stop().grace(), ending.demoteDeadline());
     try {
       if (ending.remainingToStop().isZero()) {
         killForLostLease();
@@ -100,6 +117,10 @@ final class CommandRoleListener implements RoleListener {
       }
     } catch (ForcedStopException e) {
       status.log("forced stop: " + e.getMessage());
+      throw e;
+    } catch (RuntimeException | Error e) {
+      // The lease is about to move, and the command may still be active.
+      command.kill();
       throw e;
     } finally {
       leaseDeadline.end();
@@ -115,7 +136,9 @@ final class CommandRoleListener implements RoleListener {
   private void killForLostLease() {
     leaseDeadline.expireNow();
     keeper.pause();
-    command.kill();
+    if (command.isRunning()) {
+      command.kill();
+    }
     throw new ForcedStopException("the command was killed because the lease was lost");
   }
 
@@ -157,7 +180,7 @@ final class CommandRoleListener implements RoleListener {
   void close() {
     keeper.close();
     try {
-      command.stop(Deadline.after(settings.stop().graceOrDefault()));
+      command.stop(Deadline.after(shutdownGrace));
     } catch (ForcedStopException e) {
       status.log("forced stop: " + e.getMessage());
     }

@@ -43,7 +43,7 @@ final class HttpSwitch implements RoleSwitch {
       connection.disconnect();
     }
     if (status < HttpURLConnection.HTTP_OK || status >= HttpURLConnection.HTTP_MULT_CHOICE) {
-      throw new IOException(this + " responded with status " + status);
+      throw new RefusedException(this + " responded with status " + status);
     }
     return true;
   }

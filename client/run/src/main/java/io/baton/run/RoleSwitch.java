@@ -1,16 +1,22 @@
 package io.baton.run;
 
-import io.baton.agent.Lease;
 import io.baton.run.guard.GuardClient;
 import io.baton.run.guard.Program;
 import io.baton.run.os.Signal;
 import java.io.IOException;
 import java.net.URI;
-import java.time.Duration;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** A way to make a warm command active or passive: a signal, an HTTP request or a shell hook. */
 interface RoleSwitch {
+  /** The switch has completed with a failure, so it cannot take effect later. */
+  final class RefusedException extends IOException {
+    RefusedException(String message) {
+      super(message);
+    }
+  }
+
   /**
    * Parses the value of an option.
    *
@@ -38,13 +44,10 @@ interface RoleSwitch {
   boolean tryApply(LeaseEnvironment environment, Deadline deadline)
       throws IOException, InterruptedException;
 
-  /**
-   * After a switch from active to passive, waits until it has taken effect.
-   *
-   * @param grace the value of {@code --stop-grace}, if given
-   */
-  default void awaitDemotion(Command command, Lease lease, @Nullable Duration grace)
-      throws InterruptedException {}
+  /** Returns the signal if this switch is one. Only a signal is not acknowledged. */
+  default Optional<Signal> signal() {
+    return Optional.empty();
+  }
 
   /** Returns this switch as a program that can run after the command's death, or null. */
   default @Nullable Program withoutCommand(LeaseEnvironment environment) {

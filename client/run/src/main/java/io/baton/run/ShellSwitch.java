@@ -27,9 +27,8 @@ final class ShellSwitch implements RoleSwitch {
       throw new IOException(option + ": " + e.getMessage(), e);
     }
     if (!exit.isSuccess()) {
-      throw new IOException(exit.describe(option));
+      throw new RefusedException(exit.describe(option));
     }
-    guard.killEarlierHookJobs();
     return true;
   }
 

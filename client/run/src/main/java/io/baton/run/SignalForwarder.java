@@ -1,11 +1,11 @@
 package io.baton.run;
 
-import io.baton.run.guard.GuardClient;
 import io.baton.run.os.Inheritance;
 import io.baton.run.os.Signal;
 import io.baton.run.os.SignalQueue;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.util.function.Consumer;
 
 /**
  * Receives the supervisor's signals. SIGTERM and SIGINT shut the supervisor down; the others are
@@ -19,23 +19,23 @@ final class SignalForwarder {
   private SignalForwarder() {}
 
   /** Starts a thread that handles signals until the process exits. */
-  static void start(Inheritance inheritance, GuardClient guard, Runnable shutDown)
+  static void start(Inheritance inheritance, Consumer<Signal> forward, Runnable shutDown)
       throws IOException {
     // A shell script's background jobs ignore SIGINT, and must keep doing so.
     SignalQueue queue = new SignalQueue(FORWARDED | (SHUTDOWN & ~inheritance.ignoredSignals()));
-    Thread thread = new Thread(() -> handle(queue, guard, shutDown), "baton-signals");
+    Thread thread = new Thread(() -> handle(queue, forward, shutDown), "baton-signals");
     thread.setDaemon(true);
     thread.start();
   }
 
-  private static void handle(SignalQueue queue, GuardClient guard, Runnable shutDown) {
+  private static void handle(SignalQueue queue, Consumer<Signal> forward, Runnable shutDown) {
     try {
       while (true) {
         Signal signal = queue.take();
         if (signal.isIn(SHUTDOWN)) {
           shutDown.run();
         } else {
-          guard.forward(signal);
+          forward.accept(signal);
         }
       }
     } catch (IOException e) {

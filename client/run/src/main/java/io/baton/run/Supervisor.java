@@ -86,7 +86,7 @@ public final class Supervisor implements AutoCloseable {
                     meters.part("group", settings.group(), "member", settings.member()),
                     listener::isCommandRunning));
     if (Inheritance.wasSavedByLauncher()) {
-      SignalForwarder.start(inheritance, guard, finished::countDown);
+      SignalForwarder.start(inheritance, listener::forward, finished::countDown);
     }
   }
 

@@ -34,6 +34,7 @@ final class WarmMode implements CommandMode {
   private enum Role {
     /** Just started, or a switch is in progress or was interrupted. */
     UNKNOWN,
+    /** Made active, or it has refused that; no switch is in progress. */
     ACTIVE,
     /** Made passive after it had started. */
     PASSIVE,
@@ -44,7 +45,9 @@ final class WarmMode implements CommandMode {
   private final RunSettings settings;
   private final Duration startTimeout;
   private final Command command;
+  private final GuardClient guard;
   private final MemberStatus status;
+  private final SignalWait signalWait;
   private final RoleSwitch onActive;
   private final RoleSwitch onPassive;
   private Role role = Role.UNKNOWN;
@@ -59,7 +62,9 @@ final class WarmMode implements CommandMode {
     this.settings = settings;
     this.startTimeout = warm.startTimeout();
     this.command = command;
+    this.guard = guard;
     this.status = status;
+    signalWait = new SignalWait(command, settings.stop());
     onActive = RoleSwitch.parse("--on-active", warm.onActive(), guard);
     onPassive = RoleSwitch.parse("--on-passive", warm.onPassive(), guard);
   }
@@ -73,9 +78,15 @@ final class WarmMode implements CommandMode {
       command.start(environment);
     }
     Deadline deadline = Deadline.after(ACTIVATION_TIMEOUT);
-    if (!apply(onActive, environment, deadline, restart ? startTimeout : Duration.ZERO)) {
-      throw new IOException(command.awaitExit().describe("the command"));
+    try {
+      if (!apply(onActive, environment, deadline, restart ? startTimeout : Duration.ZERO)) {
+        throw new IOException(command.awaitExit().describe("the command"));
+      }
+    } catch (RoleSwitch.RefusedException e) {
+      role = Role.ACTIVE; // Possibly in part, so the demotion that follows must make it passive.
+      throw e;
     }
+    killJobsOfEarlierHooks(onActive, environment);
     role = Role.ACTIVE;
     status.ready();
   }
@@ -86,16 +97,21 @@ final class WarmMode implements CommandMode {
     role = Role.UNKNOWN;
     try {
       // After an incomplete promotion, a request or signal to become active may still be under way.
-      if (!wasActive && cleanup(environment) == null) {
+      if (!wasActive) {
         command.kill();
       }
       if (apply(onPassive, environment, deadline, Duration.ZERO)) {
-        onPassive.awaitDemotion(command, lease, settings.stop().grace());
+        if (onPassive.signal().isPresent()) {
+          signalWait.afterDemotion(lease);
+          command.requireNotKilled();
+        }
+        killJobsOfEarlierHooks(onPassive, environment);
         role = Role.DEMOTED;
         exitWindow = Deadline.after(EXIT_WINDOW);
       } else if (cleanup(environment) != null) {
         // The command is gone, but the hook may also undo things outside of it.
         boolean unused = onPassive.tryApply(environment, deadline.atMost(CLEANUP_TIMEOUT));
+        killJobsOfEarlierHooks(onPassive, environment);
       }
     } catch (IOException e) {
       command.kill();
@@ -128,6 +144,12 @@ final class WarmMode implements CommandMode {
     }
   }
 
+  /** What a hook started in the background belongs to the role that has just ended. */
+  private void killJobsOfEarlierHooks(RoleSwitch applied, LeaseEnvironment environment)
+      throws InterruptedException {
+    guard.killHookJobs(applied.withoutCommand(environment) != null);
+  }
+
   private boolean isPassive() {
     return command.isRunning() && (role == Role.PASSIVE || role == Role.DEMOTED);
   }
@@ -149,6 +171,9 @@ final class WarmMode implements CommandMode {
     command.start(environment);
     try {
       if (apply(onPassive, environment, Deadline.NONE, startTimeout)) {
+        if (onPassive.signal().isPresent()) {
+          signalWait.afterStart();
+        }
         role = Role.PASSIVE;
       }
     } catch (IOException e) {
@@ -190,6 +215,7 @@ final class WarmMode implements CommandMode {
       RoleSwitch roleSwitch, LeaseEnvironment environment, Deadline deadline, Duration retryFor)
       throws IOException, InterruptedException {
     Deadline retryUntil = null;
+    Deadline warnAt = Deadline.after(startTimeout);
     while (command.isRunning()) {
       Duration pause = POLL_INTERVAL;
       Deadline attempt =
@@ -213,12 +239,22 @@ final class WarmMode implements CommandMode {
         }
         pause = RETRY_INTERVAL;
       }
+      if (retryUntil == null && warnAt.hasPassed()) {
+        warnAt = Deadline.NONE;
+        status.log("warning: still waiting for the command to accept " + roleSwitch);
+      }
       if (deadline.hasPassed()) {
         throw new IOException(roleSwitch + ": the command was not ready for it in time");
       }
       var unused = command.awaitExit(Deadline.after(pause));
     }
     return false;
+  }
+
+  @Override
+  public boolean switchesRole(Signal signal) {
+    return onActive.signal().equals(Optional.of(signal))
+        || onPassive.signal().equals(Optional.of(signal));
   }
 
   @Override

@@ -20,6 +20,7 @@ final class SupervisedCommand implements MemberStatus, AutoCloseable {
   final CommandMetrics metrics = new CommandMetrics();
   final List<String> failures = new CopyOnWriteArrayList<>();
   volatile Duration leaseRemaining = Duration.ofHours(1);
+  volatile Duration demoteDeadline = Duration.ofMinutes(1);
   volatile boolean ready;
   volatile boolean finished;
 
@@ -127,6 +128,11 @@ final class SupervisedCommand implements MemberStatus, AutoCloseable {
     @Override
     public Duration remaining() {
       return leaseRemaining;
+    }
+
+    @Override
+    public Duration demoteDeadline() {
+      return demoteDeadline;
     }
   }
 }

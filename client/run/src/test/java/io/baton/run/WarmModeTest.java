@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.sun.net.httpserver.HttpServer;
 import io.baton.agent.ForcedStopException;
+import io.baton.run.os.Signal;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
@@ -21,6 +22,9 @@ import org.junit.jupiter.api.condition.OS;
 @EnabledOnOs(OS.LINUX)
 final class WarmModeTest extends RealGuardTest {
   private static final String SERVICE = "trap 'exit 0' TERM; echo $$ >new; mv new pid; " + IDLE;
+  private static final String SIGNAL_SERVICE =
+      "trap 'echo active >>roles' USR1; trap 'echo passive >>roles' USR2; trap 'echo reload >>roles' WINCH; "
+          + SERVICE;
   private static final String LOG_ACTIVE = "echo active $BATON_EPOCH >>roles";
   private static final String LOG_PASSIVE = "echo passive $BATON_EPOCH >>roles";
   private static final String STOP_SERVICE =
@@ -29,6 +33,11 @@ final class WarmModeTest extends RealGuardTest {
   private void start(String script, String onActive, String onPassive, Duration startTimeout) {
     RunSettings.Warm warm = new RunSettings.Warm(onActive, onPassive, startTimeout);
     command = new SupervisedCommand(guard, scripts.line(script), warm, null, 3);
+  }
+
+  private void startWithSignal(String script, String onActive) {
+    RunSettings.Warm warm = new RunSettings.Warm(onActive, "SIGUSR2", TIMEOUT);
+    command = new SupervisedCommand(guard, scripts.line(script), warm, Duration.ofMillis(100), 3);
   }
 
   private void startWithHooks(String onPassive) {
@@ -119,8 +128,7 @@ final class WarmModeTest extends RealGuardTest {
 
   @Test
   void aCommandThatCrashesWhileActiveIsSignalledAgainOnceItHasItsHandler() throws Exception {
-    String handlers = "trap 'echo active >>roles' USR1; trap 'echo passive >>roles' USR2; ";
-    start("sleep 0.2; " + handlers + SERVICE, "SIGUSR1", "SIGUSR2", TIMEOUT);
+    startWithSignal("sleep 0.2; " + SIGNAL_SERVICE, "SIGUSR1");
     until(() -> !scripts.lines("roles").isEmpty());
     command.promote();
     until(() -> scripts.lines("roles").size() == 2 && !scripts.lines("pid").isEmpty());
@@ -130,6 +138,63 @@ final class WarmModeTest extends RealGuardTest {
     until(() -> scripts.lines("roles").size() == 3);
     assertThat(scripts.lines("roles")).containsExactly("passive", "active", "active");
     assertThat(command.metrics.starts).hasValue(2);
+  }
+
+  @Test
+  void aSignalThatSwitchesTheRoleIsNotForwarded() {
+    startWithSignal(SIGNAL_SERVICE, "SIGUSR1");
+    until(() -> !scripts.lines("pid").isEmpty() && !scripts.lines("roles").isEmpty());
+
+    command.listener.forward(Signal.USR1);
+    command.listener.forward(Signal.WINCH);
+
+    until(() -> scripts.lines("roles").contains("reload"));
+    assertThat(scripts.lines("roles")).containsExactly("passive", "reload");
+  }
+
+  @Test
+  void aDemotionBySignalKillsTheBackgroundJobsOfThePromotion() throws Exception {
+    startWithSignal(SIGNAL_SERVICE, scripts.line("(" + IDLE + ") & echo $! >job"));
+    command.promote();
+    ProcessHandle job = ProcessHandle.of(Long.parseLong(scripts.lines("job").get(0))).orElseThrow();
+
+    command.demote();
+
+    assertThat(job.isAlive()).isFalse();
+  }
+
+  @Test
+  void theWaitAfterASignalEndsBeforeTheHandoverWouldBeForced() throws Exception {
+    RunSettings.Warm warm = new RunSettings.Warm("true", "SIGCONT", TIMEOUT);
+    command = new SupervisedCommand(guard, scripts.line(SERVICE), warm, null, 3);
+    command.demoteDeadline = Duration.ofMillis(100);
+    command.promote();
+
+    command.demote();
+
+    assertThat(command.listener.isCommandRunning()).isTrue();
+    assertThat(command.metrics.starts).hasValue(1);
+  }
+
+  @Test
+  void anInterruptedPromotionKillsTheCommandButARefusedOneDoesNot() throws Exception {
+    String refusesOnce = "mkdir refused 2>/dev/null && exit 1; :>promoting; " + IDLE;
+    start(SERVICE, scripts.line(refusesOnce), "true", TIMEOUT);
+    assertThatThrownBy(command::promote).hasMessage("--on-active exited with status 1");
+    command.demote();
+    assertThat(command.metrics.starts).hasValue(1);
+
+    Thread promoting = Thread.currentThread();
+    new Thread(
+            () -> {
+              scripts.awaitFile("promoting");
+              promoting.interrupt();
+            })
+        .start();
+    assertThatThrownBy(command::promote).isInstanceOf(InterruptedException.class);
+    command.demote();
+
+    until(() -> command.metrics.starts.get() == 2);
   }
 
   @Test

@@ -135,8 +135,8 @@ public final class GuardClient implements AutoCloseable {
   }
 
   /**
-   * Runs a role hook. Its background processes run until {@link #killEarlierHookJobs} is called
-   * after a later hook, or until the command exits.
+   * Runs a role hook. Its background processes run until {@link #killHookJobs} is called, or until
+   * the command exits.
    *
    * @throws IOException if it cannot be started, or was killed after the timeout
    * @throws InterruptedException after the hook has been killed
@@ -170,9 +170,9 @@ public final class GuardClient implements AutoCloseable {
     }
   }
 
-  /** Kills the background processes of all role hooks but the latest, and waits for that. */
-  public void killEarlierHookJobs() throws InterruptedException {
-    var unused = request(new Request.KillEarlierHookJobs());
+  /** Kills the background processes of role hooks that have exited, and waits for that. */
+  public void killHookJobs(boolean spareLatest) throws InterruptedException {
+    var unused = request(new Request.KillHookJobs(spareLatest));
   }
 
   /** Sends a signal to the command's main process, if it is running. Does not wait. */

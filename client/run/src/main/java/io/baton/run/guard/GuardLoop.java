@@ -88,8 +88,8 @@ final class GuardLoop {
         supervisorGone
             ? Descriptor.awaitReadable(timeoutMillis, signals.descriptor())
             : Descriptor.awaitReadable(timeoutMillis, signals.descriptor(), socket.descriptor());
-    while (signals.descriptor().isReadable()) {
-      var ignored = signals.take();
+    while (signals.poll().isPresent()) {
+      // SIGCHLD and SIGCONT only wake the loop.
     }
   }
 
@@ -126,8 +126,8 @@ final class GuardLoop {
       hooks.start(id, hook.program(), hook.check());
     } else if (request instanceof Request.KillCommand) {
       command.kill(id);
-    } else if (request instanceof Request.KillEarlierHookJobs) {
-      hooks.killEarlierJobs(id);
+    } else if (request instanceof Request.KillHookJobs kill) {
+      hooks.killJobs(id, kill.spareLatest());
     } else if (request instanceof Request.SendSignal send) {
       respond(id, new Response.Done(command.signal(send.signal(), send.onlyIfHandled())));
     } else {

@@ -2,12 +2,14 @@ package io.baton.run.guard;
 
 import io.baton.run.os.Descendants;
 import io.baton.run.os.Descriptor;
+import io.baton.run.os.ExitStatus;
 import io.baton.run.os.ProcessInfo;
 import io.baton.run.os.Signal;
 import io.baton.run.os.ThisProcess;
 import java.io.IOException;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -28,6 +30,7 @@ final class GuardProcess {
   private final Set<String> unrelated = new HashSet<>();
   private final int pid;
   private boolean reaped;
+  private boolean exitedCleanly;
 
   GuardProcess(Containment containment, Descriptor socket, List<Integer> commandDescriptors)
       throws IOException {
@@ -70,11 +73,11 @@ final class GuardProcess {
     }
     List<ProcessInfo> children = Descendants.childrenOf(ThisProcess.PID);
     // The list may include the command's processes if the guard died before it was complete.
-    reaped = ThisProcess.reap(pid);
+    reapGuard();
     if (!reaped) {
       unrelated.clear();
       for (ProcessInfo child : children) {
-        if (child.pid() != pid && !ThisProcess.reap(child.pid())) {
+        if (child.pid() != pid && ThisProcess.reap(child.pid()).isEmpty()) {
           unrelated.add(child.identity());
         }
       }
@@ -96,19 +99,36 @@ final class GuardProcess {
     } else {
       kill();
     }
-    reaped = reaped || ThisProcess.reap(pid);
-    if (!reaped) {
-      return false;
+    reapGuard();
+    if (!reaped || exitedCleanly) {
+      return reaped;
     }
     boolean empty = true;
     for (ProcessInfo child : Descendants.childrenOf(ThisProcess.PID)) {
-      // The guard has its own session, so no process of the command can be in the supervisor's.
-      if (child.session() != ownSession && !unrelated.contains(child.identity())) {
+      if (wasLeftByGuard(child)) {
         Descendants.killTree(child.pid());
-        boolean unused = ThisProcess.reap(child.pid());
+        var unused = ThisProcess.reap(child.pid());
         empty = false;
       }
     }
     return empty;
+  }
+
+  private boolean wasLeftByGuard(ProcessInfo child) {
+    if (containment == Containment.PID_NAMESPACE) {
+      // If unshare was killed, this is the guard itself. No other process can leave the namespace.
+      return child.session() == pid;
+    }
+    // The guard has its own session, so no process of the command can be in the supervisor's.
+    return child.session() != ownSession && !unrelated.contains(child.identity());
+  }
+
+  private void reapGuard() {
+    if (!reaped) {
+      Optional<ExitStatus> status = ThisProcess.reap(pid);
+      reaped = status.isPresent();
+      // The guard exits with status 0 only if it has no descendants.
+      exitedCleanly = reaped && status.get().isSuccess();
+    }
   }
 }

@@ -49,8 +49,8 @@ final class MessageCodec {
       return fields("run-hook", r.program(), r.check());
     } else if (request instanceof Request.KillHook r) {
       return fields("kill-hook", r.hookId());
-    } else if (request instanceof Request.KillEarlierHookJobs) {
-      return fields("kill-jobs");
+    } else if (request instanceof Request.KillHookJobs r) {
+      return fields("kill-jobs", r.spareLatest());
     } else if (request instanceof Request.SendSignal r) {
       return fields("signal", r.signal().number(), r.onlyIfHandled());
     } else if (request instanceof Request.StopCommand r) {
@@ -70,7 +70,7 @@ final class MessageCodec {
       case "start" -> new Request.StartCommand(program(in), flag(in));
       case "run-hook" -> new Request.RunHook(program(in), flag(in));
       case "kill-hook" -> new Request.KillHook(number(in));
-      case "kill-jobs" -> new Request.KillEarlierHookJobs();
+      case "kill-jobs" -> new Request.KillHookJobs(flag(in));
       case "signal" -> new Request.SendSignal(new Signal((int) number(in)), flag(in));
       case "stop" -> new Request.StopCommand(new Signal((int) number(in)));
       case "kill" -> new Request.KillCommand();

@@ -39,8 +39,8 @@ sealed interface Request {
   /** Kills a running hook, which is named by the id of its request. */
   record KillHook(long hookId) implements Request {}
 
-  /** Kills the background processes of the hooks before the latest one. */
-  record KillEarlierHookJobs() implements Request {}
+  /** Kills the background processes of role hooks that have exited. */
+  record KillHookJobs(boolean spareLatest) implements Request {}
 
   /**
    * Signals the command's main process. The response says whether the signal was sent.

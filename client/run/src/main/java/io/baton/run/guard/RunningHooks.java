@@ -67,11 +67,16 @@ final class RunningHooks {
     }
   }
 
-  /** Kills the background processes of all role hooks but the latest, and then responds. */
-  void killEarlierJobs(long id) {
-    List<Integer> earlier = finishedSessions.subList(0, Math.max(0, finishedSessions.size() - 1));
-    sweeps.add(new Sweep(Set.copyOf(earlier), id, Response.OK));
-    earlier.clear();
+  /** Kills the background processes of role hooks that have exited, and then responds. */
+  void killJobs(long id, boolean spareLatest) {
+    int count = finishedSessions.size() - (spareLatest ? 1 : 0);
+    if (count <= 0) {
+      supervisor.send(id, Response.OK);
+      return;
+    }
+    List<Integer> sessions = finishedSessions.subList(0, count);
+    sweeps.add(new Sweep(Set.copyOf(sessions), id, Response.OK));
+    sessions.clear();
   }
 
   /** Forgets the sessions of finished hooks, since their processes are gone. */

@@ -3,6 +3,7 @@ package io.baton.run.os;
 import com.sun.jna.NativeLong;
 import com.sun.jna.Pointer;
 import java.io.IOException;
+import java.util.Optional;
 import java.util.function.BiConsumer;
 
 /** Process-wide settings of this JVM, and the reaping and signalling of its direct children. */
@@ -52,9 +53,12 @@ public final class ThisProcess {
     return pid == 0;
   }
 
-  /** Reaps the child if it has terminated, and returns whether it is gone. */
-  public static boolean reap(int child) {
-    return Libc.waitpid(child, new int[1], WNOHANG | WALL) != 0;
+  /** Reaps the child if it has terminated, and returns its status; empty if it is still there. */
+  public static Optional<ExitStatus> reap(int child) {
+    int[] status = {Signal.KILL.number()}; // Reported if the child is no longer known.
+    return Libc.waitpid(child, status, WNOHANG | WALL) == 0
+        ? Optional.empty()
+        : Optional.of(new ExitStatus(status[0]));
   }
 
   /** Signals a child that has not been reaped, so that its PID cannot belong to another process. */

@@ -4,7 +4,6 @@ import static io.baton.run.guard.ScriptDirectory.IDLE;
 import static io.baton.run.guard.ScriptDirectory.TIMEOUT;
 import static io.baton.run.guard.ScriptDirectory.until;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.baton.run.guard.ProgramExit.Reason;
@@ -73,8 +72,7 @@ final class ContainmentTest {
     guard.arm(KernelTimer.nowNanos(), scripts.program(":>cleaned"));
 
     assertThat(exit.get().wasKilledByBaton()).isTrue();
-    assertThatThrownBy(() -> guard.startCommand(scripts.program(IDLE), false))
-        .hasMessage("the lease has expired");
+    until(this::aStartIsRefused);
     scripts.awaitFile("cleaned");
     until(() -> scripts.processes() == 0);
     guard.disarm();
@@ -86,7 +84,7 @@ final class ContainmentTest {
     CompletableFuture<ProgramExit> exit = startDaemonizingCommand();
     guard.arm(KernelTimer.nowNanos() + TimeUnit.SECONDS.toNanos(1), null);
     // The guard handles requests in order, so it is armed once it has responded to this one.
-    guard.killEarlierHookJobs();
+    guard.killHookJobs(true);
 
     signal("STOP", guardProcess());
 
@@ -136,6 +134,17 @@ final class ContainmentTest {
 
     assertThat(exit.get().reason()).isEqualTo(Reason.NORMAL);
     assertThat(scripts.lines("stopped")).containsExactly("main", "daemon");
+  }
+
+  /** On a slow machine, a guard in a namespace may miss its deadline and be replaced first. */
+  private boolean aStartIsRefused() throws Exception {
+    try {
+      assertThat(guard.startCommand(scripts.program("exit 0"), false).get().reason())
+          .isEqualTo(Reason.GUARD_DIED);
+      return false;
+    } catch (IOException e) {
+      return "the lease has expired".equals(e.getMessage());
+    }
   }
 
   private CompletableFuture<ProgramExit> startDaemonizingCommand() throws Exception {

@@ -144,11 +144,11 @@ final class GuardClientTest {
   @Test
   void aHooksBackgroundJobRunsUntilALaterHookHasRun() throws Exception {
     var unused = guard.runHook(scripts.program("(" + IDLE + ") &"), TIMEOUT);
-    guard.killEarlierHookJobs();
+    guard.killHookJobs(true);
     assertThat(scripts.processes()).isPositive();
 
     unused = guard.runHook(scripts.program(":"), TIMEOUT);
-    guard.killEarlierHookJobs();
+    guard.killHookJobs(true);
     assertThat(scripts.processes()).isZero();
   }
 
