@@ -1,9 +1,11 @@
 package io.baton.run.os;
 
 import com.sun.jna.Memory;
+import com.sun.jna.NativeLong;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
+import java.util.Optional;
 
 /**
  * Receives signals through a {@code signalfd}. The signals must be blocked in every thread, so they
@@ -11,13 +13,14 @@ import java.nio.ByteOrder;
  */
 public final class SignalQueue {
   private static final int SIGINFO_BYTES = 128;
+  private static final int SFD_NONBLOCK = 0x800;
 
   private final Descriptor descriptor;
 
   /** Opens a queue for the signals of the mask. */
   public SignalQueue(long mask) throws IOException {
     try (Memory set = Libc.sigset(mask)) {
-      descriptor = new Descriptor(Libc.check("signalfd", Libc.signalfd(-1, set, 0)));
+      descriptor = new Descriptor(Libc.check("signalfd", Libc.signalfd(-1, set, SFD_NONBLOCK)));
     }
   }
 
@@ -28,10 +31,25 @@ public final class SignalQueue {
 
   /** Waits for the next signal. */
   public Signal take() throws IOException {
-    byte[] info = new byte[SIGINFO_BYTES];
-    if (descriptor.read(info) != SIGINFO_BYTES) {
-      throw new IOException("short read from a signalfd");
+    Optional<Signal> signal = poll();
+    while (signal.isEmpty()) {
+      boolean unused = Descriptor.awaitReadable(-1, descriptor);
+      signal = poll();
     }
-    return new Signal(ByteBuffer.wrap(info).order(ByteOrder.nativeOrder()).getInt());
+    return signal.get();
+  }
+
+  /**
+   * Returns the next signal, if one is pending. This never blocks: the descriptor can be readable
+   * for a signal that the kernel then discards, such as that of a timer that has been cancelled.
+   */
+  public Optional<Signal> poll() throws IOException {
+    byte[] info = new byte[SIGINFO_BYTES];
+    int count = Libc.read(descriptor.number(), info, new NativeLong(info.length)).intValue();
+    if (count < 0 && Libc.errno() == Libc.EAGAIN) {
+      return Optional.empty();
+    }
+    Libc.check("read from a signalfd", count);
+    return Optional.of(new Signal(ByteBuffer.wrap(info).order(ByteOrder.nativeOrder()).getInt()));
   }
 }
