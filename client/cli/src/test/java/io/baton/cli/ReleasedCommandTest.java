@@ -2,6 +2,7 @@ package io.baton.cli;
 
 import io.baton.cli.verb.Baton;
 import io.baton.cli.verb.Shell;
+import io.baton.coordinator.state.GroupSpec;
 import io.baton.operator.ExitCode;
 import java.io.IOException;
 import java.time.Duration;
@@ -39,6 +40,10 @@ class ReleasedCommandTest {
     for (ExitCode code : ExitCode.values()) {
       offered.add("exit code " + code.number() + " " + code.name());
     }
+    // Without --stop-grace the group's demote-deadline applies, so its default must stay the same.
+    offered.add(
+        "default of baton run --stop-grace: "
+            + Duration.ofMillis(GroupSpec.DEFAULT.demoteMillis()));
     Released.promises(FILE).forEach(this::call);
     Released.assertKept(FILE, offered);
   }

@@ -96,7 +96,7 @@ final class RunVerb implements Callable<Integer> {
       paramLabel = "DURATION",
       description =
           "How long the command keeps running at the start of a handover, so that load balancers can"
-              + " route away from it. Default: 50ms.")
+              + " route away from it; 50ms by default.")
   Duration linger = Duration.ofMillis(50);
 
   @Option(
@@ -126,7 +126,7 @@ final class RunVerb implements Callable<Integer> {
   @Option(
       names = "--restart-window",
       paramLabel = "DURATION",
-      description = "The period in which --restarts are counted. Default: 1m.")
+      description = "The period in which --restarts are counted; 1m by default.")
   Duration restartWindow = Duration.ofMinutes(1);
 
   @Option(
