@@ -30,6 +30,9 @@ final class Answers {
           "rules",
           "warnings");
 
+  /** These describe the running binary, not the data, so an upgrade changes them. */
+  private static final Set<String> OF_THE_BINARY = Set.of("version", "latestLevel");
+
   private final Map<String, JsonElement> byVerb;
 
   Answers(Map<String, JsonElement> byVerb) {
@@ -100,7 +103,13 @@ final class Answers {
           .asMap()
           .forEach(
               (name, value) -> {
-                if (!PASSING.contains(name)) {
+                if (name.equals("problems")
+                    && value instanceof JsonArray before
+                    && others.get(name) instanceof JsonArray after
+                    && after.asList().containsAll(before.asList())) {
+                  return; // A newer version may diagnose more, but must not lose a problem.
+                }
+                if (!PASSING.contains(name) && !OF_THE_BINARY.contains(name)) {
                   compare(where + " " + name, value, others.get(name), missing);
                 }
               });
