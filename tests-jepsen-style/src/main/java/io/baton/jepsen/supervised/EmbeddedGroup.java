@@ -155,7 +155,6 @@ public final class EmbeddedGroup implements MemberPair {
   @Override
   public void close() {
     started.forEach(AgentProcess::close);
-    admin.close();
     register.close();
   }
 }

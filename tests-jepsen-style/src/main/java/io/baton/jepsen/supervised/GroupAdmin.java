@@ -1,43 +1,61 @@
 package io.baton.jepsen.supervised;
 
-import io.baton.operator.internal.ClusterClient;
-import io.baton.operator.internal.Endpoint;
+import io.baton.jepsen.cluster.LocalCluster;
+import io.baton.proto.v1.AdminServiceGrpc.AdminServiceBlockingStub;
 import io.baton.proto.v1.CreateGroupRequest;
 import io.baton.proto.v1.Event;
 import io.baton.proto.v1.GetGroupRequest;
 import io.baton.proto.v1.Group;
 import io.baton.proto.v1.GroupSpec;
 import io.baton.proto.v1.Handover;
+import io.baton.proto.v1.HelloRequest;
 import io.baton.proto.v1.Lease;
 import io.baton.proto.v1.ListEventsRequest;
 import io.baton.proto.v1.ListMembersRequest;
 import io.baton.proto.v1.Member;
 import io.baton.proto.v1.Presence;
 import io.baton.proto.v1.Readiness;
+import io.baton.proto.v1.RequestId;
 import io.baton.proto.v1.SwitchoverRequest;
+import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Function;
 
-/** An operator's reads and commands for one group. Not thread-safe. */
-public final class GroupAdmin implements AutoCloseable {
-  private static final Duration TIMEOUT = Duration.ofMinutes(1);
+/**
+ * An operator's reads and commands for one group. It uses the cluster's own channels, because the
+ * addresses that coordinators advertise may be valid only inside a trial's network. Not
+ * thread-safe.
+ */
+public final class GroupAdmin {
+  private static final Duration PATIENCE = Duration.ofMinutes(1);
+  private static final Duration CALL_TIMEOUT = Duration.ofSeconds(10);
+  private static final Duration RETRY_DELAY = Duration.ofMillis(20);
+  private static final Set<Status.Code> RETRIED =
+      Set.of(Status.Code.UNAVAILABLE, Status.Code.DEADLINE_EXCEEDED);
 
+  private final LocalCluster cluster;
   private final String name;
-  private final ClusterClient client;
+  private int coordinator;
+  private long revision;
 
-  private GroupAdmin(List<String> endpoints, String name) {
+  private GroupAdmin(LocalCluster cluster, String name) {
+    this.cluster = cluster;
     this.name = name;
-    this.client =
-        new ClusterClient(endpoints.stream().map(Endpoint::parse).toList(), TIMEOUT, notice -> {});
   }
 
   /** Creates the group. */
-  public static GroupAdmin create(List<String> endpoints, String name, GroupSpec spec) {
-    GroupAdmin admin = new GroupAdmin(endpoints, name);
-    CreateGroupRequest.Builder request =
-        CreateGroupRequest.newBuilder().setName(name).setSpec(spec);
-    admin.client.command((stub, id) -> stub.createGroup(request.setId(id).build()));
+  public static GroupAdmin create(LocalCluster cluster, String name, GroupSpec spec) {
+    GroupAdmin admin = new GroupAdmin(cluster, name);
+    admin.revision = admin.call(stub -> stub.hello(HelloRequest.getDefaultInstance())).getRevision();
+    CreateGroupRequest request =
+        CreateGroupRequest.newBuilder().setId(admin.newId()).setName(name).setSpec(spec).build();
+    admin.revision = admin.call(stub -> stub.createGroup(request)).getRevision();
     return admin;
   }
 
@@ -47,13 +65,13 @@ public final class GroupAdmin implements AutoCloseable {
 
   public Group group() {
     GetGroupRequest request = GetGroupRequest.newBuilder().setName(name).build();
-    return client.read(false, stub -> stub.getGroup(request)).getGroup();
+    return call(stub -> stub.getGroup(request)).getGroup();
   }
 
   /** Returns the member if it is present. */
   public Optional<Member> member(String id) {
     ListMembersRequest request = ListMembersRequest.newBuilder().setGroup(name).build();
-    return client.read(false, stub -> stub.listMembers(request)).getMembersList().stream()
+    return call(stub -> stub.listMembers(request)).getMembersList().stream()
         .filter(member -> member.getId().equals(id))
         .filter(member -> member.getPresence() == Presence.PRESENCE_PRESENT)
         .findFirst();
@@ -75,26 +93,47 @@ public final class GroupAdmin implements AutoCloseable {
 
   /** Requests a switchover to the member, and returns without waiting for the handover. */
   public void switchoverTo(String member) {
-    SwitchoverRequest.Builder request =
+    SwitchoverRequest request =
         SwitchoverRequest.newBuilder()
+            .setId(newId())
             .setGroup(name)
             .setTo(member)
-            .setWaitMillis(TIMEOUT.toMillis());
-    client.command((stub, id) -> stub.switchover(request.setId(id).build()));
+            .setWaitMillis(PATIENCE.toMillis())
+            .build();
+    revision = call(stub -> stub.switchover(request)).getRevision();
   }
 
   /** Returns the newest completed handover in the group's history. */
   public Optional<Handover> lastHandover() {
     ListEventsRequest request =
         ListEventsRequest.newBuilder().setGroup(name).setNewestFirst(true).build();
-    return client.read(false, stub -> stub.listEvents(request)).getEventsList().stream()
+    return call(stub -> stub.listEvents(request)).getEventsList().stream()
         .filter(Event::hasHandover)
         .map(Event::getHandover)
         .findFirst();
   }
 
-  @Override
-  public void close() {
-    client.close();
+  private RequestId newId() {
+    return RequestId.newBuilder()
+        .setClient(UUID.randomUUID().toString())
+        .setSequence(1)
+        .setBaseRevision(revision)
+        .build();
+  }
+
+  /** Tries the coordinators in turn until the leader responds, and stays with that one. */
+  private <T> T call(Function<AdminServiceBlockingStub, T> request) {
+    long deadline = System.nanoTime() + PATIENCE.toNanos();
+    while (true) {
+      try {
+        return request.apply(cluster.admin(coordinator, CALL_TIMEOUT));
+      } catch (StatusRuntimeException e) {
+        if (!RETRIED.contains(e.getStatus().getCode()) || System.nanoTime() - deadline > 0) {
+          throw new IllegalStateException(name + ": request failed: " + e.getMessage(), e);
+        }
+        coordinator = (coordinator + 1) % cluster.size();
+        LockSupport.parkNanos(RETRY_DELAY.toNanos());
+      }
+    }
   }
 }

@@ -178,7 +178,6 @@ public final class SupervisedGroup implements MemberPair {
   @Override
   public void close() {
     supervisions.values().stream().filter(Supervision::isAlive).forEach(Supervision::killNode);
-    admin.close();
     try {
       lifeline.close();
     } catch (IOException e) {

@@ -80,7 +80,7 @@ public final class SupervisedStage implements AutoCloseable {
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
-    return GroupAdmin.create(cluster.harnessEndpoints(), name, spec);
+    return GroupAdmin.create(cluster, name, spec);
   }
 
   public Distribution distribution() {

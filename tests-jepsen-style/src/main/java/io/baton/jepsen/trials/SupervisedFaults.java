@@ -9,7 +9,6 @@ import io.baton.jepsen.supervised.SupervisedGroup;
 import io.baton.jepsen.supervised.SupervisedGroup.Running;
 import io.baton.jepsen.supervised.SupervisedStage;
 import io.baton.jepsen.supervised.Supervision;
-import io.baton.operator.internal.Failure;
 import io.baton.proto.v1.GroupSpec;
 import java.io.PrintStream;
 import java.util.ArrayList;
@@ -140,7 +139,7 @@ final class SupervisedFaults {
       }
       // A process that was thawed must not start the command beside the successor either.
       group.settle();
-    } catch (IllegalStateException | Failure timeout) {
+    } catch (IllegalStateException timeout) {
       broken.add(String.valueOf(timeout.getMessage()));
     }
     broken.addAll(group.overlaps());

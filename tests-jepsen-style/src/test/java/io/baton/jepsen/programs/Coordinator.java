@@ -4,6 +4,8 @@ import io.baton.jepsen.cluster.ClusterPlan;
 import io.baton.jepsen.cluster.Hold;
 import io.baton.jepsen.cluster.LocalCluster;
 import io.baton.jepsen.cluster.Placement;
+import io.baton.jepsen.supervised.GroupAdmin;
+import io.baton.proto.v1.GroupSpec;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -27,6 +29,10 @@ final class Coordinator implements AutoCloseable {
         0, List.of("--on-failover.command=echo $BATON_GROUP $BATON_CAUSE >>" + hookCalls));
     cluster.startAll();
     cluster.awaitServing();
+  }
+
+  GroupAdmin createGroup(String name, GroupSpec spec) {
+    return GroupAdmin.create(cluster, name, spec);
   }
 
   String endpoint() {

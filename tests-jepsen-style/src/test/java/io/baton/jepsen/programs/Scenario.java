@@ -88,8 +88,7 @@ final class Scenario implements BeforeEachCallback, AfterEachCallback {
   GroupAdmin admin() {
     if (admin == null) {
       String name = "group-" + GROUPS.incrementAndGet();
-      admin =
-          closeAfterwards(GroupAdmin.create(List.of(coordinator().endpoint()), name, spec.build()));
+      admin = coordinator().createGroup(name, spec.build());
     }
     return admin;
   }
