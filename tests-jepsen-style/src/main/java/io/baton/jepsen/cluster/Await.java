@@ -26,6 +26,13 @@ public final class Await {
   /** As {@link #until}; returns the first value that is there. */
   public static <T> T value(String what, Duration patience, Supplier<Optional<T>> source)
       throws InterruptedException {
+    return value(what, patience, Duration.ofMillis(PAUSE_MILLIS), source);
+  }
+
+  /** The same with another pause between attempts, for a source that is expensive to ask. */
+  public static <T> T value(
+      String what, Duration patience, Duration pause, Supplier<Optional<T>> source)
+      throws InterruptedException {
     long deadline = System.nanoTime() + patience.toNanos();
     while (true) {
       Optional<T> value = source.get();
@@ -35,7 +42,7 @@ public final class Await {
       if (System.nanoTime() - deadline >= 0) {
         throw new IllegalStateException("waited " + patience.toMillis() + " ms in vain: " + what);
       }
-      TimeUnit.MILLISECONDS.sleep(PAUSE_MILLIS);
+      TimeUnit.NANOSECONDS.sleep(pause.toNanos());
     }
   }
 }

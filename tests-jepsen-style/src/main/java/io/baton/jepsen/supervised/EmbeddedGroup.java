@@ -57,6 +57,7 @@ public final class EmbeddedGroup implements MemberPair {
     return Await.value(
         admin.name() + ": an active member and a ready standby",
         SupervisedStage.PATIENCE,
+        POLL_INTERVAL,
         () ->
             MEMBERS.stream().allMatch(admin::isReady)
                 ? admin.actives().stream().findFirst()

@@ -52,7 +52,8 @@ public final class GroupAdmin {
   /** Creates the group. */
   public static GroupAdmin create(LocalCluster cluster, String name, GroupSpec spec) {
     GroupAdmin admin = new GroupAdmin(cluster, name);
-    admin.revision = admin.call(stub -> stub.hello(HelloRequest.getDefaultInstance())).getRevision();
+    admin.revision =
+        admin.call(stub -> stub.hello(HelloRequest.getDefaultInstance())).getRevision();
     CreateGroupRequest request =
         CreateGroupRequest.newBuilder().setId(admin.newId()).setName(name).setSpec(spec).build();
     admin.revision = admin.call(stub -> stub.createGroup(request)).getRevision();

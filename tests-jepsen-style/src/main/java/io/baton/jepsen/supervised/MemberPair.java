@@ -1,5 +1,6 @@
 package io.baton.jepsen.supervised;
 
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -10,6 +11,9 @@ import java.util.Optional;
  */
 public interface MemberPair extends AutoCloseable {
   List<String> MEMBERS = List.of("m1", "m2");
+
+  /** How often {@link #settle} asks the coordinators; each question costs them a Raft round. */
+  Duration POLL_INTERVAL = Duration.ofMillis(100);
 
   /** Returns the partner of a member. */
   static String other(String member) {

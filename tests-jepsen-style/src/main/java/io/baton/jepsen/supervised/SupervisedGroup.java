@@ -83,6 +83,7 @@ public final class SupervisedGroup implements MemberPair {
     return Await.value(
         admin.name() + ": a running command and a ready standby",
         SupervisedStage.PATIENCE,
+        POLL_INTERVAL,
         this::running);
   }
 

@@ -73,16 +73,29 @@ final class SupervisedFaults {
     out.println(
         "one or two of command, supervisor and guard killed or frozen, or the node cut off");
     plan(trials);
-    List<Callable<Boolean>> groups = new ArrayList<>();
-    for (CommandShape shape : List.of(CommandShape.LEAVES_DAEMON, CommandShape.DAEMONIZES)) {
-      groups.add(() -> runGroup(spec, shape, 0));
-      groups.add(() -> runGroup(spec, shape, 1));
+    List<SupervisedGroup> groups = new ArrayList<>();
+    try {
+      List<Callable<Boolean>> tasks = new ArrayList<>();
+      for (CommandShape shape : List.of(CommandShape.LEAVES_DAEMON, CommandShape.DAEMONIZES)) {
+        for (int restarts = 0; restarts <= 1; restarts++) {
+          SupervisedGroup group = createGroup(spec, shape, restarts);
+          groups.add(group);
+          // One after the other: sixteen JVMs that start at once can starve the coordinators.
+          group.settle();
+          tasks.add(() -> runTrials(group));
+        }
+      }
+      boolean kept = !Concurrently.run(tasks).contains(false);
+      out.printf(
+          "%d of %d trials ran: %s%n%n",
+          finished.get(), trials, kept ? "never two instances" : "a promise is broken");
+      return kept ? Experiment.KEPT : Experiment.BROKEN;
+    } catch (IllegalStateException failure) {
+      failure.printStackTrace(out);
+      return Experiment.BROKEN;
+    } finally {
+      groups.forEach(SupervisedGroup::close);
     }
-    boolean kept = !Concurrently.run(groups).contains(false);
-    out.printf(
-        "%d of %d trials ran: %s%n%n",
-        finished.get(), trials, kept ? "never two instances" : "a promise is broken");
-    return kept ? Experiment.KEPT : Experiment.BROKEN;
   }
 
   /** Goes through all combinations in random order before it repeats one. */
@@ -105,26 +118,27 @@ final class SupervisedFaults {
     return new Plan(faults, random.nextBoolean() ? 0 : random.nextInt(LONGEST_GAP_MILLIS));
   }
 
-  private boolean runGroup(GroupSpec spec, CommandShape shape, int restarts)
+  private SupervisedGroup createGroup(GroupSpec spec, CommandShape shape, int restarts)
       throws InterruptedException {
     String name = shape.name().toLowerCase(Locale.ROOT).replace('_', '-') + "-restarts-" + restarts;
-    try (SupervisedGroup group =
-        new SupervisedGroup(
-            stage,
-            name,
-            spec,
-            shape,
-            level.option(),
-            "--restarts=" + restarts,
-            "--restart-window=1s",
-            "--stop-grace=1s")) {
-      for (Plan plan = plans.poll(); plan != null; plan = plans.poll()) {
-        if (!runTrial(group, plan)) {
-          return false;
-        }
+    return new SupervisedGroup(
+        stage,
+        name,
+        spec,
+        shape,
+        level.option(),
+        "--restarts=" + restarts,
+        "--restart-window=1s",
+        "--stop-grace=1s");
+  }
+
+  private boolean runTrials(SupervisedGroup group) throws InterruptedException {
+    for (Plan plan = plans.poll(); plan != null; plan = plans.poll()) {
+      if (!runTrial(group, plan)) {
+        return false;
       }
-      return true;
     }
+    return true;
   }
 
   private boolean runTrial(SupervisedGroup group, Plan plan) throws InterruptedException {
