@@ -47,7 +47,7 @@ final class HandoverOperator {
 
   /**
    * A periodic look at a group. The operator sometimes loses patience with a release. Once the
-   * faults are over, it ends the leases that an abort has pinned, so that the group can become
+   * faults are over, it unpins the leases of aborted handovers, so that the group can become
    * balanced.
    */
   void review(Group group) {
@@ -55,7 +55,7 @@ final class HandoverOperator {
       if (lease.pendingRelease() != null && !world.isCalm() && random.nextInt(6) == 0) {
         order(lease, random.nextBoolean());
       } else if (lease.pinned() && !lease.leaving() && world.isCalm()) {
-        world.operator().insist(new OperatorCommand.Revoke(lease.group(), lease.slot(), ""));
+        world.operator().drainAndUndrain(lease.group(), lease.member());
       }
     }
   }

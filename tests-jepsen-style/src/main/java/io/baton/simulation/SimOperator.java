@@ -163,6 +163,13 @@ final class SimOperator {
     insist(new GroupCommand.DeleteGroup(group, 0), outcome -> createWhenFree(group));
   }
 
+  /** Drains a member, and undrains it as soon as that is answered. */
+  void drainAndUndrain(String group, String member) {
+    insist(
+        new OperatorCommand.DrainMember(group, member, true),
+        outcome -> insist(new OperatorCommand.DrainMember(group, member, false)));
+  }
+
   private void createWhenFree(String group) {
     insist(
         new GroupCommand.CreateGroup(group, spec(group)),

@@ -9,7 +9,6 @@ import io.baton.proto.v1.HeldBack;
 import io.baton.proto.v1.Lease;
 import io.baton.proto.v1.MemberName;
 import io.baton.proto.v1.PauseRequest;
-import io.baton.proto.v1.RevokeRequest;
 import java.util.Optional;
 import java.util.Set;
 
@@ -80,7 +79,7 @@ final class StandingOrders {
     }
     for (Lease lease : group.getLeasesList()) {
       if (lease.getHandoverAbortedAtRevision() != 0 && lease.getRevokedAtRevision() == 0) {
-        revoke(name, lease);
+        unpin(name, lease);
         return Optional.of(name + "/" + lease.getSlot() + " is pinned by an aborted handover");
       }
     }
@@ -119,11 +118,15 @@ final class StandingOrders {
     }
   }
 
-  /** Failback and rebalancing leave the lease of an aborted handover alone, so it is ended here. */
-  private void revoke(String group, Lease lease) {
-    RevokeRequest.Builder request =
-        RevokeRequest.newBuilder().setGroup(group).setSlot(lease.getSlot());
-    var unused = admin.command((stub, id) -> stub.revoke(request.setId(id).build()));
+  /**
+   * Failback and rebalancing leave the lease of an aborted handover alone. A drain of its holder
+   * lifts that in every mode, and is itself taken back at the next look.
+   */
+  private void unpin(String group, Lease lease) {
+    DrainRequest.Builder request =
+        DrainRequest.newBuilder()
+            .setMember(MemberName.newBuilder().setGroup(group).setMember(lease.getMember()));
+    var unused = admin.command((stub, id) -> stub.drain(request.setId(id).build()));
   }
 
   private void resume(String group) {
