@@ -75,7 +75,7 @@ final class Command {
    * Sends the stop signal, and returns when all processes are gone.
    *
    * @throws ForcedStopException if they had to be killed: at the deadline, at the lease's expiry,
-   *     or because this thread was interrupted
+   *     or because this thread was interrupted; or if the command failed while it stopped
    */
   void stop(Deadline deadline) {
     if (!isRunning()) {
@@ -95,6 +95,10 @@ final class Command {
               + settings.stop().signal());
     }
     requireNotKilled();
+    ProgramExit last = stopped.get();
+    if (!last.isSuccess() && !last.status().isCausedBy(settings.stop().signal())) {
+      throw new ForcedStopException("during its stop, " + last.describe("the command"));
+    }
   }
 
   /** Throws a {@link ForcedStopException} if the lease's expiry or the guard's death killed it. */

@@ -170,6 +170,10 @@ final class CommandKeeper {
       giveUp(exit.describe("the command"));
       return false;
     }
+    status.log(
+        "restarting the command in "
+            + TimeUnit.NANOSECONDS.toSeconds(delayNanos.getAsLong())
+            + " s");
     TimeUnit.NANOSECONDS.sleep(delayNanos.getAsLong());
     return true;
   }

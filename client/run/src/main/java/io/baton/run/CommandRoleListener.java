@@ -100,6 +100,7 @@ final class CommandRoleListener implements RoleListener {
       throw e;
     }
     keeper.keepActive(environment);
+    warnIfStopGraceIsCutShort(granted);
   }
 
   @Override
@@ -112,6 +113,13 @@ final class CommandRoleListener implements RoleListener {
       } else {
         keeper.pause();
         Deadline deadline = stopDeadline(ending, cause);
+        if (command.isRunning()) {
+          String step =
+              settings.warm() == null
+                  ? "sending " + settings.stop().signal()
+                  : "applying --on-passive";
+          status.log("giving up the lease (" + label(cause) + "): " + step);
+        }
         linger(deadline);
         mode.deactivate(ending, LeaseEnvironment.of(settings, ending), deadline);
       }
@@ -126,10 +134,26 @@ final class CommandRoleListener implements RoleListener {
       leaseDeadline.end();
       lease = null;
       deleteEpochFile();
-      status.log("passive: " + cause.name().toLowerCase(Locale.ROOT).replace('_', ' '));
+      status.log("passive: " + label(cause));
       if (cause != Cause.CLOSING) {
         keeper.keepPassive();
       }
+    }
+  }
+
+  private static String label(Cause cause) {
+    return cause.name().toLowerCase(Locale.ROOT).replace('_', ' ');
+  }
+
+  private void warnIfStopGraceIsCutShort(Lease granted) {
+    Duration grace = settings.stop().grace();
+    if (grace != null && grace.compareTo(granted.demoteDeadline()) > 0) {
+      status.log(
+          "warning: --stop-grace exceeds the group's demote-deadline of "
+              + granted.demoteDeadline().toSeconds()
+              + " s, which limits a planned handover; raise it with: baton group set "
+              + settings.group()
+              + " --demote-deadline DURATION");
     }
   }
 

@@ -22,8 +22,12 @@ final class EpochFile {
             .map(value -> value.getKey() + "=" + value.getValue() + "\n")
             .collect(Collectors.joining());
     Path next = file.resolveSibling(file.getFileName() + ".new");
-    Files.writeString(next, text);
-    Files.move(next, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+    try {
+      Files.writeString(next, text);
+      Files.move(next, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+    } catch (IOException e) {
+      throw new IOException("--epoch-file: cannot write " + file + ": " + e, e);
+    }
   }
 
   void delete() throws IOException {

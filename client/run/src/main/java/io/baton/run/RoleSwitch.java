@@ -23,7 +23,8 @@ interface RoleSwitch {
    * @throws IllegalArgumentException if it names an unknown signal or is a malformed URL
    */
   static RoleSwitch parse(String option, String value, GuardClient guard) {
-    if (value.matches("SIG[A-Z0-9]+([+-][0-9]+)?")) {
+    boolean bareName = value.matches("[A-Z]+[12]?") && Signal.parse(value).isPresent();
+    if (bareName || value.matches("SIG[A-Z0-9]+([+-][0-9]+)?")) {
       Signal signal =
           Signal.parse(value)
               .orElseThrow(

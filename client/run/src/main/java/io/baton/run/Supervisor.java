@@ -195,8 +195,8 @@ public final class Supervisor implements AutoCloseable {
     systemd.say("WATCHDOG=1");
     String problem = agent.problem().orElse("");
     if (!problem.equals(lastProblem)) {
+      log.accept(problem.isEmpty() ? "no longer reported: " + lastProblem : problem);
       lastProblem = problem;
-      log.accept(problem.isEmpty() ? "the problem is resolved" : problem);
     }
   }
 

@@ -41,6 +41,24 @@ final class ColdModeTest extends RealGuardTest {
   }
 
   @Test
+  void aCommandThatFailsWhileItStopsHasNotStoppedCleanly() throws Exception {
+    promote("trap 'exit 1' TERM; :>started; " + IDLE, null, 0);
+
+    assertThatThrownBy(command::demote)
+        .isInstanceOf(ForcedStopException.class)
+        .hasMessage("during its stop, the command exited with status 1");
+  }
+
+  @Test
+  void theStatusThatAJvmReturnsAfterTheStopSignalIsClean() throws Exception {
+    promote("trap 'exit 143' TERM; :>started; " + IDLE, null, 0);
+
+    command.demote();
+
+    assertThat(scripts.processes()).isZero();
+  }
+
+  @Test
   void anInterruptKillsTheCommand() throws Exception {
     promote(IGNORES_TERM, null, 0);
 

@@ -142,7 +142,7 @@ final class WarmModeTest extends RealGuardTest {
 
   @Test
   void aSignalThatSwitchesTheRoleIsNotForwarded() {
-    startWithSignal(SIGNAL_SERVICE, "SIGUSR1");
+    startWithSignal(SIGNAL_SERVICE, "USR1");
     until(() -> !scripts.lines("pid").isEmpty() && !scripts.lines("roles").isEmpty());
 
     command.listener.forward(Signal.USR1);

@@ -16,6 +16,11 @@ public record ExitStatus(int waitStatus) {
     return waitStatus == 0;
   }
 
+  /** Whether the signal terminated it, or it exited with 128 plus the signal's number. */
+  public boolean isCausedBy(Signal signal) {
+    return (waitStatus & 0x7F) == signal.number() || waitStatus == (128 + signal.number()) << 8;
+  }
+
   /** Returns a phrase such as "exited with status 3" or "was killed by SIGSEGV". */
   @Override
   public String toString() {
