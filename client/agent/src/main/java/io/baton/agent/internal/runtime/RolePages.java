@@ -81,7 +81,7 @@ final class RolePages {
     return switch (page) {
       case "/active", "/primary", "/leader" ->
           now.stopping() && draining ? said(NOT_FOUND, now) : said(now.isActive(), now);
-      case "/passive", "/replica" -> said(now.isReady() && !now.isActive(), now);
+      case "/passive", "/replica" -> said(now.isReady() && !now.isActive() && !now.stopping(), now);
       case "/ready", "/readyz" -> said(now.isReady(), now);
       case "/live", "/livez" -> said(!now.stuck(), now);
       case "/role" -> said(OK, now);

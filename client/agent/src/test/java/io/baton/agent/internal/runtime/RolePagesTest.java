@@ -47,6 +47,11 @@ final class RolePagesTest {
   }
 
   @Test
+  void aMemberThatIsStillStoppingIsNotAStandby() {
+    assertThat(status(look(0, true, true, false, Readiness.READY), "/passive")).isEqualTo(503);
+  }
+
+  @Test
   void aRoleIsToldWhateverItIs() {
     assertThat(pages(ACTIVE, Set.of("jobs")).answer("GET", URI.create("/role")).body())
         .isEqualTo(
