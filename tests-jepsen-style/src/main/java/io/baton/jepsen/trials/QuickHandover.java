@@ -49,7 +49,7 @@ final class QuickHandover implements Experiment {
     List<PairFactory> kinds =
         List.of(
             stage -> new EmbeddedGroup(stage, "embedded", spec, Duration.ZERO),
-            stage -> new SupervisedGroup(stage, "run", spec, CommandShape.PLAIN, "--linger=0ms"));
+            stage -> new SupervisedGroup(stage, "run", spec, CommandShape.PLAIN, "--linger=1ms"));
     int worst = KEPT;
     try (SupervisedStage current = SupervisedStage.open();
         SupervisedStage baseline = SupervisedStage.open(baselineHome)) {
