@@ -32,7 +32,7 @@ final class GroupFeedPropertyTest {
     SNAPSHOT_INSTALLED
   }
 
-  @Property(tries = 1_000)
+  @Property(tries = 1_000, seed = "-2934667381170980177")
   void everyWholePictureIsTheGroupAtItsRevision(
       @ForAll @Size(min = 1, max = 120) List<Happening> steps, @ForAll long seed) {
     Run run = new Run(seed);

@@ -49,7 +49,7 @@ final class PictureReader implements Api.GroupSink {
         for (Slot slot : group.slots().values()) {
           Lease lease = slot.lease();
           if (lease != null) {
-            actives.put(slot.index(), lease);
+            actives.put(slot.index(), withoutPin(lease));
           }
         }
         for (Member member : group.members().values()) {
@@ -153,7 +153,7 @@ final class PictureReader implements Api.GroupSink {
     if (things.group() != null) {
       outline = Outline.of(things.group());
     }
-    things.actives().forEach(lease -> actives.put(lease.slot(), lease));
+    things.actives().forEach(lease -> actives.put(lease.slot(), withoutPin(lease)));
     things
         .members()
         .forEach(
@@ -174,5 +174,23 @@ final class PictureReader implements Api.GroupSink {
   @Override
   public void refuse(Refusal why) {
     refused.add(why);
+  }
+
+  /** A watch does not carry an abort's pin, which is removed without an event for its slot. */
+  private static Lease withoutPin(Lease lease) {
+    return new Lease(
+        lease.group(),
+        lease.slot(),
+        lease.member(),
+        lease.session(),
+        lease.joinRevision(),
+        lease.epoch(),
+        lease.grantedAtMillis(),
+        lease.ordered(),
+        lease.started(),
+        lease.revocation(),
+        lease.release(),
+        lease.withdrawn(),
+        0);
   }
 }
