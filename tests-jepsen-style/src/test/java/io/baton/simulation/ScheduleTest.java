@@ -131,7 +131,13 @@ final class ScheduleTest {
 
   @Test
   void groupsOfEveryModeMeetEveryFault() {
-    assertThat(Set.copyOf(Scenario.EVERY_MODE.mix().kinds()))
-        .containsExactlyInAnyOrder(Fault.Kind.values());
+    Set<Fault.Kind> kinds = new HashSet<>(Scenario.EVERY_MODE.mix().kinds());
+    // Only the scenario for handovers, which has the same groups, adds these four.
+    kinds.addAll(
+        Set.of(Fault.Kind.FORCE, Fault.Kind.ABORT, Fault.Kind.FORCE_SWITCHOVER, Fault.Kind.FAIL));
+
+    assertThat(kinds).containsExactlyInAnyOrder(Fault.Kind.values());
+    assertThat(Set.copyOf(Scenario.HANDOVERS.mix().kinds())).isEqualTo(kinds);
+    assertThat(Scenario.HANDOVERS.shapes()).isEqualTo(Scenario.EVERY_MODE.shapes());
   }
 }

@@ -101,7 +101,8 @@ final class WireTest {
             true,
             true,
             Readiness.SYNCING,
-            7));
+            7,
+            true));
   }
 
   @Test
@@ -140,7 +141,8 @@ final class WireTest {
             List.of(new FromAgent.SlotEpoch(6, 7)),
             8,
             9,
-            false));
+            false,
+            new FromAgent.Releases(true, List.of(), Map.of())));
     assertHeard(new Outbound.Leave("g", 1), new FromAgent.Leave("g", 1));
     assertHeard(new Outbound.CloseSession(), new FromAgent.Close());
   }

@@ -15,7 +15,7 @@ import java.util.regex.Pattern;
  */
 public record GroupFile(String name, GroupSpec spec, String origin, Map<String, String> origins) {
   private static final String RANGE = "[0-9]+ is not .*[0-9]";
-  private static final Pattern NUMBER = Pattern.compile("\\b[0-9]{1,15}\\b");
+  private static final Pattern NUMBER = Pattern.compile("(?<!level )\\b[0-9]{1,15}\\b");
 
   public GroupFile {
     origins = Map.copyOf(origins);
