@@ -74,17 +74,24 @@ public final class SupervisedGroup implements MemberPair {
 
   /** Like {@link #settle}, but returns the processes. */
   public Running awaitRunning() throws InterruptedException {
+    return Await.value(
+        admin.name() + ": a running command and a ready standby",
+        SupervisedStage.PATIENCE,
+        POLL_INTERVAL,
+        () -> {
+          startMissingSupervisors();
+          return running();
+        });
+  }
+
+  /** Called at every poll, because a supervisor that was just killed still looks alive at first. */
+  private void startMissingSupervisors() {
     for (String member : MEMBERS) {
       Supervision present = supervisions.get(member);
       if (present == null || !present.isAlive()) {
         supervisions.put(member, start(member));
       }
     }
-    return Await.value(
-        admin.name() + ": a running command and a ready standby",
-        SupervisedStage.PATIENCE,
-        POLL_INTERVAL,
-        this::running);
   }
 
   private Supervision start(String member) {
