@@ -15,6 +15,10 @@ import org.jspecify.annotations.Nullable;
  * strands a slot.
  */
 final class SlotSharing {
+  /** The plan lets a member keep its first slots, so those that cannot move must come first. */
+  private static final Comparator<Slot> PINNED_FIRST =
+      Comparator.comparing(slot -> slot.lease() == null || !slot.lease().pinned());
+
   private final GroupRules rules;
   private final List<Member> members = new ArrayList<>();
   private final Map<String, Integer> places = new HashMap<>();
@@ -62,6 +66,7 @@ final class SlotSharing {
     if (members.isEmpty()) {
       return ObsoleteRequests.withoutSuccessor(rules).toList();
     }
+    pool.sort(PINNED_FIRST);
     int[] plan = plan(pool.stream().mapToInt(this::owner));
     List<Event> grants = grants(pool, plan);
     return grants.isEmpty() ? moves(pool, plan) : grants;
@@ -198,6 +203,7 @@ final class SlotSharing {
     List<Slot> pool =
         rules.group().slots().values().stream()
             .filter(s -> s.index() == free.index() || isInPool(s))
+            .sorted(PINNED_FIRST)
             .toList();
     int[] plan =
         plan(pool.stream().mapToInt(s -> s.index() == free.index() ? place(s.target()) : owner(s)));
