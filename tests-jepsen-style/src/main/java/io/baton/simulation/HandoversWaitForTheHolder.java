@@ -60,6 +60,7 @@ final class HandoversWaitForTheHolder extends Invariant {
           lease, spec, again ? OnDemoteDeadline.of(spec) : OnDemoteDeadline.FORCE, world);
     } else if (trigger.equals(Cause.REQUESTED.name())) {
       world.covered(Case.FORCED_BY_OPERATOR);
+      world.covered(Case.SWITCHED_WITHOUT_WAITING, lease.changedAt == world.scheduler().now());
       if (!forced) {
         violated(lease + " is forced, but no operator asked for that");
       }
@@ -67,8 +68,8 @@ final class HandoversWaitForTheHolder extends Invariant {
         && Moves.isPlanned(event.cause())
         && lease.started
         && obeysRequests) {
-      world.covered(Case.SWITCHED_WITHOUT_WAITING, forced);
-      if (!forced && !unhealthy.contains(event.group() + "/" + event.member())) {
+      boolean redirected = forced && lease.release != null;
+      if (!redirected && !unhealthy.contains(event.group() + "/" + event.member())) {
         violated(lease + " is revoked (" + event.cause() + ") without a release request");
       }
     }

@@ -62,10 +62,13 @@ final class Consequences {
     if (rules.spec().mode().sharesOut()) {
       return new SlotSharing(rules).next();
     }
-    Event next = fill(rules);
-    next = next != null ? next : new LeaseMoves(rules).next();
-    next = next != null ? next : AgreementDecisions.offer(rules);
-    return next == null ? List.of() : List.of(next);
+    Event grant = fill(rules);
+    if (grant != null) {
+      return List.of(grant);
+    }
+    List<Event> move = new LeaseMoves(rules).next();
+    Event offer = move.isEmpty() ? AgreementDecisions.offer(rules) : null;
+    return offer == null ? move : List.of(offer);
   }
 
   private static @Nullable Event fill(GroupRules rules) {

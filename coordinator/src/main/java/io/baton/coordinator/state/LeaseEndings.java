@@ -10,8 +10,13 @@ final class LeaseEndings {
   private LeaseEndings() {}
 
   static LeaseEvent.LeaseRevoked revoke(Lease lease, Cause cause, String target, String detail) {
+    return revoke(lease, cause, target, detail, null);
+  }
+
+  private static LeaseEvent.LeaseRevoked revoke(
+      Lease lease, Cause cause, String target, String detail, @Nullable Cause trigger) {
     return new LeaseEvent.LeaseRevoked(
-        lease.group(), lease.slot(), lease.member(), lease.epoch(), cause, target, detail, null);
+        lease.group(), lease.slot(), lease.member(), lease.epoch(), cause, target, detail, trigger);
   }
 
   /** Begins a planned move: with a release request if the holder can obey one, else by revoking. */
@@ -22,10 +27,18 @@ final class LeaseEndings {
         : revoke(lease, cause, target, "");
   }
 
-  static Event switchover(Group group, Lease lease, Member target, boolean force) {
-    return force
-        ? revoke(lease, Cause.SWITCHOVER, target.id(), "")
-        : move(group, lease, Cause.SWITCHOVER, target.id());
+  /**
+   * Begins a switchover. A forced one requests the release and revokes the lease in one step,
+   * because an agent interrupts its work only for the revocation of a requested release.
+   */
+  static List<Event> switchover(Group group, Lease lease, Member target, boolean force) {
+    if (force && lease.release() != null) {
+      return List.of(revoke(lease, Cause.SWITCHOVER, target.id(), ""));
+    }
+    Event move = move(group, lease, Cause.SWITCHOVER, target.id());
+    return force && move instanceof ReleaseEvent.ReleaseBegun
+        ? List.of(move, revoke(lease, Cause.SWITCHOVER, target.id(), "", Cause.REQUESTED))
+        : List.of(move);
   }
 
   /** Stops waiting for a graceful release. The move keeps its cause and its target. */
@@ -35,15 +48,7 @@ final class LeaseEndings {
 
   private static LeaseEvent.LeaseRevoked continuing(
       Lease lease, Release release, Cause trigger, String detail) {
-    return new LeaseEvent.LeaseRevoked(
-        lease.group(),
-        lease.slot(),
-        lease.member(),
-        lease.epoch(),
-        release.cause(),
-        release.target(),
-        detail,
-        trigger);
+    return revoke(lease, release.cause(), release.target(), detail, trigger);
   }
 
   /** Revokes a lease that its holder has lost. A planned move that was under way continues. */

@@ -1,5 +1,7 @@
 package io.baton.coordinator.state;
 
+import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,14 +19,18 @@ final class LeaseMoves {
     this.placement = new Placement(rules);
   }
 
-  /** The next move, or null. What an operator has ordered comes before what can wait for it. */
-  @Nullable Event next() {
+  /** The events of the next move, if any. An operator's switchover precedes automatic moves. */
+  List<Event> next() {
     Event move = withdrawal();
     move = move != null ? move : first(this::surplus);
-    move = move != null ? move : first(this::planned);
     if (move != null) {
-      return move;
+      return List.of(move);
     }
+    List<Event> switchover = first(this::planned);
+    return switchover != null ? switchover : Stream.ofNullable(automaticMove()).toList();
+  }
+
+  private @Nullable Event automaticMove() {
     int moving = rules.onTheMove();
     if (moving == 0) {
       return first(this::leaving);
@@ -43,14 +49,14 @@ final class LeaseMoves {
   }
 
   /** Why a lease is taken from a slot, or null. */
-  private interface Reason {
-    @Nullable Event of(Slot slot, Lease lease);
+  private interface Reason<T> {
+    @Nullable T of(Slot slot, Lease lease);
   }
 
-  private @Nullable Event first(Reason reason) {
+  private <T> @Nullable T first(Reason<T> reason) {
     for (Slot slot : rules.group().slots().values()) {
       Lease lease = slot.lease();
-      Event move = lease == null || lease.leaving() ? null : reason.of(slot, lease);
+      T move = lease == null || lease.leaving() ? null : reason.of(slot, lease);
       if (move != null) {
         return move;
       }
@@ -102,7 +108,7 @@ final class LeaseMoves {
     return rules.isSurplus(slot.index());
   }
 
-  private @Nullable Event planned(Slot slot, Lease lease) {
+  private @Nullable List<Event> planned(Slot slot, Lease lease) {
     Slot.Planned planned = slot.planned();
     if (planned == null || isSurplus(slot)) {
       return null;

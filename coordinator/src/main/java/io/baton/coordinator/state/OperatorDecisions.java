@@ -99,7 +99,7 @@ final class OperatorDecisions implements OperatorCommand.Handler<Decision> {
           new LeaseEvent.SwitchoverDropped(
               lease.group(), lease.slot(), planned.to(), Cause.SWITCHOVER));
     }
-    events.add(LeaseEndings.switchover(group, lease, target, command.force()));
+    events.addAll(LeaseEndings.switchover(group, lease, target, command.force()));
     return handover(lease, target.id(), events);
   }
 
