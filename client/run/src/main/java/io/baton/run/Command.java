@@ -83,16 +83,16 @@ final class Command {
     }
     sendStopSignal();
     Optional<ProgramExit> stopped;
+    String reason = "it had not stopped in time after " + settings.stop().signal();
     try {
       stopped = awaitExit(deadline);
     } catch (InterruptedException handoverWasForced) {
       stopped = Optional.empty();
+      reason = "its graceful stop was interrupted";
     }
     if (stopped.isEmpty()) {
       kill();
-      throw new ForcedStopException(
-          "the command was killed because it had not stopped in time after "
-              + settings.stop().signal());
+      throw new ForcedStopException("the command was killed because " + reason);
     }
     requireNotKilled();
     ProgramExit last = stopped.get();

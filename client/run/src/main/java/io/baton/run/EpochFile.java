@@ -7,7 +7,7 @@ import java.nio.file.StandardCopyOption;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/** A file that says who is active under which epoch, for whoever can't be told otherwise. */
+/** The file of {@code --epoch-file}: the active member and its epoch, for a running command. */
 final class EpochFile {
   private final Path file;
 
@@ -21,13 +21,29 @@ final class EpochFile {
         values.entrySet().stream()
             .map(value -> value.getKey() + "=" + value.getValue() + "\n")
             .collect(Collectors.joining());
-    Path next = file.resolveSibling(file.getFileName() + ".new");
+    Path next = writeTemporary(text);
     try {
-      Files.writeString(next, text);
       Files.move(next, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
     } catch (IOException e) {
-      throw new IOException("--epoch-file: cannot write " + file + ": " + e, e);
+      throw cannotWrite(e);
     }
+  }
+
+  /** Fails now, at startup, if a promotion would fail to write the file. */
+  void requireWritable() throws IOException {
+    Files.delete(writeTemporary(""));
+  }
+
+  private Path writeTemporary(String text) throws IOException {
+    try {
+      return Files.writeString(file.resolveSibling(file.getFileName() + ".new"), text);
+    } catch (IOException e) {
+      throw cannotWrite(e);
+    }
+  }
+
+  private IOException cannotWrite(IOException cause) {
+    return new IOException("--epoch-file: cannot write " + file + ": " + cause, cause);
   }
 
   void delete() throws IOException {

@@ -108,6 +108,9 @@ public final class Supervisor implements AutoCloseable {
     if (!System.getProperty("os.name", "").equals("Linux")) {
       throw new IOException("baton run needs Linux");
     }
+    if (settings.epochFile() != null) {
+      new EpochFile(settings.epochFile()).requireWritable();
+    }
     Supervisor supervisor = new Supervisor(settings, member, stateDirectory, log);
     supervisor.begin(settings.containment());
     return supervisor;

@@ -64,7 +64,9 @@ final class ColdModeTest extends RealGuardTest {
 
     Thread.currentThread().interrupt();
 
-    assertThatThrownBy(command::demote).isInstanceOf(ForcedStopException.class);
+    assertThatThrownBy(command::demote)
+        .isInstanceOf(ForcedStopException.class)
+        .hasMessage("the command was killed because its graceful stop was interrupted");
     assertThat(scripts.processes()).isZero();
   }
 

@@ -71,7 +71,7 @@ public final class DrainProgress {
                 + StopEvents.abortedBy(abort)
                 + "; "
                 + abort.getMember()
-                + " keeps the role",
+                + " keeps the role, under a new epoch if it had begun to stop",
             "to try again: " + command(order)));
   }
 

@@ -107,7 +107,7 @@ record Switching(
               + handover.why()
               + "; "
               + begun.getFrom()
-              + " keeps the role");
+              + " keeps the role, under a new epoch if it had begun to stop");
     }
     if (handover.state() == Handover.State.NOT_BEGUN) {
       throw new Failure(

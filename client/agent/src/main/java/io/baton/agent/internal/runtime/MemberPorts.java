@@ -108,7 +108,8 @@ final class MemberPorts implements AutoCloseable {
           new InetSocketAddress(bind.host(), bind.port()), HTTP_LIMIT, guard, pages::answer);
     } catch (IOException e) {
       close();
-      throw new UncheckedIOException("http: can't listen on " + bind, e);
+      throw new UncheckedIOException(
+          "http: can't listen on " + bind.host() + ":" + bind.port() + ": " + e.getMessage(), e);
     }
   }
 
