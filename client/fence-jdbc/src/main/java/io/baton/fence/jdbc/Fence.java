@@ -5,6 +5,7 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Objects;
+import java.util.Optional;
 import javax.sql.DataSource;
 
 /**
@@ -126,6 +127,25 @@ public final class Fence {
     Stand stand = Dialect.of(connection).lock(connection, resource);
     if (!stand.isAt(epoch, holder)) {
       throw new FencedException(resource, epoch, stand.epoch());
+    }
+  }
+
+  /**
+   * Finds out whether a database error means that the epoch was superseded. Call it after the
+   * failed connection was closed or aborted.
+   */
+  public Optional<FencedException> explain(Throwable failure, long epoch) {
+    try (Connection connection = database.getConnection()) {
+      Stand stand = Transaction.run(connection, c -> Dialect.of(c).read(c, resource));
+      if (stand.epoch() <= epoch) {
+        return Optional.empty();
+      }
+      FencedException fenced = new FencedException(resource, epoch, stand.epoch());
+      fenced.initCause(failure);
+      return Optional.of(fenced);
+    } catch (SQLException e) {
+      failure.addSuppressed(e);
+      return Optional.empty();
     }
   }
 }
