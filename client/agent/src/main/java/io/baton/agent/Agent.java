@@ -1,10 +1,15 @@
 package io.baton.agent;
 
+import io.baton.agent.internal.runtime.HostName;
+import io.baton.agent.internal.runtime.MemberIds;
 import io.baton.agent.lock.Locks;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A process's part in its groups: it keeps a session with the coordinators, calls listeners when a
@@ -31,6 +36,18 @@ public interface Agent extends AutoCloseable {
   /** Describes a new agent. */
   static AgentBuilder builder() {
     return new AgentBuilder();
+  }
+
+  /**
+   * Returns a valid member id for this process: the normalized host name and a suffix of eight hex
+   * digits, such as {@code desktop-ab12-3f9c01d7}.
+   *
+   * @param stateDirectory the agent's {@linkplain AgentBuilder#stateDirectory state directory}. The
+   *     suffix is derived from its absolute path and the host name, so a restarted process gets the
+   *     same id. If null, the suffix is random
+   */
+  static String generateMemberId(@Nullable Path stateDirectory) {
+    return MemberIds.generate(HostName.ofThisMachine(), stateDirectory);
   }
 
   /** The groups it belongs to, in the order they were named. */
@@ -231,6 +248,34 @@ public interface Agent extends AutoCloseable {
    */
   @Override
   void close();
+
+  /**
+   * Begins a graceful shutdown that never gives up, and returns at once. The agent admits no new
+   * work, leases or locks. It keeps renewing for as long as guarded work runs or a lock is held,
+   * and then releases everything. Use it if something else, such as a framework or an orchestrator,
+   * decides when the process ends. It does not keep the JVM alive.
+   *
+   * <p>The first call of this method or of {@link #close} decides how the agent shuts down. After
+   * this method, {@code close()} of the agent and of its runtime return at once, and renewal goes
+   * on. A lease can still be lost as at any other time: if no coordinator renews it, or if a
+   * handover that the cluster requested is forced at the group's {@code demote-deadline}.
+   *
+   * <p>The default implementation calls {@link #close} on a daemon thread.
+   *
+   * @param interruptAfter tasks and callbacks that still run after this time are interrupted, and
+   *     still waited for. Holders of locks are never interrupted
+   * @return completes when all work has ended and everything is released. Cancelling it has no
+   *     effect on the agent
+   */
+  default CompletableFuture<Void> closeAsync(Duration interruptAfter) {
+    return CompletableFuture.runAsync(
+        this::close,
+        task -> {
+          Thread thread = new Thread(task, "baton-close");
+          thread.setDaemon(true);
+          thread.start();
+        });
+  }
 
   // ------------------------------------------------------------------ for agents of one group
 

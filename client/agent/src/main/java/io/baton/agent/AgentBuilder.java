@@ -14,7 +14,9 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -25,6 +27,7 @@ import org.jspecify.annotations.Nullable;
 public final class AgentBuilder {
   private final List<String> endpoints = new ArrayList<>();
   private final List<GroupDraft> groups = new ArrayList<>();
+  private boolean local;
   private @Nullable Path stateDirectory;
   private boolean proveDeath = true;
   private @Nullable String host;
@@ -53,13 +56,31 @@ public final class AgentBuilder {
     return this;
   }
 
+  /**
+   * Whether to run without coordinators, for development and tests. Off by default. The member
+   * becomes active in each group as soon as it is READY, and holds the group's only slot. Listeners,
+   * guarded work, {@link Agent#resign}, locks, metrics and close work as they do with a cluster.
+   *
+   * <p><b>Nothing is coordinated with any other agent or process:</b> each local agent is active,
+   * and its locks exclude only the threads that use that agent. Epochs start at 1 with each agent,
+   * so do not use them to fence a database that outlives it. {@link #endpoints}, {@link
+   * #stateDirectory}, {@link #peers} and {@link #margin} are ignored.
+   */
+  public AgentBuilder local(boolean withoutCoordinators) {
+    local = withoutCoordinators;
+    return this;
+  }
+
   /** Begins a group to belong to. */
   public AgentBuilder group(String name) {
     groups.add(new GroupDraft(name));
     return this;
   }
 
-  /** The member's id within the group. Two live processes must not share one. Required. */
+  /**
+   * The member's id within the group: 1 to 63 characters of a-z, 0-9, '.', '_' and '-'. Two live
+   * processes must not share one. Required; {@link Agent#generateMemberId} provides one.
+   */
   public AgentBuilder member(String id) {
     group().member = id;
     return this;
@@ -112,7 +133,11 @@ public final class AgentBuilder {
     return this;
   }
 
-  /** The first readiness; SYNCING, so no candidate, until the service says otherwise. */
+  /**
+   * The initial readiness. The default is SYNCING, so the member is not a candidate until the
+   * service calls {@link Agent#ready}. A framework that manages the agent's life sets SYNCING
+   * explicitly, which turns off the log's reminders about {@code ready()} and daemon threads.
+   */
   public AgentBuilder readiness(Readiness readiness) {
     group().readiness = readiness;
     return this;
@@ -173,7 +198,8 @@ public final class AgentBuilder {
    */
   public AgentBuilder progress(String loop, Duration maxAge) {
     if (maxAge.isNegative() || maxAge.isZero()) {
-      throw new IllegalArgumentException("progress: " + loop + ": has to be longer than nothing");
+      throw new InvalidSettingException(
+          "progress", "the maximum age of loop " + loop + " must be positive", group().name);
     }
     group().movements.put(loop, maxAge);
     return this;
@@ -343,40 +369,70 @@ public final class AgentBuilder {
   /**
    * Starts the agent; it connects in the background.
    *
-   * @throws IllegalArgumentException a setting is missing or wrong; the message names it
+   * @throws InvalidSettingException a setting is missing, or no coordinator would accept its value
    * @throws IllegalStateException another process or agent uses the state directory
    * @throws java.io.UncheckedIOException the state directory can't be used, or what other members
    *     are to connect to can't be listened on
    */
   public Agent start() {
-    List<GroupSettings> settings = new ArrayList<>();
-    String reportedHost = host == null ? HostName.ofThisMachine() : host;
-    for (GroupDraft group : groups) {
-      settings.add(group.settings(reportedHost, zone, peerAddress));
+    List<GroupSettings> settings = groupSettings();
+    if (!local) {
+      SettingRules.margin(margin);
     }
-    if (settings.isEmpty()) {
-      throw new IllegalArgumentException("group: at least one is needed");
+    if (!http.isEmpty()) {
+      SettingRules.bind("http", http);
     }
     return RunningAgent.start(
         new AgentSettings(
-            endpoints,
+            local ? List.of() : SettingRules.endpoints(endpoints),
             settings,
-            stateDirectory,
+            local ? null : stateDirectory,
             proveDeath,
-            margin,
+            local ? Duration.ZERO : margin,
             closeTimeout,
             comesBack,
             emergencyHook,
             haltWhenStuck,
             shutdownHook,
-            peerBind.isEmpty() ? null : new PeerSettings(peerBind, peerAddress, insecurePeers),
+            peerSettings(),
             http,
             runtime));
   }
 
+  private List<GroupSettings> groupSettings() {
+    if (groups.isEmpty()) {
+      throw new InvalidSettingException("group", "at least one is needed; name a group to join");
+    }
+    String reportedHost = host == null ? HostName.ofThisMachine() : host;
+    SettingRules.site("host", reportedHost);
+    SettingRules.site("zone", zone);
+    List<GroupSettings> settings = new ArrayList<>();
+    Set<String> names = new HashSet<>();
+    for (GroupDraft group : groups) {
+      settings.add(group.settings(reportedHost, zone, peerAddress));
+      if (!names.add(group.name)) {
+        throw new InvalidSettingException(
+            "group", "'" + group.name + "' is named twice; remove one of them", group.name);
+      }
+    }
+    return settings;
+  }
+
+  private @Nullable PeerSettings peerSettings() {
+    if (local || (peerBind.isEmpty() && peerAddress.isEmpty())) {
+      return null;
+    }
+    SettingRules.peerAddress(peerAddress);
+    if (peerBind.isEmpty()) {
+      return null;
+    }
+    SettingRules.bind("peers", peerBind);
+    return new PeerSettings(peerBind, peerAddress, insecurePeers);
+  }
+
   private GroupDraft group() {
     if (groups.isEmpty()) {
-      throw new IllegalArgumentException("group: name it before what belongs to it");
+      throw new InvalidSettingException("group", "call group(name) before the group's settings");
     }
     return groups.get(groups.size() - 1);
   }

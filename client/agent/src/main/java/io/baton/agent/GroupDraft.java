@@ -10,19 +10,20 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** A group to belong to, as far as it was described. */
 final class GroupDraft {
-  private final String name;
+  final String name;
   final Map<String, String> metadata = new LinkedHashMap<>();
   String member = "";
   String address = "";
   int weight = 1;
   AsyncShardListener listener = Listeners.NOBODY;
   boolean together;
-  Readiness readiness = Readiness.SYNCING;
+  @Nullable Readiness readiness;
   final List<HealthSettings.NamedCheck> checks = new ArrayList<>();
   final Map<String, Duration> movements = new LinkedHashMap<>();
   @Nullable Resync resync;
@@ -35,12 +36,11 @@ final class GroupDraft {
   }
 
   GroupSettings settings(String host, String zone, String peerAddress) {
-    if (member.isEmpty()) {
-      throw new IllegalArgumentException("member: is missing for group " + name);
-    }
-    if (weight < 1) {
-      throw new IllegalArgumentException("weight: must be at least 1 for group " + name);
-    }
+    SettingRules.groupName(name);
+    SettingRules.member(member, name);
+    SettingRules.weight(weight, name);
+    SettingRules.address(address, name);
+    SettingRules.metadata(metadata, name);
     return new GroupSettings(
         name,
         member,
@@ -49,7 +49,8 @@ final class GroupDraft {
         address,
         metadata,
         new Site(host, zone, weight, peerAddress),
-        readiness,
+        Objects.requireNonNullElse(readiness, Readiness.SYNCING),
+        readiness == Readiness.SYNCING,
         new HealthSettings(
             checks, movements, resync, specCommands, checksWhileActive, commandRunner));
   }

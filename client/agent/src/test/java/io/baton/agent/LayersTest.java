@@ -31,7 +31,7 @@ class LayersTest {
   static final ArchRule protocolHasNoClockAndNoThreads =
       noClasses()
           .that()
-          .resideInAPackage("io.baton.agent.internal.protocol")
+          .resideInAnyPackage("io.baton.agent.internal.protocol", "io.baton.agent.internal.local")
           .should()
           .callMethod(System.class, "nanoTime")
           .orShould()

@@ -56,7 +56,8 @@ public final class AgentRuntime extends SharedRuntime {
   /**
    * Closes the agents that are not closed yet, as {@link io.baton.agent.Agent#close} does, then
    * ends its threads and connections. Where a callback outlives that, they stay until it returns:
-   * they guard its lease.
+   * they guard its lease. It does not wait for an agent on which {@link
+   * io.baton.agent.Agent#closeAsync} was called; the threads then end when that agent has closed.
    */
   @Override
   public void close() {

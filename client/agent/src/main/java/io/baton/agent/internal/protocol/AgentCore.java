@@ -223,6 +223,16 @@ public final class AgentCore {
     }
   }
 
+  /**
+   * Like {@link #close}, but renews until the work has stopped, however long that takes.
+   *
+   * @param interruptAfterNanos work that still runs after this time is interrupted
+   */
+  public void closeWithoutTimeout(Reading at, long interruptAfterNanos) {
+    closing.beginWithoutTimeout(at.nanos(), interruptAfterNanos);
+    close(at);
+  }
+
   private long longestDemoteNanos() {
     long longest = 0;
     for (Seat seat : seats.values()) {
@@ -235,7 +245,7 @@ public final class AgentCore {
 
   private void closeSeats() {
     try {
-      forEachSeat((seat, at) -> seat.close(at, closing.interruptAt()));
+      forEachSeat((seat, at) -> seat.close(at, closing.interruptAt(), closing.neverGivesUp()));
     } finally {
       evaluate();
     }

@@ -1,9 +1,9 @@
 package io.baton.agent.internal.protocol;
 
 /**
- * The end of an agent: everything becomes passive, says that it stopped, leaves, and closes the
- * session. Without a coordinator to tell, it is over soon after the last callback returned; in any
- * case after the close timeout. Leases and locks are renewed until then.
+ * The timing of an agent's shutdown. Leases and locks are renewed until the work has stopped; the
+ * agent then leaves its groups and closes the session. If no coordinator answers, the shutdown ends
+ * soon after the work has stopped. A blocking close also ends at the close timeout.
  */
 final class Closing {
   private static final long UNHEARD = 2 * Times.SECOND;
@@ -41,6 +41,20 @@ final class Closing {
       deadline = now + timeout;
       interruptAt = deadline - Math.min(AFTER_INTERRUPT, timeout / 5);
     }
+  }
+
+  /** Begins a shutdown without a timeout. Does nothing if a shutdown has begun before. */
+  void beginWithoutTimeout(long now, long interruptAfterNanos) {
+    if (!begun) {
+      begun = true;
+      timeout = Times.NEVER;
+      interruptAt = now + interruptAfterNanos;
+    }
+  }
+
+  /** Whether the shutdown waits for the work however long that takes. */
+  boolean neverGivesUp() {
+    return timeout == Times.NEVER;
   }
 
   /** The close timeout in force; only after {@link #begin}. */

@@ -390,13 +390,16 @@ final class Membership {
   /**
    * Gives a lease up on the agent's own initiative: gracefully if the cluster supports that, and
    * otherwise at once. Does nothing to what has ended before.
+   *
+   * @param alwaysGraceful whether to release gracefully even if the cluster does not support that.
+   *     The cluster then learns of the release only when the work has stopped
    */
-  void giveUp(Tenure tenure, Cause cause, String detail, long now) {
+  void giveUp(Tenure tenure, Cause cause, String detail, long now, boolean alwaysGraceful) {
     LeaseRelease present = tenure.release();
     if (!tenure.lives() || (present != null && present.byHolder())) {
       return;
     }
-    if (acceptsReleasing && tenure.counts()) {
+    if ((acceptsReleasing || alwaysGraceful) && tenure.counts()) {
       reportDue = true;
       delayReport(now);
       release(tenure, LeaseRelease.byHolder(cause, detail, now), now);
@@ -510,6 +513,9 @@ final class Membership {
     reportDue = false;
     List<Outbound.Report> reports = new ArrayList<>();
     for (ReportParts.Part part : ReportParts.of(tenures.values())) {
+      if (!acceptsReleasing) {
+        part.replaceReleasesWithLapses();
+      }
       reports.add(
           new Outbound.Report(
               group,

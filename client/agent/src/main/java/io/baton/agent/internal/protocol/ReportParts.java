@@ -35,6 +35,16 @@ final class ReportParts {
     final List<ForcedStop> forced = new ArrayList<>();
     private int tenures;
     private int bytes;
+
+    /** For a cluster below feature level 3: reports a release as a lapse once it has finished. */
+    void replaceReleasesWithLapses() {
+      for (Lapse release : releasing) {
+        if (stopped.contains(new SlotEpoch(release.slot(), release.epoch()))) {
+          lapsed.add(release);
+        }
+      }
+      releasing.clear();
+    }
   }
 
   private ReportParts() {}

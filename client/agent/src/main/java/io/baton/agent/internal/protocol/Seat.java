@@ -261,7 +261,7 @@ final class Seat {
     } else {
       own.resigned(now);
     }
-    membership.giveUp(tenure, Cause.RESIGNED, detail, now);
+    membership.giveUp(tenure, Cause.RESIGNED, detail, now, false);
   }
 
   /** The service has failed: ends what is active at once, as a failure. */
@@ -339,14 +339,15 @@ final class Seat {
    * Releases every lease, and takes no new grants or locks. Idempotent.
    *
    * @param interruptAt when work that has not stopped is interrupted
+   * @param alwaysGraceful whether to keep renewing even in a cluster below feature level 3
    */
-  void close(long now, long interruptAt) {
+  void close(long now, long interruptAt, boolean alwaysGraceful) {
     closing = true;
     claims.close();
     releases.close(interruptAt);
     for (Membership membership : memberships.all()) {
       for (Tenure tenure : membership.tenures()) {
-        membership.giveUp(tenure, Cause.CLOSING, "", now);
+        membership.giveUp(tenure, Cause.CLOSING, "", now, alwaysGraceful);
       }
     }
   }

@@ -1,5 +1,6 @@
 package io.baton.agent.internal.runtime;
 
+import io.baton.agent.internal.local.LocalCoordinator;
 import io.baton.agent.internal.protocol.AgentCore;
 import io.baton.agent.internal.protocol.Ask;
 import io.baton.agent.internal.protocol.Callback;
@@ -68,11 +69,13 @@ final class AgentEngine {
   private Set<String> coordinators = Set.of();
   private Runnable afterInput = () -> {};
   private boolean stopped;
-  private volatile boolean closing;
+  private final boolean local;
+  private volatile @Nullable BiConsumer<AgentCore, Reading> closing;
 
   AgentEngine(AgentSettings settings, SharedRuntime runtime, @Nullable StateDirectory directory) {
     this.runtime = runtime;
     this.directory = directory;
+    this.local = settings.isLocal();
     this.housekeeping = new SerialLane(runtime.blocking(), runtime.log());
     String incarnation = directory == null ? UUID.randomUUID().toString() : directory.incarnation();
     List<MemberConfig> members = new ArrayList<>();
@@ -96,12 +99,12 @@ final class AgentEngine {
               directory == null ? List.of() : directory.predecessors()));
     }
     unjoined.addAll(seats.names());
-    this.outputs = new Outputs(new FromThreads(), seats, runtime, settings.emergencyHook());
+    this.outputs = new Outputs(new FromThreads(), seats, runtime, settings);
     this.core =
         new AgentCore(
             new CoreConfig(
                 UUID.randomUUID().toString(),
-                settings.endpoints(),
+                local ? List.of(LocalCoordinator.ADDRESS) : settings.endpoints(),
                 members,
                 settings.margin().toNanos(),
                 settings.haltWhenStuck(),
@@ -123,7 +126,7 @@ final class AgentEngine {
   }
 
   private synchronized Optional<String> leader() {
-    return core.isConnected() ? Optional.of(core.streamAddress()) : Optional.empty();
+    return core.isConnected() && !local ? Optional.of(core.streamAddress()) : Optional.empty();
   }
 
   /** What balancers want to know of a group's member. */
@@ -181,8 +184,9 @@ final class AgentEngine {
     boolean failed = true;
     try {
       takeReturns(now);
-      if (closing) {
-        core.close(now);
+      BiConsumer<AgentCore, Reading> close = closing;
+      if (close != null) {
+        close.accept(core, now);
       }
       input.accept(core, now);
       failed = false;
@@ -272,7 +276,7 @@ final class AgentEngine {
     Collection<String> known = core.coordinators();
     String address = core.streamAddress();
     boolean listed = address.isEmpty() || known.contains(address);
-    if (stopped) {
+    if (stopped || local) {
       return;
     }
     if (coordinators.size() != known.size() + (listed ? 0 : 1)
@@ -298,7 +302,7 @@ final class AgentEngine {
   }
 
   boolean isClosing() {
-    return closing;
+    return closing != null;
   }
 
   synchronized Optional<String> problem() {
@@ -346,12 +350,16 @@ final class AgentEngine {
 
   // ------------------------------------------------------------------ the end
 
-  /** Ends its checks, and its activities, as the core comes to it. Never throws. */
-  void close() {
-    closing = true;
+  /**
+   * Stops the checks and begins the shutdown. Never throws.
+   *
+   * @param close the core's method that begins it; repeated with every input, in case it fails
+   */
+  void close(BiConsumer<AgentCore, Reading> close) {
+    closing = close;
     try {
       health.values().forEach(MemberHealth::close);
-      drive(AgentCore::close);
+      drive(close);
     } catch (RuntimeException | Error e) {
       runtime.log().error("an agent's core failed; its watchdog goes on with the end", e);
     }
@@ -365,6 +373,7 @@ final class AgentEngine {
       stopped = true;
     }
     housekeeping.execute(() -> runtime.leaderWatches().forget(hints));
+    outputs.stop();
     ports.close();
     meters.close();
   }

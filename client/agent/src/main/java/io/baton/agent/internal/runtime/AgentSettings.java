@@ -5,16 +5,17 @@ import io.baton.agent.EmergencyHook;
 import io.baton.agent.Readiness;
 import io.baton.agent.internal.protocol.CoreConfig;
 import io.baton.agent.internal.protocol.Site;
-import io.baton.tls.CoordinatorAddresses;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
  * An agent, as its builder was told.
  *
+ * @param endpoints host:port of coordinators; empty in local mode
  * @param stateDirectory null: none
  * @param proveDeath whether the state directory may prove that earlier processes are dead
  * @param margin zero: the default rule
@@ -39,13 +40,23 @@ public record AgentSettings(
     String http,
     @Nullable SharedRuntime runtime) {
   public AgentSettings {
-    endpoints = CoordinatorAddresses.ofBuilder(endpoints);
+    endpoints = List.copyOf(endpoints);
     groups = List.copyOf(groups);
   }
 
   /** The close timeout as the core takes it. */
   long closeNanos() {
-    return closeTimeout == null ? CoreConfig.DEFAULT_CLOSE : Math.max(0, closeTimeout.toNanos());
+    return closeTimeout == null ? CoreConfig.DEFAULT_CLOSE : nanos(closeTimeout);
+  }
+
+  /** Converts a timeout, and limits it to a range in which deadlines cannot overflow. */
+  static long nanos(Duration timeout) {
+    return Math.max(0, Math.min(TimeUnit.NANOSECONDS.convert(timeout), Long.MAX_VALUE / 4));
+  }
+
+  /** Whether the agent runs without coordinators. */
+  boolean isLocal() {
+    return endpoints.isEmpty();
   }
 
   /**
@@ -70,6 +81,7 @@ public record AgentSettings(
             Map.of(),
             new Site("", "", 1, ""),
             Readiness.READY,
+            false,
             HealthSettings.NONE);
     return new AgentSettings(
         List.of(endpoint),

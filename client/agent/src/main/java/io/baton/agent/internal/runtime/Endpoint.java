@@ -1,9 +1,9 @@
 package io.baton.agent.internal.runtime;
 
 /** A coordinator's API address. */
-record Endpoint(String host, int port) {
+public record Endpoint(String host, int port) {
   /** Reads host:port; an IPv6 host stands in brackets. */
-  static Endpoint parse(String address) {
+  public static Endpoint parse(String address) {
     int colon = address.lastIndexOf(':');
     if (colon <= 0) {
       throw new IllegalArgumentException("endpoint " + address + ": must be host:port");

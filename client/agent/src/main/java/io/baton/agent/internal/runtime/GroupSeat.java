@@ -69,7 +69,7 @@ final class GroupSeat {
     this.fitness =
         new Fitness(
             settings.readiness(),
-            "",
+            settings.reasonFor(settings.readiness(), ""),
             checked.whileActive() || (checked.checks().isEmpty() && checked.movements().isEmpty())
                 ? Verdict.WELL
                 : new Verdict(Verdict.State.UNKNOWN, "its checks have not passed yet"),

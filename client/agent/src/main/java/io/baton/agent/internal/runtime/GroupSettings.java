@@ -9,6 +9,7 @@ import java.util.Map;
  * One group an agent belongs to, as its builder was told.
  *
  * @param together whether the listener takes several leases in one call
+ * @param managed whether the program set SYNCING explicitly, and so manages readiness itself
  */
 public record GroupSettings(
     String group,
@@ -19,8 +20,15 @@ public record GroupSettings(
     Map<String, String> metadata,
     Site site,
     Readiness readiness,
+    boolean managed,
     HealthSettings health) {
   public GroupSettings {
     metadata = Map.copyOf(metadata);
+  }
+
+  /** Returns the reason to report with a readiness, if the service gave {@code reason}. */
+  String reasonFor(Readiness next, String reason) {
+    boolean unexplained = next == Readiness.SYNCING && reason.isEmpty() && health.resync() == null;
+    return managed && unexplained ? "the service is not ready" : reason;
   }
 }

@@ -49,7 +49,7 @@ final class Outputs implements Effects {
   private final GroupSeats seats;
   private final AgentTally tally;
   private final AgentClock clock;
-  private final Channels channels;
+  private final SessionTransport transport;
   private final SerialLane outbox;
   private final PeerAsks peers;
   private final Executor observing;
@@ -59,21 +59,22 @@ final class Outputs implements Effects {
   private final List<ObserverSlot> observers = new ArrayList<>();
   private final Troubles troubles;
   private final CountDownLatch closed = new CountDownLatch(1);
-  private @Nullable SessionStream stream;
-  private String streamAddress = "";
   private volatile boolean gaveUp;
 
-  Outputs(Inputs inputs, GroupSeats seats, SharedRuntime runtime, EmergencyHook emergencyHook) {
+  Outputs(Inputs inputs, GroupSeats seats, SharedRuntime runtime, AgentSettings settings) {
     this.inputs = inputs;
     this.seats = seats;
     this.tally = new AgentTally(seats.names());
     this.clock = runtime.clock();
-    this.channels = runtime.channels();
     this.outbox = new SerialLane(runtime.io(), runtime.log());
-    this.peers = new PeerAsks(channels, runtime.log());
+    this.transport =
+        settings.isLocal()
+            ? new LocalTransport(runtime, outbox, inputs)
+            : new GrpcTransport(runtime.channels(), inputs);
+    this.peers = new PeerAsks(runtime.channels(), runtime.log());
     this.observing = runtime.observers();
     this.emergencies = new OwnThreads(RuntimeThreads.named("baton-emergency"), runtime.spare());
-    this.emergencyHook = emergencyHook;
+    this.emergencyHook = settings.emergencyHook();
     this.log = runtime.log();
     this.troubles = new Troubles(log);
   }
@@ -87,56 +88,31 @@ final class Outputs implements Effects {
     return done;
   }
 
-  // ------------------------------------------------------------------ streams; the field belongs
-  // to the outbox
+  /** The agent has shut down. */
+  void stop() {
+    outbox.execute(transport::stop);
+  }
+
+  // ------------------------------------------------------------------ streams
 
   @Override
   public void openStream(long number, String address, Outbound.Open open) {
-    outbox.execute(
-        () -> {
-          closePresent();
-          stream = SessionStream.open(number, channels.to(address), inputs);
-          streamAddress = address;
-          stream.send(open);
-        });
+    outbox.execute(() -> transport.open(number, address, open));
   }
 
   @Override
   public void send(long number, Outbound message) {
-    outbox.execute(
-        () -> {
-          if (stream != null && stream.number() == number) {
-            stream.send(message);
-          }
-        });
+    outbox.execute(() -> transport.send(number, message));
   }
 
   @Override
   public void closeStream(long number) {
-    outbox.execute(
-        () -> {
-          if (stream != null && stream.number() == number) {
-            closePresent();
-          }
-        });
+    outbox.execute(() -> transport.close(number));
   }
 
   @Override
   public void giveUpStream(long number) {
-    outbox.execute(
-        () -> {
-          if (stream != null && stream.number() == number) {
-            closePresent();
-            channels.distrust(streamAddress, System.nanoTime());
-          }
-        });
-  }
-
-  private void closePresent() {
-    if (stream != null) {
-      stream.close();
-      stream = null;
-    }
+    outbox.execute(() -> transport.abandon(number));
   }
 
   @Override

@@ -1,5 +1,6 @@
 package io.baton.agent.internal.runtime;
 
+import io.baton.agent.InvalidSettingException;
 import io.baton.agent.internal.protocol.Ask;
 import io.baton.agent.internal.protocol.Promise;
 import io.baton.proto.v1.AgreeRequest;
@@ -44,8 +45,8 @@ final class PeerServer implements AutoCloseable {
       Function<Ask, Promise> core) {
     Credentials credentials = guard.credentials();
     if (credentials.isSecure() && !credentials.canServe()) {
-      throw new IllegalArgumentException(
-          "peers: other members speak TLS, so this one needs a certificate for "
+      throw new InvalidSettingException(
+          "peers", "other members speak TLS, so this one needs a certificate for "
               + settings.address());
     }
     if (!credentials.isSecure()) {

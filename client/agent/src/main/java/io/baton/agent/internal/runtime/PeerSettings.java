@@ -1,5 +1,6 @@
 package io.baton.agent.internal.runtime;
 
+import io.baton.agent.InvalidSettingException;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 
@@ -19,9 +20,9 @@ public record PeerSettings(String bind, String address, boolean insecure) {
   /** Throws unless it may listen without a certificate. */
   void requirePlaintextAllowed() {
     if (!insecure && !isLoopback(Endpoint.parse(bind).host())) {
-      throw new IllegalArgumentException(
-          "peers: "
-              + bind
+      throw new InvalidSettingException(
+          "peers",
+          bind
               + " can be reached from other machines, and nothing is encrypted: say insecurePeers(true)"
               + " if that is what you want");
     }
@@ -31,7 +32,8 @@ public record PeerSettings(String bind, String address, boolean insecure) {
     try {
       return InetAddress.getByName(host).isLoopbackAddress();
     } catch (UnknownHostException e) {
-      throw new IllegalArgumentException("peers: nobody knows the host " + host, e);
+      throw new InvalidSettingException(
+          "peers", "the host " + host + " cannot be resolved; use an address of this machine");
     }
   }
 }

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
@@ -72,7 +73,16 @@ public final class RunningAgent implements Agent {
       runtime.remove(shutdown);
       throw e;
     }
-    engine.log().info("the agent's threads are daemons: they keep no process alive");
+    if (settings.isLocal()) {
+      engine
+          .log()
+          .warn(
+              "local mode: this instance is always active, and does not coordinate with any other."
+                  + " Use it only for development and tests");
+    }
+    if (settings.groups().stream().noneMatch(GroupSettings::managed)) {
+      engine.log().info("the agent's threads are daemons: they keep no process alive");
+    }
     return new RunningAgent(engine, shutdown);
   }
 
@@ -160,7 +170,8 @@ public final class RunningAgent implements Agent {
 
   @Override
   public void setReadiness(String group, Readiness readiness, String why) {
-    engine.fitness(group, fitness -> fitness.said(readiness, why));
+    String reason = engine.seats().get(group).settings().reasonFor(readiness, why);
+    engine.fitness(group, fitness -> fitness.said(readiness, reason));
   }
 
   @Override
@@ -209,5 +220,10 @@ public final class RunningAgent implements Agent {
   @Override
   public void close() {
     shutdown.close();
+  }
+
+  @Override
+  public CompletableFuture<Void> closeAsync(Duration interruptAfter) {
+    return shutdown.closeAsync(interruptAfter);
   }
 }

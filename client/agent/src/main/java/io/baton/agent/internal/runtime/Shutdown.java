@@ -1,11 +1,16 @@
 package io.baton.agent.internal.runtime;
 
+import io.baton.agent.internal.protocol.AgentCore;
+import io.baton.agent.internal.protocol.Reading;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The end of an agent: its activities stop, and then what it used is freed, by whoever waits for
- * that or by a spare thread. Nothing here throws. Guarded by the engine's lock.
+ * Shuts an agent down: stops its work, and then frees its resources, on the thread that waits in
+ * {@code close()} or on a spare thread. Never throws. Guarded by the engine's lock.
  */
 final class Shutdown {
   private static final long LOOK_MILLIS = 50;
@@ -15,6 +20,9 @@ final class Shutdown {
   private final SharedRuntime runtime;
   private final boolean ownsRuntime;
   private final @Nullable StateDirectory directory;
+  private final CompletableFuture<Void> freed = new CompletableFuture<>();
+  private @Nullable BiConsumer<AgentCore, Reading> closeCore;
+  private boolean async;
   private @Nullable Thread shutdownHook;
   private int closers;
   private boolean released;
@@ -41,18 +49,44 @@ final class Shutdown {
     shutdownHook = hook;
   }
 
-  /** Has every activity end, and doesn't wait for it. */
+  /** Begins the shutdown, with the close timeout unless one has begun before. Does not wait. */
   void begin() {
-    engine.close();
+    engine.close(choose(AgentCore::close, false));
   }
 
-  /** From one of its own callbacks or tasks it doesn't wait: the end waits for that to return. */
+  /** See {@link io.baton.agent.Agent#closeAsync}. */
+  CompletableFuture<Void> closeAsync(Duration interruptAfter) {
+    long nanos = AgentSettings.nanos(interruptAfter);
+    engine.close(choose((core, now) -> core.closeWithoutTimeout(now, nanos), true));
+    // On a thread of its own: the caller's stages may block, and the runtime's pools may be gone.
+    return freed.thenRunAsync(
+        () -> {}, new OwnThreads(RuntimeThreads.named("baton-closed"), Runnable::run));
+  }
+
+  /** Returns how to close the core. The first caller decides. */
+  private BiConsumer<AgentCore, Reading> choose(
+      BiConsumer<AgentCore, Reading> proposed, boolean withoutTimeout) {
+    synchronized (engine) {
+      if (closeCore == null) {
+        closeCore = proposed;
+        async = withoutTimeout;
+      }
+      return closeCore;
+    }
+  }
+
+  /**
+   * Blocks until the agent is closed. Does not wait after {@link #closeAsync}, nor if called from
+   * one of the agent's callbacks or tasks, whose return the shutdown waits for.
+   */
   void close() {
+    BiConsumer<AgentCore, Reading> chosen = choose(AgentCore::close, false);
     boolean wait = engine.seats().all().stream().noneMatch(GroupSeat::runsOnThisThread);
     synchronized (engine) {
+      wait &= !async;
       closers += wait ? 1 : 0;
     }
-    begin();
+    engine.close(chosen);
     if (wait) {
       awaitClosed();
       release(1);
@@ -174,6 +208,7 @@ final class Shutdown {
       free(runtime::close);
     }
     free(this::removeShutdownHook);
+    freed.complete(null);
   }
 
   private void free(Runnable one) {

@@ -6,6 +6,8 @@ import java.io.UncheckedIOException;
 import java.nio.channels.FileLock;
 import java.nio.channels.OverlappingFileLockException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -87,8 +89,21 @@ final class StateDirectory implements AutoCloseable {
         }
       }
     } catch (IOException e) {
-      throw new UncheckedIOException("state directory " + path + " can't be used", e);
+      throw new UncheckedIOException(
+          "stateDirectory: cannot use %s (%s); choose a local directory that this process may write to, or leave the setting out"
+              .formatted(path, describe(e)),
+          e);
     }
+  }
+
+  /** The message of these exceptions is only the path. */
+  private static String describe(IOException e) {
+    if (e instanceof AccessDeniedException) {
+      return "permission denied: " + e.getMessage();
+    }
+    return e instanceof FileAlreadyExistsException
+        ? "not a directory: " + e.getMessage()
+        : String.valueOf(e.getMessage());
   }
 
   private static StateDirectory openFile(Path directory, boolean proveDeath) throws IOException {
@@ -111,7 +126,8 @@ final class StateDirectory implements AutoCloseable {
 
   private static IllegalStateException inUse(Path directory, String by) {
     return new IllegalStateException(
-        "state directory " + directory + " is in use by " + by + "; each needs one of its own");
+        "stateDirectory: %s is in use by %s; give each instance its own directory"
+            .formatted(directory, by));
   }
 
   /** What identifies the locked file; empty: it proves nothing. */

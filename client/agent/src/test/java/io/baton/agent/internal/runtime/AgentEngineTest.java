@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.baton.agent.Readiness;
 import io.baton.agent.health.CheckSettings;
+import io.baton.agent.internal.protocol.AgentCore;
 import io.baton.agent.internal.protocol.LeaderHint;
 import io.baton.agent.internal.protocol.Reading;
 import io.baton.agent.internal.protocol.Site;
@@ -72,6 +73,7 @@ class AgentEngineTest {
             Map.of(),
             Site.UNKNOWN,
             Readiness.READY,
+            false,
             new HealthSettings(
                 List.of(check), Map.of(), null, false, false, HealthSettings.CHILD_PROCESS));
     return new AgentSettings(
@@ -166,7 +168,7 @@ class AgentEngineTest {
   void checksEndThoughTheCoreFailsAtTheEnd() {
     startQuietly();
     clockFails = true;
-    engine.close();
+    engine.close(AgentCore::close);
     clockFails = false;
     inputs.set(0);
     assertThat(observers.runAll()).as("a look was under way").isTrue();

@@ -1,0 +1,80 @@
+package io.baton.agent.internal.local;
+
+import static io.baton.agent.internal.local.LocalCoordinator.REVISION;
+import static io.baton.agent.internal.local.LocalCoordinator.SESSION;
+import static io.baton.agent.internal.local.LocalCoordinator.TTL_MILLIS;
+
+import io.baton.agent.ActiveMember;
+import io.baton.agent.Readiness;
+import io.baton.agent.internal.protocol.CoordinatorLoss;
+import io.baton.agent.internal.protocol.Inbound;
+import io.baton.agent.internal.protocol.MemberConfig;
+import io.baton.agent.internal.protocol.Outbound;
+import java.util.List;
+
+/** A group with one slot and one member, which is granted the lease whenever it is READY. */
+final class LocalGroup {
+  private static final long JOIN_REVISION = 1;
+
+  /** The defaults of a real group. */
+  private static final long PROMOTE_MILLIS = 30_000;
+
+  private static final long DEMOTE_MILLIS = 10_000;
+
+  private final MemberConfig member;
+  private long epoch;
+  private boolean granted;
+  private boolean started;
+
+  LocalGroup(MemberConfig member, Readiness readiness) {
+    this.member = member;
+    grantIfReady(readiness);
+  }
+
+  /** Applies the member's report, and returns whether the assignment or the view has changed. */
+  boolean apply(Outbound.Report report) {
+    Inbound.GroupView before = view();
+    Outbound.SlotEpoch lease = new Outbound.SlotEpoch(0, epoch);
+    started |= report.started().contains(lease);
+    granted &= !report.stopped().contains(lease);
+    grantIfReady(report.readiness());
+    return !view().equals(before);
+  }
+
+  private void grantIfReady(Readiness readiness) {
+    if (!granted && readiness == Readiness.READY) {
+      epoch++;
+      granted = true;
+      started = false;
+    }
+  }
+
+  Inbound.Coverage coverage() {
+    return new Inbound.Coverage(member.group(), JOIN_REVISION, TTL_MILLIS);
+  }
+
+  Inbound.Assignment assignment() {
+    return new Inbound.Assignment(
+        SESSION,
+        REVISION,
+        member.group(),
+        JOIN_REVISION,
+        TTL_MILLIS,
+        PROMOTE_MILLIS,
+        DEMOTE_MILLIS,
+        0,
+        CoordinatorLoss.STOP,
+        Inbound.Peers.NONE,
+        granted ? List.of(new Inbound.Order(0, epoch, null)) : List.of(),
+        null,
+        List.of(),
+        true);
+  }
+
+  Inbound.GroupView view() {
+    ActiveMember holder =
+        new ActiveMember(0, epoch, member.member(), member.address(), member.metadata(), started);
+    return new Inbound.GroupView(
+        SESSION, REVISION, member.group(), 1, granted ? List.of(holder) : List.of());
+  }
+}

@@ -1,0 +1,61 @@
+package io.baton.agent.internal.runtime;
+
+import io.baton.agent.internal.local.LocalCoordinator;
+import io.baton.agent.internal.protocol.Inbound;
+import io.baton.agent.internal.protocol.Outbound;
+import java.util.List;
+import java.util.concurrent.Executor;
+
+/** Connects an agent in local mode to its own {@link LocalCoordinator}. */
+final class LocalTransport implements SessionTransport {
+  private final LocalCoordinator coordinator = new LocalCoordinator();
+  private final SessionStream.Receiver receiver;
+  private final AgentClock clock;
+  private final Watchdog.Alarm alarm;
+  private long stream;
+  private boolean stopped;
+
+  LocalTransport(SharedRuntime runtime, Executor outbox, SessionStream.Receiver receiver) {
+    this.receiver = receiver;
+    this.clock = runtime.clock();
+    this.alarm = runtime.watchdog().alarm(() -> wake(outbox));
+  }
+
+  private void wake(Executor outbox) {
+    alarm.setTo(Long.MAX_VALUE);
+    outbox.execute(() -> deliver(coordinator.tick(clock.nanos())));
+  }
+
+  @Override
+  public void open(long number, String address, Outbound.Open open) {
+    stream = number;
+    send(number, open);
+  }
+
+  @Override
+  public void send(long number, Outbound message) {
+    if (number == stream) {
+      deliver(coordinator.receive(message, clock.nanos()));
+    }
+  }
+
+  @Override
+  public void close(long number) {
+    if (number == stream) {
+      stream = 0;
+    }
+  }
+
+  @Override
+  public void stop() {
+    stopped = true;
+    alarm.setTo(Long.MAX_VALUE);
+  }
+
+  private void deliver(List<Inbound> responses) {
+    if (!stopped) {
+      alarm.setTo(coordinator.nextWakeNanos());
+      responses.forEach(response -> receiver.received(stream, response));
+    }
+  }
+}

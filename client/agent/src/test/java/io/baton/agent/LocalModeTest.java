@@ -1,0 +1,159 @@
+package io.baton.agent;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.baton.agent.lock.HeldLock;
+import io.baton.agent.lock.LockRequest;
+import io.baton.agent.runtime.AgentRuntime;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+@Timeout(30)
+final class LocalModeTest {
+  private static final Duration WAIT = Duration.ofSeconds(10);
+
+  private final AtomicLong skippedNanos = new AtomicLong();
+  private final long startNanos = System.nanoTime();
+  private final AgentRuntime runtime =
+      AgentRuntime.forTests(() -> System.nanoTime() - startNanos + skippedNanos.get());
+  private final List<String> calls = new CopyOnWriteArrayList<>();
+
+  @AfterEach
+  void close() {
+    runtime.close();
+  }
+
+  private AgentBuilder builder() {
+    return Agent.builder()
+        .local(true)
+        .runtime(runtime)
+        .group("jobs")
+        .member("a")
+        .listener(
+            new RoleListener() {
+              @Override
+              public void onActive(Lease lease) {
+                calls.add("active " + lease.epoch());
+              }
+
+              @Override
+              public void onPassive(Cause cause) {
+                calls.add("passive " + cause);
+              }
+            });
+  }
+
+  private Agent active() throws InterruptedException {
+    Agent agent = builder().readiness(Readiness.READY).start();
+    assertThat(agent.awaitActive(WAIT)).isPresent();
+    return agent;
+  }
+
+  private void skip(Duration time) {
+    skippedNanos.addAndGet(time.toNanos());
+  }
+
+  @Test
+  void theMemberBecomesActiveInEachGroupOnceItIsReady() throws Exception {
+    try (Agent agent = builder().group("other").member("b").readiness(Readiness.READY).start()) {
+      assertThat(agent.awaitActive("other", WAIT)).isPresent();
+      assertThat(agent.role("jobs")).isEqualTo(Role.PASSIVE);
+
+      agent.setReadiness("jobs", Readiness.READY);
+
+      assertThat(agent.awaitActive("jobs", WAIT)).isPresent();
+      assertThat(agent.runIfActive("jobs", Lease::assertActive)).isTrue();
+      assertThat(agent.activeMember("jobs")).map(ActiveMember::member).contains("a");
+      assertThat(agent.isConnected()).isTrue();
+      assertThat(agent.problem()).isEmpty();
+    }
+    assertThat(calls).containsExactly("active 1", "passive CLOSING");
+  }
+
+  @Test
+  void aResignationOrAFailureIsFollowedByANewEpoch() throws Exception {
+    try (Agent agent = active()) {
+      agent.resign();
+      awaitCall(agent, "active 2");
+      agent.fail("jobs", "crashed");
+      awaitCall(agent, "active 3");
+
+      assertThat(calls)
+          .containsExactly(
+              "active 1", "passive RESIGNED", "active 2", "passive FAILED", "active 3");
+    }
+  }
+
+  /** Skips the time for which the member is no candidate; any call makes the agent notice. */
+  private void awaitCall(Agent agent, String call) {
+    await()
+        .pollInterval(Duration.ofMillis(10))
+        .until(
+            () -> {
+              skip(Duration.ofMillis(500));
+              agent.ready();
+              return calls.contains(call) && agent.role() == Role.ACTIVE;
+            });
+  }
+
+  @Test
+  void aLongPauseCostsNeitherTheLeaseNorALock() throws Exception {
+    try (Agent agent = active();
+        HeldLock lock = agent.locks().tryLock("report").orElseThrow()) {
+      skip(Duration.ofHours(8));
+
+      assertThat(agent.locks().tryLock("report")).isEmpty();
+      assertThat(lock.isHeld()).isTrue();
+      assertThat(agent.lease()).map(Lease::epoch).contains(1L);
+    }
+  }
+
+  @Test
+  void aWaiterGetsALockWhenItsMinimumTimeHasPassed() throws Exception {
+    try (Agent agent = active()) {
+      long begun = System.nanoTime();
+      HeldLock first = agent.locks().tryLock("report", WAIT, Duration.ofMillis(200)).orElseThrow();
+      first.close();
+
+      Optional<HeldLock> next = agent.locks().acquire(LockRequest.of("report").patience(WAIT));
+
+      try (HeldLock second = next.orElseThrow()) {
+        assertThat(System.nanoTime() - begun).isGreaterThan(TimeUnit.MILLISECONDS.toNanos(200));
+        assertThat(second.epoch()).isGreaterThan(first.epoch());
+      }
+    }
+  }
+
+  @Test
+  void aSemaphoreHasAsManyHoldersAsPermits() throws Exception {
+    LockRequest request = LockRequest.of("exports").permits(2);
+    try (Agent agent = active();
+        HeldLock first = agent.locks().acquire(request).orElseThrow();
+        HeldLock second = agent.locks().acquire(request).orElseThrow()) {
+      assertThat(agent.locks().acquire(request)).isEmpty();
+      assertThat(second.epoch()).isGreaterThan(first.epoch());
+    }
+  }
+
+  @Test
+  void theSettingsOfAClusterAreIgnored(@TempDir Path directory) throws Exception {
+    Path file = Files.createFile(directory.resolve("file"));
+    AgentBuilder builder =
+        builder().endpoints("${BATON_ENDPOINTS}").stateDirectory(file).margin(Duration.ofDays(2));
+
+    try (Agent agent = builder.readiness(Readiness.READY).start()) {
+      assertThat(agent.awaitActive(WAIT)).isPresent();
+    }
+  }
+}

@@ -1,0 +1,82 @@
+package io.baton.agent.internal.protocol;
+
+import static io.baton.agent.internal.protocol.CoreScript.GROUP;
+import static io.baton.agent.internal.protocol.CoreScript.SESSION;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.baton.agent.Cause;
+import io.baton.agent.internal.protocol.Outbound.Lapse;
+import io.baton.agent.internal.protocol.Outbound.SlotEpoch;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The shutdown of {@code closeAsync}, with a TTL of 10 s and a demote deadline of 5 s. */
+class CloseWithoutTimeoutTest {
+  private static final long INTERRUPT_AFTER = 30_000;
+  private static final long TEN_MINUTES = 600_000;
+
+  private final CoreScript script = CoreScript.releasing(false);
+
+  private void close() {
+    script.core.closeWithoutTimeout(script.now(), INTERRUPT_AFTER * Times.MILLI);
+    script.news();
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void aLeaseIsRenewedUntilItsInterruptedTaskReturns(boolean featureLevel3) {
+    script.acceptsReleasing = featureLevel3;
+    Tenure tenure = script.joined().active(30);
+    script.tasks.add(30L);
+    close();
+
+    script.passRenewed(INTERRUPT_AFTER - 1);
+    assertThat(script.valid(tenure)).isTrue();
+    assertThat(script.news()).allMatch(line -> line.startsWith("send"));
+
+    script.passRenewed(TEN_MINUTES);
+    assertThat(script.news())
+        .filteredOn(line -> !line.equals("send KeepAlive") && !line.equals("send Report"))
+        .containsExactly("interrupt tasks 30", "onPassive 30 CLOSING");
+    assertThat(tenure.remainingToStopAt(script.now().nanos())).isPositive();
+    assertThat(script.sent(Outbound.Report.class))
+        .allMatch(report -> report.lapsed().isEmpty() && report.stopped().isEmpty());
+
+    script.onPassiveReturns(30);
+    assertThat(script.lastReport().stopped()).containsExactly(new SlotEpoch(0, 30));
+    assertThat(script.news()).contains("send CloseSession");
+  }
+
+  @Test
+  void aClusterBelowFeatureLevel3LearnsOfTheReleaseAsALapseAtItsEnd() {
+    script.acceptsReleasing = false;
+    script.joined().active(30);
+    close();
+    script.passRenewed(20_000);
+
+    script.onPassiveReturns(30);
+
+    assertThat(script.lastReport().lapsed()).containsExactly(new Lapse(0, 30, Cause.CLOSING, ""));
+    assertThat(script.sent(Outbound.Report.class)).allMatch(report -> report.releasing().isEmpty());
+  }
+
+  @Test
+  void aLockIsRenewedUntilItIsReleasedEvenIfABlockingCloseFollows() {
+    script.joined();
+    Claim.Terms terms = new Claim.Terms("job", 1, Long.MAX_VALUE, 0, false);
+    Claim lock = script.core.claim(script.now(), GROUP, terms, () -> {});
+    script.receive(new Inbound.ClaimState(SESSION, GROUP, lock.number(), true, 500, null));
+    close();
+    script.core.close(script.now());
+
+    script.passRenewed(TEN_MINUTES);
+    assertThat(lock.isValidAt(script.now().nanos())).isTrue();
+    assertThat(script.news()).containsOnly("send KeepAlive");
+
+    script.core.release(script.now(), GROUP, lock);
+    assertThat(script.news()).containsExactly("send Release", "send Leave", "send CloseSession");
+    script.pass(2_000);
+    assertThat(script.news()).contains("closed");
+  }
+}
