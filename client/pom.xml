@@ -37,6 +37,7 @@
     <module>glue</module>
     <module>cli</module>
     <module>example</module>
+    <module>spring-example</module>
   </modules>
 
   <properties>
