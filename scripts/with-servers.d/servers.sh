@@ -111,7 +111,7 @@ check_postgres() {
   postgres=${postgres%/*}
 }
 
-# PostgreSQL refuses to run as root, so root runs it as nobody. Tracking commit times changes no behaviour.
+# PostgreSQL refuses to run as root, so root runs it as nobody. The two settings let a test read commit times and order.
 start_postgres() {
   local as_owner=(env -C "$dir")
   postgres_port=$(free_ports 1)
@@ -121,7 +121,7 @@ start_postgres() {
   fi
   prepare postgres "${as_owner[@]}" "$postgres/initdb" -D "$dir/postgres" -U baton -A trust -E UTF8 --no-locale --no-sync
   launch postgres "${as_owner[@]}" "$postgres/postgres" -D "$dir/postgres" -h 127.0.0.1 -p "$postgres_port" -k '' \
-    -c track_commit_timestamp=on
+    -c track_commit_timestamp=on -c wal_level=logical
   publish POSTGRES_URL "jdbc:postgresql://127.0.0.1:$postgres_port/postgres?user=baton"
 }
 

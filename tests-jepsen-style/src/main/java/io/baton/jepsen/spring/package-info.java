@@ -1,0 +1,8 @@
+/**
+ * Runs two processes of the Spring Boot example against real brokers and PostgreSQL, through
+ * planned and unplanned failovers, and judges the outcome from the database.
+ */
+@NullMarked
+package io.baton.jepsen.spring;
+
+import org.jspecify.annotations.NullMarked;
