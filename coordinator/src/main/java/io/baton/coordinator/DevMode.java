@@ -2,21 +2,65 @@ package io.baton.coordinator;
 
 import io.baton.coordinator.ServerArguments.UsageException;
 import java.io.IOException;
+import java.net.BindException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
+import java.util.function.IntPredicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** One coordinator in a temporary directory, for trying things out. The same code as any other. */
+/** The address, configuration and temporary directory of {@code baton server --dev}. */
 final class DevMode {
   static final String BANNER = "NOT HIGHLY AVAILABLE: one coordinator, for trying things out";
 
+  static final String DEFAULT_API = "127.0.0.1:7000";
+  static final String FALLBACK_API = "127.0.0.1:7010";
+  static final String FALLBACK_NOTICE =
+      "Port 7000 is in use, probably by AirPlay Receiver. Listening on %1$s instead: use that as the endpoint, for example BATON_ENDPOINTS=%1$s"
+          .formatted(FALLBACK_API);
+
+  private static final int DEFAULT_PORT = 7000;
   private static final Pattern API = Pattern.compile("(\\S+):([0-9]{1,5})");
 
   private DevMode() {}
+
+  /**
+   * Returns where to listen without {@code --api}. macOS runs AirPlay Receiver on port 7000. If the
+   * next port is occupied too, another coordinator is running, and the start must fail as usual.
+   */
+  static String defaultApi(String osName, IntPredicate isFree) {
+    boolean airPlay =
+        osName.startsWith("Mac") && !isFree.test(DEFAULT_PORT) && isFree.test(DEFAULT_PORT + 1);
+    return airPlay ? FALLBACK_API : DEFAULT_API;
+  }
+
+  /** Whether a server can listen on that port of 127.0.0.1. */
+  static boolean isFree(int port) {
+    try (ServerSocket socket = new ServerSocket(port, 1, InetAddress.getByName("127.0.0.1"))) {
+      return socket.isBound();
+    } catch (IOException e) {
+      return false;
+    }
+  }
+
+  /** Adds the remedy if a start failed because a port is occupied. */
+  static IOException withRemedy(IOException failure) {
+    for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
+      if (cause instanceof BindException) {
+        return new IOException(
+            failure.getMessage()
+                + "; choose three free consecutive ports with --api, for example --api "
+                + FALLBACK_API,
+            failure);
+      }
+    }
+    return failure;
+  }
 
   /** The configuration of a cluster of one, as a file would hold it. */
   static String configuration(String api) throws UsageException {

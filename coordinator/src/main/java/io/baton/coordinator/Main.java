@@ -71,7 +71,7 @@ public final class Main {
     } else if (arguments.check()) {
       check(load(arguments));
     } else {
-      serve(load(arguments), () -> {});
+      serve(load(arguments), ServerMode.CONFIGURED, () -> {});
     }
   }
 
@@ -127,17 +127,24 @@ public final class Main {
 
   private static void serveDev(ServerArguments arguments)
       throws UsageException, InvalidSettingsException, IOException, InterruptedException {
-    String configuration = DevMode.configuration(arguments.devApi());
+    String api =
+        arguments.apiGiven()
+            ? arguments.devApi()
+            : DevMode.defaultApi(System.getProperty("os.name"), DevMode::isFree);
+    String configuration = DevMode.configuration(api);
     Map<String, String> flags = new HashMap<>(arguments.flags());
     System.err.println(DevMode.BANNER);
+    if (!api.equals(arguments.devApi())) {
+      System.err.println(DevMode.FALLBACK_NOTICE);
+    }
     if (flags.containsKey(DATA_DIR)) {
-      serve(load("--dev", configuration, flags), () -> {});
+      serve(load("--dev", configuration, flags), ServerMode.DEV_PERSISTENT, () -> {});
       return;
     }
     Path directory = temporaryDirectory();
     flags.put(DATA_DIR, directory.toString());
     try {
-      serve(load("--dev", configuration, flags), () -> DevMode.delete(directory));
+      serve(load("--dev", configuration, flags), ServerMode.DEV_TEMPORARY, () -> DevMode.delete(directory));
     } catch (InvalidSettingsException | IOException | InterruptedException | RuntimeException e) {
       DevMode.delete(directory);
       throw e;
@@ -146,7 +153,7 @@ public final class Main {
 
   // ------------------------------------------------------------------ life
 
-  private static void serve(ConfigLoader.LoadedConfig loaded, Runnable afterwards)
+  private static void serve(ConfigLoader.LoadedConfig loaded, ServerMode mode, Runnable afterwards)
       throws IOException, InterruptedException {
     ServerConfig config = loaded.config();
     // With another provider of SLF4J the levels are that one's own business.
@@ -160,9 +167,9 @@ public final class Main {
     if (config.exposed()) {
       LOG.warn("insecure: others can reach the ports, and nothing protects them");
     }
-    Server server = new Server(config, Version.current(), new ProcessFaults(), levels);
+    Server server = new Server(config, mode, Version.current(), new ProcessFaults(), levels);
     Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(server, afterwards), "baton-stop"));
-    server.start();
+    start(server, mode);
     CoordinatorEntry own = config.own();
     System.out.println(
         "serving: cluster="
@@ -175,6 +182,15 @@ public final class Main {
             + own.http().advertise()
             + " raft="
             + own.raft().advertise());
+  }
+
+  private static void start(Server server, ServerMode mode)
+      throws IOException, InterruptedException {
+    try {
+      server.start();
+    } catch (IOException e) {
+      throw mode == ServerMode.CONFIGURED ? e : DevMode.withRemedy(e);
+    }
   }
 
   /** SIGTERM, or Ctrl-C. A close that hangs loses nothing: the log is the truth. */

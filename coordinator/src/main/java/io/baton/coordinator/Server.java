@@ -35,6 +35,7 @@ import io.baton.coordinator.service.FaultHandler;
 import io.baton.coordinator.service.LogStatus;
 import io.baton.coordinator.service.Node;
 import io.baton.coordinator.service.NodeSettings;
+import io.baton.coordinator.service.RoundsInFlight;
 import io.baton.coordinator.service.Ticker;
 import io.baton.coordinator.state.ClusterCommand;
 import io.baton.coordinator.state.ClusterState;
@@ -68,6 +69,7 @@ final class Server {
   private static final long HANDOVER_NANOS = TimeUnit.SECONDS.toNanos(2);
 
   private final ServerConfig config;
+  private final ServerMode mode;
   private final String version;
   private final FaultHandler faults;
   private final LevelSwitch levels;
@@ -75,8 +77,9 @@ final class Server {
   private volatile Runnable handover = () -> {};
   private volatile int foundersLevel = FeatureLevel.FIRST;
 
-  Server(ServerConfig config, String version, FaultHandler faults, LevelSwitch levels) {
+  Server(ServerConfig config, ServerMode mode, String version, FaultHandler faults, LevelSwitch levels) {
     this.config = config;
+    this.mode = mode;
     this.levels = levels;
     this.version = version;
     this.faults = faults;
@@ -121,7 +124,9 @@ final class Server {
             config.cluster(),
             config.node().id(),
             config.timing().electionMax().toMillis(),
-            DRIFT_PERMILLE);
+            DRIFT_PERMILLE,
+            RoundsInFlight.USUAL,
+            mode.createsGroups());
     FailoverHooks hooks =
         resources.add(
             new FailoverHooks(
@@ -155,7 +160,7 @@ final class Server {
         MetricsPage.PATH,
         viewers.restrict(resources.add(metrics.page(node, core, store, trust.credentials()))));
     Identity identity =
-        new Identity(config.cluster(), config.node().id(), version, settings.safeTtlMillis());
+        new Identity(config.cluster(), config.node().id(), version, settings.safeTtlMillis(), mode.isTemporary());
 
     DoctorEndpoint doctor =
         new DoctorEndpoint(

@@ -10,6 +10,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param config null: none was named
  * @param devApi where a development server listens
+ * @param apiGiven whether {@code devApi} was set with {@code --api}
  * @param flags configuration by key, without the dashes
  */
 record ServerArguments(
@@ -19,6 +20,7 @@ record ServerArguments(
     boolean dev,
     @Nullable String config,
     String devApi,
+    boolean apiGiven,
     Map<String, String> flags) {
   static final String USAGE =
       """
@@ -30,9 +32,10 @@ record ServerArguments(
         --check         says what is wrong with the configuration, or what it comes to, and starts nothing
         --KEY=VALUE     sets a key of the file, for example --node.id=n1; a flag counts before the
                         environment (BATON_NODE_ID), which counts before the file
-        --dev           one coordinator in a temporary directory: to try things out, not to keep them
+        --dev           one coordinator in a temporary directory, for development: groups are created
+                        on first join, and agents follow a restart
         --api HOST:PORT where a --dev server listens (127.0.0.1:7000); HTTP and Raft take the next
-                        two ports
+                        two ports. On macOS it is 127.0.0.1:7010 if AirPlay occupies port 7000
         --version       prints the version
         --help          prints this
       """;
@@ -117,7 +120,7 @@ record ServerArguments(
         throw new UsageException("--api goes with --dev; otherwise the file says where to listen");
       }
       return new ServerArguments(
-          help, version, check, dev, config, api == null ? "127.0.0.1:7000" : api, flags);
+          help, version, check, dev, config, api == null ? DevMode.DEFAULT_API : api, api != null, flags);
     }
   }
 }

@@ -98,7 +98,7 @@ public final class ApiServer implements AutoCloseable {
                 gate.guard(
                     new AdminEndpoint(api, core, membership, cluster, access.limits().groups())))
             .addService(gate.guard(new AccessEndpoint(api, core, access, membership)))
-            .addService(gate.guard(new SessionEndpoint(api, core, access)))
+            .addService(gate.guard(new SessionEndpoint(api, core, access, identity.devCluster())))
             .addService(gate.guard(new WatchEndpoint(api, core)))
             .addService(gate.guard(new BackupEndpoint(api, core, access, backups)))
             .addService(ProtoReflectionServiceV1.newInstance());

@@ -31,12 +31,19 @@ public final class CoordinatorMessageCodec {
   static final int MAX_VIEW_BYTES = 8 << 20;
 
   private final LeaderHints hints;
+  private final boolean devCluster;
   private List<ToAgent.Active> lastActive = List.of();
   private GroupView lastView = GroupView.getDefaultInstance();
 
   /** One for all streams of a coordinator. */
   public CoordinatorMessageCodec(Api api) {
+    this(api, false);
+  }
+
+  /** See {@link Identity#devCluster}. */
+  CoordinatorMessageCodec(Api api, boolean devCluster) {
     this.hints = new LeaderHints(api);
+    this.devCluster = devCluster;
   }
 
   /** What is said on a session's stream. */
@@ -73,7 +80,11 @@ public final class CoordinatorMessageCodec {
 
   /** What a stream ends with. */
   public StatusRuntimeException encode(Refusal why) {
-    return Errors.of(hints.encode(why));
+    ErrorDetail detail = hints.encode(why);
+    if (devCluster && why instanceof Refusal.WrongCluster own) {
+      detail = detail.toBuilder().setDevClusterId(own.clusterId()).build();
+    }
+    return Errors.of(detail);
   }
 
   private Welcome welcome(ToAgent.Welcome welcome) {
@@ -85,6 +96,7 @@ public final class CoordinatorMessageCodec {
         .setDriftPermille(welcome.driftPermille())
         .setDefaultTtlMillis(welcome.defaultTtlMillis())
         .setLeader(hints.encode(welcome.leader()))
+        .setDevCluster(devCluster)
         .build();
   }
 

@@ -4,6 +4,12 @@ package io.baton.coordinator.rpc;
  * What this coordinator says of itself.
  *
  * @param safeTtlMillis the smallest TTL that survives the loss of a coordinator leader
+ * @param devCluster whether the cluster ends with this process, so that agents may follow a restart
  */
 public record Identity(
-    String clusterName, String coordinatorId, String version, long safeTtlMillis) {}
+    String clusterName, String coordinatorId, String version, long safeTtlMillis, boolean devCluster) {
+  /** The identity of a coordinator of a real cluster. */
+  public Identity(String clusterName, String coordinatorId, String version, long safeTtlMillis) {
+    this(clusterName, coordinatorId, version, safeTtlMillis, false);
+  }
+}

@@ -16,11 +16,11 @@ final class SessionEndpoint extends SessionServiceGrpc.SessionServiceImplBase {
   private final AccessGate gate;
   private final CoordinatorMessageCodec codec;
 
-  SessionEndpoint(Api api, CoreQueue core, AccessGate gate) {
+  SessionEndpoint(Api api, CoreQueue core, AccessGate gate, boolean devCluster) {
     this.gate = gate;
     this.api = api;
     this.core = core;
-    this.codec = new CoordinatorMessageCodec(api);
+    this.codec = new CoordinatorMessageCodec(api, devCluster);
   }
 
   @Override

@@ -45,6 +45,9 @@ final class AgentStreams {
 
     int driftPermille();
 
+    /** See {@link NodeSettings#createsGroups}. */
+    boolean createsGroups();
+
     /** Puts commands into one round, in order. */
     void propose(List<Request> requests, List<ReplyTo<Outcome>> replies);
 

@@ -8,12 +8,15 @@ import io.baton.coordinator.state.ClaimRef;
 import io.baton.coordinator.state.ClusterState;
 import io.baton.coordinator.state.Command;
 import io.baton.coordinator.state.DutyCommand;
+import io.baton.coordinator.state.GroupCommand;
+import io.baton.coordinator.state.GroupSpec;
 import io.baton.coordinator.state.LockCommand;
 import io.baton.coordinator.state.Outcome;
 import io.baton.coordinator.state.Progress;
 import io.baton.coordinator.state.Renewal;
 import io.baton.coordinator.state.Request;
 import io.baton.coordinator.state.Session;
+import io.baton.coordinator.state.Validation;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -239,10 +242,22 @@ final class Connection implements Api.AgentConnection {
       requests.add(Request.of(takeover));
       replies.add(reply(outcome -> {}));
     }
+    if (createsGroup(command)) {
+      Actor creator = new Actor(command.member(), "first join of a development server");
+      Command create = new GroupCommand.CreateGroup(command.group(), GroupSpec.DEFAULT);
+      requests.add(new Request(null, creator, create));
+      replies.add(reply(outcome -> {}));
+    }
     Actor actor = new Actor(command.member(), "");
     requests.add(new Request(null, actor, command));
     replies.add(reply(outcome -> answerJoin(joinId, command, outcome)));
     core.propose(requests, replies);
+  }
+
+  private boolean createsGroup(AgentCommand.Join join) {
+    return core.createsGroups()
+        && core.state().group(join.group()) == null
+        && Validation.join(join) == null;
   }
 
   private void answerJoin(long joinId, AgentCommand.Join join, Outcome outcome) {

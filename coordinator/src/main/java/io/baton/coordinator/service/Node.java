@@ -470,6 +470,11 @@ public final class Node implements Api, LogListener {
     }
 
     @Override
+    public boolean createsGroups() {
+      return settings.createsGroups();
+    }
+
+    @Override
     public void propose(List<Request> requests, List<ReplyTo<Outcome>> replies) {
       for (int i = 0; i < requests.size(); i++) {
         rounds.submit(requests.get(i), replies.get(i));

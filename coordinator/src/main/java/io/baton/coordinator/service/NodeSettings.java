@@ -7,17 +7,29 @@ package io.baton.coordinator.service;
  * @param driftPermille by how many parts in a thousand two clocks' rates may differ, each side
  *     (promise 1)
  * @param rounds how many may be in flight
+ * @param createsGroups whether a join creates its group if there is none; for development only
  */
 public record NodeSettings(
     String clusterName,
     String coordinatorId,
     long electionMillisMax,
     int driftPermille,
-    RoundsInFlight rounds) {
+    RoundsInFlight rounds,
+    boolean createsGroups) {
   public NodeSettings {
     if (electionMillisMax < 1 || driftPermille < 0 || driftPermille > 200) {
       throw new IllegalArgumentException("election or drift out of range");
     }
+  }
+
+  /** For a real cluster, in which only operators create groups. */
+  public NodeSettings(
+      String clusterName,
+      String coordinatorId,
+      long electionMillisMax,
+      int driftPermille,
+      RoundsInFlight rounds) {
+    this(clusterName, coordinatorId, electionMillisMax, driftPermille, rounds, false);
   }
 
   /** With as many rounds in flight as is usual. */

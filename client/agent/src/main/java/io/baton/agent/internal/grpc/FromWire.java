@@ -80,7 +80,8 @@ public final class FromWire {
         welcome.getSession(),
         welcome.getDriftPermille(),
         welcome.getDefaultTtlMillis(),
-        hint(welcome.getLeader()));
+        hint(welcome.getLeader()),
+        welcome.getDevCluster());
   }
 
   private static Inbound completeSet(CompleteSet set) {
@@ -212,10 +213,10 @@ public final class FromWire {
         answer.getJoinId(),
         answer.getGroup(),
         answer.hasJoined() ? coverage(answer.getJoined()) : null,
-        answer.hasRefused() ? refused(answer.getRefused()) : null);
+        answer.hasRefused() ? refused(answer.getGroup(), answer.getRefused()) : null);
   }
 
-  private static Inbound.JoinRefused refused(ErrorDetail error) {
+  private static Inbound.JoinRefused refused(String group, ErrorDetail error) {
     Reason reason =
         switch (error.getCode()) {
           case ERROR_CODE_NOT_FOUND -> Reason.NOT_FOUND;
@@ -224,7 +225,20 @@ public final class FromWire {
               Reason.INVALID;
           default -> Reason.TRANSIENT;
         };
-    return new Inbound.JoinRefused(reason, describe(error));
+    return new Inbound.JoinRefused(reason, withRemedy(group, reason, error));
+  }
+
+  /** The agent adds the remedy, so that it is also there with older coordinators. */
+  private static String withRemedy(String group, Reason reason, ErrorDetail error) {
+    if (reason == Reason.NOT_FOUND && error.getField().endsWith("group")) {
+      return error.getMessage() + "; check the name, or create it with: baton group create " + group;
+    }
+    if (reason == Reason.ALREADY_EXISTS && error.getField().endsWith("member")) {
+      return error.getMessage()
+          + ". Give each instance its own member id. If the other process has just died, this"
+          + " resolves itself after the group's TTL";
+    }
+    return describe(error);
   }
 
   private static Inbound groupView(GroupView view) {
@@ -261,7 +275,8 @@ public final class FromWire {
     }
     return switch (detail.getCode()) {
       case ERROR_CODE_NOT_LEADER -> new StreamEnd.NotLeader(hint(detail.getLeader()));
-      case ERROR_CODE_WRONG_CLUSTER, ERROR_CODE_INVALID -> new StreamEnd.Refused(describe(detail));
+      case ERROR_CODE_WRONG_CLUSTER, ERROR_CODE_INVALID ->
+          new StreamEnd.Refused(describe(detail), detail.getDevClusterId());
       case ERROR_CODE_OVERLOADED, ERROR_CODE_LIMIT, ERROR_CODE_DENIED, ERROR_CODE_UNAUTHENTICATED ->
           new StreamEnd.Overloaded(describe(detail));
       default -> new StreamEnd.Broken(describe(detail));

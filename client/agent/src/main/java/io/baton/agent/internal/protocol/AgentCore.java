@@ -87,9 +87,27 @@ public final class AgentCore {
   public void streamClosed(Reading at, long streamNumber, StreamEnd end) {
     begin(at);
     if (link.isNewest(streamNumber)) {
-      link.ended(end, at.nanos(), stake());
+      if (end instanceof StreamEnd.Refused refusal && session.mayFollow(refusal.devClusterId())) {
+        followDevCluster(refusal.devClusterId());
+      } else {
+        link.ended(end, at.nanos(), stake());
+      }
     }
     evaluate();
+  }
+
+  /** The development server was restarted, and has forgotten the session and all it held. */
+  private void followDevCluster(String clusterId) {
+    core.effects().log("the development server was restarted; joining cluster " + clusterId);
+    loseSession();
+    session.follow(clusterId);
+    viewRevisions.clear();
+    link.changeCluster(now.nanos());
+  }
+
+  private void loseSession() {
+    session.gone();
+    seats.values().forEach(seat -> seat.sessionGone(now.nanos()));
   }
 
   /** A coordinator told who leads, on whatever connection. */
@@ -300,6 +318,11 @@ public final class AgentCore {
     return seat(group).current() != null;
   }
 
+  /** For how long the member has been disconnected or outside its group; 0 if it is neither. */
+  public long outageNanos(Reading at, String group) {
+    return seat(group).outage().lengthAt(at.nanos());
+  }
+
   /** Whether no callback is running nor will be for what is held now. */
   public boolean isQuiet() {
     for (Seat seat : seats.values()) {
@@ -396,11 +419,22 @@ public final class AgentCore {
     seats.values().forEach(seat -> seat.ask(now, session.clusterId()));
     if (!closing.over()) {
       link.evaluate(at, pace(), stake());
+      seats.values().forEach(seat -> trackOutage(seat, at));
       speak(at);
       finish(at);
     }
     if (closing.over()) {
       forEachSeat(Seat::closed);
+    }
+  }
+
+  private void trackOutage(Seat seat, long at) {
+    if (!link.synced()) {
+      seat.outage().begin(link.workedAt());
+    } else if (seat.current() == null) {
+      seat.outage().begin(at);
+    } else {
+      seat.outage().end();
     }
   }
 
@@ -583,11 +617,6 @@ public final class AgentCore {
     @Override
     public void leader(Inbound.Leader message) {
       link.follow(message.hint(), now.nanos());
-    }
-
-    private void loseSession() {
-      session.gone();
-      seats.values().forEach(seat -> seat.sessionGone(now.nanos()));
     }
   }
 

@@ -10,10 +10,29 @@ public sealed interface Inbound {
   /** Hands this message to its case of {@code handler}. */
   void accept(Handler handler);
 
-  /** The stream is accepted. */
+  /**
+   * The stream is accepted.
+   *
+   * @param devCluster whether the cluster ends with its {@code baton server --dev} process
+   */
   record Welcome(
-      String clusterId, long session, int driftPermille, long defaultTtlMillis, LeaderHint leader)
+      String clusterId,
+      long session,
+      int driftPermille,
+      long defaultTtlMillis,
+      LeaderHint leader,
+      boolean devCluster)
       implements Inbound {
+    /** The welcome of a real cluster. */
+    public Welcome(
+        String clusterId,
+        long session,
+        int driftPermille,
+        long defaultTtlMillis,
+        LeaderHint leader) {
+      this(clusterId, session, driftPermille, defaultTtlMillis, leader, false);
+    }
+
     @Override
     public void accept(Handler handler) {
       handler.welcome(this);

@@ -27,6 +27,17 @@ final class LeaseLength {
     return nanos + nanos / 1000 * driftPermille;
   }
 
+  /** Why the configured margin lets a lease expire between two renewals; empty if it does not. */
+  String marginProblem(long ttlMillis, long keepAliveNanos) {
+    long slack = deadline(0, ttlMillis) - keepAliveNanos;
+    if (configuredMargin == 0 || slack > 0) {
+      return "";
+    }
+    return "the margin of %d ms is too long for the group's TTL of %d ms; set it well below %d ms, leave it out, or raise the TTL"
+        .formatted(
+            configuredMargin / Times.MILLI, ttlMillis, (configuredMargin + slack) / Times.MILLI);
+  }
+
   long margin(long ttlMillis) {
     return configuredMargin != 0
         ? configuredMargin

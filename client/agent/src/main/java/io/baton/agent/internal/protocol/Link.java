@@ -42,6 +42,7 @@ final class Link {
   private boolean keepAliveOwed;
   private int refusals;
   private long heardAt;
+  private long workedAt;
   private long wakeAt = Times.NEVER;
   private long openAt = Times.NEVER_YET;
 
@@ -60,6 +61,11 @@ final class Link {
     return phase == Phase.SYNCED;
   }
 
+  /** When a stream was last known to work, or when the first one was opened. */
+  long workedAt() {
+    return workedAt;
+  }
+
   List<String> coordinators() {
     return leaders.endpoints();
   }
@@ -73,10 +79,13 @@ final class Link {
   /** Opens a stream that is due; gives up one that is silent. */
   void evaluate(long now, Pace pace, Retries.Stake stake) {
     forgiveOwnSleep(now);
+    if (synced() || streamNumber == 0) {
+      workedAt = synced() && now >= silentAt(pace) ? heardAt : now;
+    }
     if (phase != Phase.CLOSED && now >= silentAt(pace)) {
       leaders.silent(address);
       core.effects().giveUpStream(streamNumber);
-      closed(now, stake, "no acknowledgement from " + address + " for two keepalive intervals");
+      closed(now, stake, unreachable("no response for two keepalive intervals"));
     }
     if (phase == Phase.CLOSED && now >= openAt) {
       open(now);
@@ -128,6 +137,7 @@ final class Link {
 
   /** The newest stream ended by itself. */
   void ended(StreamEnd end, long now, Retries.Stake stake) {
+    noteWorking(now);
     if (end instanceof StreamEnd.Refused refusal) {
       refused(refusal.message(), now);
       return;
@@ -147,8 +157,19 @@ final class Link {
     } else if (end instanceof StreamEnd.Overloaded overloaded) {
       overloaded(now, stake, address + ": " + overloaded.message());
     } else if (end instanceof StreamEnd.Broken broken) {
-      retry(now, stake, address + ": " + broken.message());
+      retry(now, stake, unreachable(broken.message()));
     }
+  }
+
+  private void noteWorking(long now) {
+    if (synced()) {
+      workedAt = now;
+    }
+  }
+
+  private String unreachable(String lastError) {
+    return "no coordinator answers at %s; check that the coordinators are running and reachable, and that the endpoints are their API addresses. Last error from %s: %s"
+        .formatted(String.join(", ", leaders.endpoints()), address, lastError);
   }
 
   private void overloaded(long now, Retries.Stake stake, String why) {
@@ -191,8 +212,11 @@ final class Link {
 
   private String notLeading(String leader) {
     return leader.isEmpty()
-        ? address + " knows of no leader; does a majority of the coordinators run?"
-        : address + " says that " + leader + " leads, which does not answer";
+        ? "coordinator "
+            + address
+            + " knows of no leader; check that a majority of the coordinators is running"
+        : "coordinator %s names %s as the leader, which does not answer; check that it is reachable at that address"
+            .formatted(address, leader);
   }
 
   private void mention(String why, boolean answered) {
@@ -207,6 +231,7 @@ final class Link {
       return;
     }
     retries.hopeful();
+    noteWorking(now);
     if (phase == Phase.CLOSED) {
       openAt = now;
     } else if (!leaders.next().equals(address)) {
@@ -218,9 +243,16 @@ final class Link {
 
   /** Starts over with a new session; the coordinator has ended the stream. */
   void startOver(long now) {
+    noteWorking(now);
     core.effects().closeStream(streamNumber);
     phase = Phase.CLOSED;
     openAt = now + retries.soon();
+  }
+
+  /** Starts over with a new cluster; what was learned about the old one no longer applies. */
+  void changeCluster(long now) {
+    leaders.forget();
+    startOver(now);
   }
 
   /** Ends the stream for good. */

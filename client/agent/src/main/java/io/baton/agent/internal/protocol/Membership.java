@@ -73,6 +73,11 @@ final class Membership {
     return core.leaseLength().margin(ttlMillis);
   }
 
+  /** Why the configured margin cannot work with the group's TTL; empty if it can. */
+  String marginProblem() {
+    return core.leaseLength().marginProblem(ttlMillis, pace(true).keepAlive());
+  }
+
   long demoteNanos() {
     return demoteNanos;
   }

@@ -14,6 +14,7 @@ final class OwnState {
   private Readiness readiness;
   private String detail = "";
   private String failure = "";
+  private String misconfiguration = "";
   private boolean drained;
   private Readiness shown;
   private MemberProgress progress = MemberProgress.NONE;
@@ -74,6 +75,11 @@ final class OwnState {
     holdBack.failed(now, activeFor);
   }
 
+  /** A setting keeps the member from holding a lease; an empty text clears that. */
+  void misconfigured(String text) {
+    misconfiguration = text;
+  }
+
   void failedToStop(String what) {
     failure = what;
   }
@@ -109,6 +115,9 @@ final class OwnState {
     if (readiness == Readiness.READY && (closing || (next == Readiness.UNHEALTHY && holds))) {
       next = Readiness.SYNCING;
     }
+    if (!misconfiguration.isEmpty()) {
+      next = Readiness.UNHEALTHY;
+    }
     boolean news = next != shown;
     shown = next;
     return news;
@@ -131,6 +140,9 @@ final class OwnState {
 
   /** Why it is as it is shown; where the service has no word for that, what it failed at last. */
   String why() {
+    if (!misconfiguration.isEmpty()) {
+      return misconfiguration;
+    }
     return shown == readiness && !detail.isEmpty() ? detail : failure;
   }
 

@@ -11,6 +11,10 @@ final class RevisionGate {
     return highest;
   }
 
+  void reset() {
+    highest = 0;
+  }
+
   void note(long revision) {
     highest = Math.max(highest, revision);
   }

@@ -27,6 +27,7 @@ final class Seat {
   private final Memberships memberships = new Memberships();
   private final OwnState own;
   private final Claims claims;
+  private final Outage outage = new Outage();
   private @Nullable Assignment early;
   private boolean closing;
   private long asks;
@@ -458,6 +459,7 @@ final class Seat {
 
   private void show(long now) {
     Membership current = memberships.current();
+    own.misconfigured(current == null ? "" : current.marginProblem());
     if (own.show(now, closing, holds()) && current != null) {
       current.reportAgain();
     }
@@ -517,6 +519,10 @@ final class Seat {
 
   Claims claims() {
     return claims;
+  }
+
+  Outage outage() {
+    return outage;
   }
 
   MemberConfig config() {

@@ -5,6 +5,7 @@ final class Session {
   private final String agentId;
   private final RevisionGate revisions;
   private String clusterId = "";
+  private boolean devCluster;
   private long id;
   private long defaultTtlMillis = 5_000;
 
@@ -20,6 +21,7 @@ final class Session {
   /** Takes the session a Welcome names. */
   void welcome(Inbound.Welcome welcome) {
     clusterId = welcome.clusterId();
+    devCluster = welcome.devCluster();
     id = welcome.session();
     defaultTtlMillis = welcome.defaultTtlMillis();
   }
@@ -32,6 +34,21 @@ final class Session {
   /** Whether it tells of a cluster that can't be the session's. */
   boolean isForeign(LeaderHint hint) {
     return !hint.clusterId().isEmpty() && !fits(hint.clusterId());
+  }
+
+  /**
+   * Whether the agent may move to another cluster: only from one development cluster to another.
+   *
+   * @param devClusterId empty if the other cluster is not a development cluster
+   */
+  boolean mayFollow(String devClusterId) {
+    return devCluster && !devClusterId.isEmpty() && !devClusterId.equals(clusterId);
+  }
+
+  /** Binds the agent to that cluster, whose revisions are unrelated to those seen so far. */
+  void follow(String devClusterId) {
+    clusterId = devClusterId;
+    revisions.reset();
   }
 
   void gone() {

@@ -13,8 +13,15 @@ public sealed interface StreamEnd {
   /**
    * The coordinator will refuse every further attempt like this one: another cluster, no common
    * protocol.
+   *
+   * @param devClusterId the id of the other cluster if it is a development cluster, or empty
    */
-  record Refused(String message) implements StreamEnd {}
+  record Refused(String message, String devClusterId) implements StreamEnd {
+    /** A refusal by a real cluster. */
+    public Refused(String message) {
+      this(message, "");
+    }
+  }
 
   /** The coordinator had too much to take, or does not let this agent in: haste helps nobody. */
   record Overloaded(String message) implements StreamEnd {}

@@ -325,6 +325,11 @@ final class AgentEngine {
     return core.isConnected();
   }
 
+  /** See {@link AgentCore#outageNanos}. */
+  synchronized long outageNanos(String group) {
+    return core.outageNanos(runtime.clock().reading(), group);
+  }
+
   /** Whether no callback is running nor will be for what is held now. */
   synchronized boolean isQuiet() {
     return core.isQuiet();

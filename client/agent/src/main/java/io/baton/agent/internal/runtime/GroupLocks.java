@@ -42,7 +42,7 @@ final class GroupLocks implements Locks {
       if (waited >= patience && (refusal == null ? claim.isQueued() : refusal.taken())) {
         return Optional.empty();
       }
-      if (engine.isClosing() || waited >= Math.max(patience, LockGrant.ANSWER_NANOS)) {
+      if (engine.isClosing() || (waited >= patience && grant.responseTimeLeft(begun) <= 0)) {
         throw new LocksUnavailableException(request.name(), why(refusal));
       }
       if (refusal != null) {
@@ -58,7 +58,7 @@ final class GroupLocks implements Locks {
       throws InterruptedException {
     boolean held = false;
     try {
-      grant.await(GroupLocks::isAnswered, Math.max(patience, LockGrant.ANSWER_NANOS), begun);
+      grant.awaitResponse(GroupLocks::isAnswered, begun);
       grant.await(claim -> claim.phase() != Claim.Phase.OPEN, patience, begun);
       held = grant.claim().wasHeld();
     } finally {

@@ -11,8 +11,8 @@ import java.util.function.Predicate;
 
 /** What the service sees of a claim. One thread at a time waits for it. */
 final class LockGrant implements HeldLock {
-  /** For how long a caller waits for a word of the cluster: longer than an election takes. */
-  static final long ANSWER_NANOS = TimeUnit.SECONDS.toNanos(5);
+  /** How long a caller waits for a response, and an outage is waited out: longer than an election. */
+  private static final long ANSWER_NANOS = TimeUnit.SECONDS.toNanos(5);
 
   private final AgentEngine engine;
   private final String group;
@@ -52,6 +52,25 @@ final class LockGrant implements HeldLock {
     }
   }
 
+  /** Waits until the condition holds or {@link #responseTimeLeft} has run out. */
+  void awaitResponse(Predicate<Claim> wanted, long begunNanos) throws InterruptedException {
+    while (!wanted.test(claim)) {
+      long left = responseTimeLeft(begunNanos);
+      if (left <= 0) {
+        return;
+      }
+      boolean unused = changes.tryAcquire(left, TimeUnit.NANOSECONDS);
+    }
+  }
+
+  /**
+   * How much longer a response is worth waiting for. An outage that began before the call counts
+   * from its own start, so that callers do not each wait in vain during a long one.
+   */
+  long responseTimeLeft(long begunNanos) {
+    return ANSWER_NANOS - Math.max(System.nanoTime() - begunNanos, engine.outageNanos(group));
+  }
+
   /** Does not wait for the cluster. */
   void giveUp() {
     if (claim.phase() != Claim.Phase.OVER) {
@@ -89,7 +108,7 @@ final class LockGrant implements HeldLock {
     }
     giveUp();
     try {
-      await(each -> each.phase() == Claim.Phase.OVER, ANSWER_NANOS, System.nanoTime());
+      awaitResponse(each -> each.phase() == Claim.Phase.OVER, System.nanoTime());
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }

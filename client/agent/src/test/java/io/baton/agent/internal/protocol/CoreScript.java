@@ -43,6 +43,7 @@ final class CoreScript implements Effects {
   long revision = JOIN_REVISION;
   long stream;
   String address = "";
+  Outbound.Open lastOpen = new Outbound.Open("", 0, 0, "", 0);
   private long millis = 1_000;
   private int suspensions;
   private int doubts;
@@ -372,6 +373,7 @@ final class CoreScript implements Effects {
   public void openStream(long number, String to, Outbound.Open open) {
     stream = number;
     address = to;
+    lastOpen = open;
     lines.add("open stream " + number + ", session " + open.session());
   }
 

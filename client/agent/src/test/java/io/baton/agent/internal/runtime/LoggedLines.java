@@ -24,6 +24,10 @@ final class LoggedLines extends AppenderBase<ILoggingEvent> implements AutoClose
     events.add(event);
   }
 
+  List<String> lines() {
+    return events.stream().map(ILoggingEvent::getFormattedMessage).toList();
+  }
+
   List<String> warnings() {
     return events.stream()
         .filter(event -> event.getLevel().isGreaterOrEqual(Level.WARN))

@@ -181,11 +181,65 @@ final class TroubleIsToldTest {
             .setMessage("there is no group orders")
             .build());
     try (Agent agent = builder().readiness(Readiness.READY).start()) {
-      String told = "group orders: join.group: there is no group orders";
+      String told =
+          "group orders: there is no group orders; check the name, or create it with: baton group"
+              + " create orders";
       await().until(() -> agent.problem().orElse("").equals(told));
       await().until(() -> log.warnings().contains(told));
       coordinator.refuseJoins(null);
       awaitAllWell(agent);
+    }
+  }
+
+  private void awaitProblem(Agent agent, String... parts) {
+    await().untilAsserted(() -> assertThat(agent.problem().orElse("")).contains(parts));
+    String problem = agent.problem().orElseThrow();
+    await().until(() -> log.warnings().contains(problem));
+  }
+
+  @Test
+  void aDuplicateMemberIdIsReportedWithTheRemedy() {
+    coordinator.refuseJoins(
+        ErrorDetail.newBuilder()
+            .setCode(ErrorCode.ERROR_CODE_ALREADY_EXISTS)
+            .setField("member")
+            .setMessage("member a of group orders is alive in another process")
+            .build());
+    try (Agent agent = builder().start()) {
+      awaitProblem(agent, "alive in another process", "Give each instance its own member id");
+    }
+  }
+
+  @Test
+  void unreachableCoordinatorsAreReportedWithTheEndpointsAndWhatToCheck() {
+    AgentBuilder builder = builder();
+    String endpoint = coordinator.address();
+    coordinator.close();
+    try (Agent agent = builder.start()) {
+      awaitProblem(
+          agent, "no coordinator answers at " + endpoint, "are running", "that the endpoints are");
+    }
+  }
+
+  @Test
+  void aMarginThatCannotWorkWithTheTtlIsReportedAndTheMemberIsNoCandidate() {
+    try (Agent agent = builder().margin(Duration.ofHours(1)).readiness(Readiness.READY).start()) {
+      awaitProblem(agent, "margin of 3600000 ms is too long", "TTL of 10000 ms", "raise the TTL");
+      await().until(() -> coordinator.lastReadiness().startsWith("UNHEALTHY the margin"));
+    }
+  }
+
+  @Test
+  void aProgramThatManagesReadinessGetsNoAdviceAboutReadyOrDaemonThreads() {
+    try (Agent agent = builder().readiness(Readiness.SYNCING).start()) {
+      awaitTold(agent, "SYNCING", "the service is not ready");
+      agent.ready();
+      awaitAllWell(agent);
+      agent.syncing();
+      awaitTold(agent, "SYNCING", "the service is not ready");
+      agent.unhealthy("last line");
+      await().until(() -> log.warnings().contains("group orders: last line"));
+      assertThat(log.lines()).noneMatch(line -> line.contains("daemons"));
     }
   }
 
@@ -210,7 +264,7 @@ final class TroubleIsToldTest {
                           .hasValueSatisfying(
                               why ->
                                   assertThat(why)
-                                      .startsWith("127.0.0.1:" + port + ": ")
+                                      .startsWith("no coordinator answers at 127.0.0.1:" + port)
                                       .endsWith("; is this the API port?")));
           await().until(() -> log.warnings().contains(agent.problem().orElse("")));
         }

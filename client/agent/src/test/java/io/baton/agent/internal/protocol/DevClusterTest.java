@@ -1,0 +1,61 @@
+package io.baton.agent.internal.protocol;
+
+import static io.baton.agent.internal.protocol.CoreScript.SESSION;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** An agent moves to another cluster only if both are development clusters. */
+class DevClusterTest {
+  private final CoreScript script = new CoreScript();
+
+  private void welcome(String clusterId, boolean dev) {
+    LeaderHint leader = new LeaderHint(1, script.address, List.of());
+    script.receive(new Inbound.Welcome(clusterId, SESSION, 10, 5_000, leader, dev));
+    script.receive(new Inbound.CompleteSet(SESSION, ++script.revision, List.of()));
+  }
+
+  private Tenure activeIn(boolean dev) {
+    script.core.start(script.now());
+    welcome("first", dev);
+    script.answerJoin();
+    return script.active(30);
+  }
+
+  private void refusedBy(String devClusterId) {
+    script.core.streamClosed(
+        script.now(), script.stream, new StreamEnd.Refused("another cluster", devClusterId));
+    script.pass(100);
+  }
+
+  @Test
+  void theLeaseEndsAndTheAgentJoinsTheNextDevelopmentCluster() {
+    Tenure old = activeIn(true);
+
+    refusedBy("second");
+
+    assertThat(script.valid(old)).isFalse();
+    assertThat(script.news()).contains("onPassive 30 LOST");
+    assertThat(script.lastOpen).isEqualTo(new Outbound.Open("agent", 2, 0, "second", 0));
+    script.onPassiveReturns(30);
+    script.revision = 1;
+    welcome("second", true);
+    script.answerJoin();
+    assertThat(script.valid(script.active(31))).isTrue();
+  }
+
+  @ParameterizedTest(name = "first is a development cluster: {0}; second: {1}")
+  @CsvSource({"false, false", "false, true", "true, false"})
+  void aRealClusterIsNeitherLeftNorJoined(boolean firstIsDev, boolean secondIsDev) {
+    activeIn(firstIsDev);
+
+    refusedBy(secondIsDev ? "second" : "");
+
+    assertThat(script.news()).contains("problem another cluster");
+    assertThat(script.lastOpen.clusterId()).isEqualTo("first");
+    assertThat(script.lastOpen.session()).isEqualTo(SESSION);
+  }
+}

@@ -1,0 +1,35 @@
+package io.baton.agent.internal.runtime;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import io.baton.agent.Agent;
+import io.baton.agent.lock.LocksUnavailableException;
+import io.baton.agent.runtime.AgentRuntime;
+import java.time.Duration;
+import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.Test;
+
+/** A try-lock while no coordinator answers. The agent's clock moves only when the test moves it. */
+final class LockOutageTest extends AgentWithCoordinator {
+  private final AtomicLong nanos = new AtomicLong();
+
+  @Test
+  void aTryLockFailsAtOnceAfterFiveSecondsOfOutage() {
+    try (AgentRuntime runtime = AgentRuntime.forTests(nanos::get)) {
+      Agent agent = builder().runtime(runtime).closeTimeout(Duration.ZERO).start();
+      await().until(agent::isConnected);
+      coordinator.close();
+      await().until(() -> !agent.isConnected());
+      nanos.addAndGet(Duration.ofSeconds(5).toNanos());
+
+      long begun = System.nanoTime();
+      assertThatThrownBy(() -> agent.locks().tryLock("report"))
+          .isInstanceOf(LocksUnavailableException.class)
+          .hasMessageContaining("no coordinator");
+
+      assertThat(Duration.ofNanos(System.nanoTime() - begun)).isLessThan(Duration.ofSeconds(2));
+    }
+  }
+}
