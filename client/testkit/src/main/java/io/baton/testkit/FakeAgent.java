@@ -11,19 +11,23 @@ import io.baton.agent.LeaseTask;
 import io.baton.agent.Readiness;
 import io.baton.agent.Role;
 import io.baton.agent.RoleListener;
+import io.baton.agent.lock.Locks;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The only member of one active-passive group, whose role a test sets. It has no threads: listeners
- * and observers are called by whoever changes the role, and what they throw reaches the test. For
- * handovers that wait, for slots and for locks there is {@link TestCluster}. Thread-safe.
+ * The only member of one active-passive group, whose role a test sets. Listeners and observers are
+ * called on the thread that changes the role, and what they throw reaches the test. Its {@linkplain
+ * #locks locks} work in any role, among the threads that use this agent; their first use starts
+ * daemon threads, which {@link #close} ends. For handovers that wait, for slots and for several
+ * members, use {@link TestCluster}. Thread-safe.
  */
 public final class FakeAgent implements Agent {
   private static final Duration FOR_EVER = Duration.ofNanos(Long.MAX_VALUE);
@@ -32,6 +36,7 @@ public final class FakeAgent implements Agent {
   private final String member;
   private final List<RoleListener> listeners = new ArrayList<>();
   private final List<ActiveObserver> observers = new ArrayList<>();
+  private final FakeLocks locks = new FakeLocks();
   private @Nullable FakeLease lease;
   private @Nullable Thread worker;
   private boolean workerInterrupted;
@@ -304,6 +309,12 @@ public final class FakeAgent implements Agent {
   }
 
   @Override
+  public Locks locks(String name) {
+    requireOwn(name);
+    return locks;
+  }
+
+  @Override
   public List<ActiveMember> activeMembers(String name) {
     return lease(name).stream()
         .map(held -> new ActiveMember(0, held.epoch(), member, "", Map.of(), true))
@@ -326,10 +337,19 @@ public final class FakeAgent implements Agent {
     return readiness == Readiness.UNHEALTHY ? Optional.of(why) : Optional.empty();
   }
 
+  /** Ends the lease at once, and refuses new locks. Held locks stay valid until released. */
   @Override
-  public synchronized void close() {
+  public void close() {
+    var unused = closeAsync(Duration.ZERO);
+  }
+
+  /** Like {@link #close}. The future completes when every lock has been released. */
+  @Override
+  public synchronized CompletableFuture<Void> closeAsync(Duration interruptAfter) {
     closed = true;
+    CompletableFuture<Void> released = locks.close();
     passivate(Cause.CLOSING);
     notifyAll();
+    return released;
   }
 }
