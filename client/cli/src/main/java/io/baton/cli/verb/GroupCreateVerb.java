@@ -6,6 +6,7 @@ import io.baton.operator.internal.ClusterClient;
 import io.baton.operator.internal.FeatureLevels;
 import io.baton.proto.v1.CreateGroupRequest;
 import io.baton.proto.v1.CreateGroupResponse;
+import io.baton.proto.v1.GroupSpec;
 import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -18,6 +19,8 @@ final class GroupCreateVerb extends Verb {
   @Parameters(paramLabel = "NAME", description = "Its name: a-z, 0-9, '.', '_' and '-'.")
   String name = "";
 
+  @Mixin ModeOptions mode = new ModeOptions();
+
   @Mixin SpecOptions spec = new SpecOptions();
 
   @Option(names = "--reason", paramLabel = "TEXT", description = "Kept in the history.")
@@ -29,12 +32,13 @@ final class GroupCreateVerb extends Verb {
 
   @Override
   ExitCode run(ClusterClient cluster) {
-    FeatureLevels.requireSupportFor(List.of(spec.spec()), cluster);
+    GroupSpec wanted = mode.applyTo(spec.spec());
+    FeatureLevels.requireSupportFor(List.of(wanted), cluster);
     CreateGroupRequest request =
         CreateGroupRequest.newBuilder()
             .setActor(context.actor(reason))
             .setName(name)
-            .setSpec(spec.spec())
+            .setSpec(wanted)
             .build();
     CreateGroupResponse reply =
         cluster.command((stub, id) -> stub.createGroup(request.toBuilder().setId(id).build()));

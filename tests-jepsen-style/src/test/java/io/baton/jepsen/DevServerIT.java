@@ -1,0 +1,204 @@
+package io.baton.jepsen;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.baton.agent.Agent;
+import io.baton.agent.AgentBuilder;
+import io.baton.agent.Lease;
+import io.baton.agent.Readiness;
+import io.baton.agent.Role;
+import io.baton.agent.lock.HeldLock;
+import io.baton.agent.lock.LocksUnavailableException;
+import io.baton.jepsen.cluster.Await;
+import io.baton.jepsen.cluster.ChildProcess;
+import io.baton.jepsen.cluster.Ports;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** {@code baton server --dev} of the distribution, with real agents. */
+@Tag("long")
+@Timeout(300)
+final class DevServerIT {
+  private static final Duration PATIENCE = Duration.ofSeconds(90);
+
+  /** macOS and Windows have no epoll. */
+  private static final String NO_NATIVE_TRANSPORT =
+      "-Dio.grpc.netty.shaded.io.netty.transport.noNative=true"
+          + " -Dorg.apache.ratis.thirdparty.io.netty.transport.noNative=true";
+
+  private final int port = Ports.neighbours(3);
+  private final String endpoint = "127.0.0.1:" + port;
+  private final List<ChildProcess> processes = new ArrayList<>();
+  @TempDir Path directory;
+
+  @AfterEach
+  void stop() {
+    processes.stream().filter(ChildProcess::isAlive).forEach(ChildProcess::kill9);
+  }
+
+  @Test
+  void aGroupIsCreatedOnFirstJoinAndAgentsFollowARestartWithHigherEpochs() throws Exception {
+    ChildProcess server = devServer();
+    try (Agent agent = member("jobs", "a").start()) {
+      Lease first = agent.awaitActive(PATIENCE).orElseThrow();
+      HeldLock lock = agent.locks().tryLock("report").orElseThrow();
+
+      server.kill9();
+      devServer();
+
+      Await.until("a new lease", PATIENCE, () -> epochOf(agent) > first.epoch());
+      assertThat(first.isHeld()).isFalse();
+      assertThat(lock.isHeld()).isFalse();
+      try (HeldLock next = agent.locks().tryLock("report").orElseThrow()) {
+        assertThat(next.epoch()).isGreaterThan(lock.epoch());
+      }
+    }
+  }
+
+  @Test
+  void anAgentNeverMovesBetweenARealClusterAndADevelopmentServer() throws Exception {
+    ChildProcess real = realServer("first");
+    try (Agent ofReal = member("jobs", "a").start()) {
+      awaitProblem(ofReal, "baton group create jobs");
+      real.kill9();
+      ChildProcess dev = devServer();
+      awaitProblem(ofReal, "check the endpoints");
+
+      try (Agent ofDev = member("jobs", "b").start()) {
+        assertThat(ofDev.awaitActive(PATIENCE)).isPresent();
+        dev.kill9();
+        realServer("second");
+        awaitProblem(ofDev, "check the endpoints");
+        assertThat(List.of(ofReal, ofDev)).noneMatch(Agent::isConnected);
+      }
+    }
+  }
+
+  @Test
+  void groupsOfEveryModeCanBeCreatedAndHaveLocks() throws Exception {
+    devServer();
+    for (String options :
+        List.of("active-passive", "all-active", "n-active --slots 2", "sharded --slots 8")) {
+      String mode = options.split(" ", -1)[0];
+      assertThat(run(0, "group create " + mode + " --mode " + options + " -e " + endpoint))
+          .contains("mode: " + mode);
+      try (Agent ready = member(mode, "a").start();
+          Agent passive = member(mode, "b").readiness(Readiness.SYNCING).start();
+          HeldLock lock = passive.locks().tryLock("report").orElseThrow()) {
+        assertThat(passive.role()).isEqualTo(Role.PASSIVE);
+        assertThat(lock.isHeld()).isTrue();
+        assertThat(ready.locks().tryLock("report")).isEmpty();
+      }
+    }
+  }
+
+  @Test
+  void aTryLockWaitsOutAShortOutageAndFailsAtOnceInALongOne() throws Exception {
+    ChildProcess server = devServer();
+    try (Agent agent = member("jobs", "a").start()) {
+      assertThat(agent.awaitActive(PATIENCE)).isPresent();
+      server.kill9();
+
+      assertThat(timeToFail(agent)).isGreaterThan(Duration.ofSeconds(3));
+      assertThat(timeToFail(agent)).isLessThan(Duration.ofSeconds(1));
+    }
+  }
+
+  @Test
+  void anOccupiedPortFailsTheStartWithTheRemedy() throws Exception {
+    for (int offset = 0; offset < 3; offset++) {
+      try (ServerSocket occupant =
+          new ServerSocket(port + offset, 1, InetAddress.getLoopbackAddress())) {
+        assertThat(run(1, "server --dev --api " + endpoint))
+            .contains(":" + occupant.getLocalPort(), "three free consecutive ports with --api");
+      }
+    }
+  }
+
+  private static Duration timeToFail(Agent agent) {
+    long begun = System.nanoTime();
+    assertThatThrownBy(() -> agent.locks().tryLock("report"))
+        .isInstanceOf(LocksUnavailableException.class);
+    return Duration.ofNanos(System.nanoTime() - begun);
+  }
+
+  private static long epochOf(Agent agent) {
+    return agent.lease().map(Lease::epoch).orElse(0L);
+  }
+
+  private static void awaitProblem(Agent agent, String text) throws InterruptedException {
+    Await.until(text, PATIENCE, () -> agent.problem().orElse("").contains(text));
+  }
+
+  private AgentBuilder member(String group, String id) {
+    return Agent.builder().endpoints(endpoint).group(group).member(id).readiness(Readiness.READY);
+  }
+
+  private ChildProcess devServer() throws IOException, InterruptedException {
+    return server("server", "--dev", "--api", endpoint);
+  }
+
+  /** A real cluster with the same name, coordinator id and addresses as a development server. */
+  private ChildProcess realServer(String name) throws IOException, InterruptedException {
+    Path config = directory.resolve(name + ".yaml");
+    Files.writeString(
+        config,
+        """
+        cluster: dev
+        node: {id: dev, data-dir: %s}
+        coordinators:
+          - {id: dev, api: "%s", http: "127.0.0.1:%d", raft: "127.0.0.1:%d"}
+        """
+            .formatted(directory.resolve(name), endpoint, port + 1, port + 2));
+    return server("server", "--config", config.toString());
+  }
+
+  private ChildProcess server(String... arguments) throws IOException, InterruptedException {
+    Path output = Files.createTempFile(directory, "server", ".log");
+    ChildProcess server = start(output, arguments);
+    Await.until("the server's start", PATIENCE, () -> read(output).contains("serving: "));
+    return server;
+  }
+
+  private String run(int exitCode, String line) throws IOException, InterruptedException {
+    Path output = Files.createTempFile(directory, "command", ".log");
+    assertThat(start(output, line.split(" ", -1)).process().waitFor())
+        .as(() -> read(output))
+        .isEqualTo(exitCode);
+    return read(output);
+  }
+
+  private ChildProcess start(Path output, String... arguments) {
+    List<String> line = new ArrayList<>(List.of(System.getProperty("baton.home") + "/bin/baton"));
+    line.addAll(List.of(arguments));
+    ProcessBuilder command =
+        new ProcessBuilder(line).redirectErrorStream(true).redirectOutput(output.toFile());
+    command
+        .environment()
+        .put("BATON_JAVA_OPTS", NO_NATIVE_TRANSPORT + " -Xshare:auto -Djava.io.tmpdir=" + directory);
+    ChildProcess process = ChildProcess.start("baton", command);
+    processes.add(process);
+    return process;
+  }
+
+  private static String read(Path file) {
+    try {
+      return Files.readString(file);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+}
