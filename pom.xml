@@ -49,6 +49,7 @@
     <jackson-jq.version>1.3.0</jackson-jq.version>
     <jna.version>5.18.1</jna.version>
     <jqwik.version>1.9.3</jqwik.version>
+    <jimfs.version>1.3.1</jimfs.version>
     <jspecify.version>1.0.1</jspecify.version>
     <junit.version>5.14.4</junit.version>
     <logback.version>1.6.6</logback.version>
@@ -327,6 +328,11 @@
         <groupId>org.awaitility</groupId>
         <artifactId>awaitility</artifactId>
         <version>${awaitility.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.google.jimfs</groupId>
+        <artifactId>jimfs</artifactId>
+        <version>${jimfs.version}</version>
       </dependency>
       <dependency>
         <groupId>com.tngtech.archunit</groupId>

@@ -72,7 +72,7 @@ make_archive() {
 # has its time or memory rationed: whoever it starts would take from its share.
 make_archive_meanwhile() {
   groups=/sys/fs/cgroup
-  own=$groups$(sed -n 's/^0:://p' /proc/self/cgroup 2>/dev/null)
+  own=$groups$(sed -n 's/^0:://p' /proc/self/cgroup 2>/dev/null || true)
   if [ $$ -eq 1 ] || grep -qs '^[0-9]' "$own/memory.max" "$own/cpu.max" "$groups/cpu/cpu.cfs_quota_us" ||
     grep -Eqs '^[0-9]{1,15}$' "$groups/memory/memory.limit_in_bytes"; then return; fi
   (cd / && nice -n 19 "$home/bin/baton" server --prepare </dev/null >/dev/null 2>&1 &)

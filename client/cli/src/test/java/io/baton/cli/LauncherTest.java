@@ -2,6 +2,7 @@ package io.baton.cli;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.baton.run.os.NativeText;
 import java.io.IOException;
@@ -66,6 +67,27 @@ final class LauncherTest {
     Files.delete(directory.resolve("jdk/bin/java"));
 
     assertThat(start(Map.of(), "version")).containsExactly("baton 1.2.3-SNAPSHOT");
+  }
+
+  @Test
+  void aServerStartsOnASystemWithoutProc() throws IOException, InterruptedException {
+    for (String script : List.of("bin/baton", "lib/archive.sh")) {
+      String text = Files.readString(home.resolve(script));
+      Files.writeString(
+          home.resolve(script), text.replace("/proc/", "/no-proc/").replace("/sys/", "/no-sys/"));
+    }
+    for (Path archive : archives()) {
+      Files.delete(archive);
+    }
+
+    assertThat(start(Map.of(), "server", "--dev")).endsWith("io.baton.coordinator.Main", "--dev");
+
+    await().atMost(PATIENCE).until(this::hasOnlyAFinishedArchive);
+  }
+
+  private boolean hasOnlyAFinishedArchive() throws IOException {
+    List<Path> archives = archives();
+    return archives.size() == 1 && archives.get(0).toString().endsWith(".jsa");
   }
 
   /** With what is being made, and without the unpacked libraries beside them. */

@@ -2,18 +2,22 @@ package io.baton.tls;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFileAttributeView;
 import java.nio.file.attribute.PosixFileAttributes;
 import java.util.Objects;
 
-/** A file that only its owner may read, and that is whole and durable when it has its name. */
+/**
+ * Writes a file atomically and durably, readable only by its owner. On Windows the file inherits
+ * the permissions of its directory instead.
+ */
 public final class PrivateFile {
   private PrivateFile() {}
 
@@ -37,15 +41,13 @@ public final class PrivateFile {
     }
     Path draft = Files.createTempFile(directory, ".baton-", ".tmp");
     try {
-      try (FileOutputStream out = new FileOutputStream(draft.toFile())) {
-        content.writeTo(out);
-        out.getFD().sync();
+      try (FileChannel channel = FileChannel.open(draft, StandardOpenOption.WRITE)) {
+        content.writeTo(Channels.newOutputStream(channel));
+        channel.force(true);
       }
       inherit(draft, file);
-      Files.move(draft, file, StandardCopyOption.ATOMIC_MOVE);
-      try (FileChannel names = FileChannel.open(directory)) {
-        names.force(true);
-      }
+      Files.move(draft, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+      DirectorySync.sync(directory);
     } finally {
       Files.deleteIfExists(draft);
     }

@@ -2,10 +2,10 @@ package io.baton.coordinator.disk;
 
 import static java.nio.file.StandardCopyOption.ATOMIC_MOVE;
 import static java.nio.file.StandardOpenOption.CREATE;
-import static java.nio.file.StandardOpenOption.READ;
 import static java.nio.file.StandardOpenOption.TRUNCATE_EXISTING;
 import static java.nio.file.StandardOpenOption.WRITE;
 
+import io.baton.tls.DirectorySync;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
@@ -46,8 +46,11 @@ public final class DurableFiles {
 
   /** Makes a file's content, or a directory's names, durable. */
   public static void sync(Path path) throws IOException {
-    boolean directory = Files.isDirectory(path);
-    try (FileChannel channel = FileChannel.open(path, directory ? READ : WRITE)) {
+    if (Files.isDirectory(path)) {
+      DirectorySync.sync(path);
+      return;
+    }
+    try (FileChannel channel = FileChannel.open(path, WRITE)) {
       channel.force(true);
     }
   }

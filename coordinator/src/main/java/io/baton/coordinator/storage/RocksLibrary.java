@@ -67,7 +67,18 @@ final class RocksLibrary {
       NativeLibraryLoader.getInstance().loadLibrary(directory.toString());
       RocksDB.loadLibrary();
     } finally {
+      deleteUnlessInUse(directory);
+    }
+  }
+
+  /** Windows cannot delete a loaded library; it stays in the temporary directory there. */
+  private static void deleteUnlessInUse(Path directory) throws IOException {
+    try {
       DurableFiles.deleteTree(directory);
+    } catch (IOException e) {
+      if (!Environment.isWindows()) {
+        throw e;
+      }
     }
   }
 }

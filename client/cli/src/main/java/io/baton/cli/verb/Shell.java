@@ -1,5 +1,6 @@
 package io.baton.cli.verb;
 
+import io.baton.agent.internal.runtime.HostName;
 import io.baton.cli.text.Display;
 import io.baton.cli.text.Lines;
 import java.io.IOException;
@@ -7,8 +8,6 @@ import java.io.InputStream;
 import java.io.PrintStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.Map;
 
 /**
@@ -107,10 +106,7 @@ public record Shell(
     if (variable != null && !variable.isEmpty()) {
       return variable;
     }
-    try {
-      return Files.readString(Path.of("/proc/sys/kernel/hostname")).strip();
-    } catch (IOException elsewhere) {
-      return environment.getOrDefault("COMPUTERNAME", "unknown");
-    }
+    String name = HostName.ofThisMachine();
+    return name.isEmpty() ? environment.getOrDefault("COMPUTERNAME", "unknown") : name;
   }
 }
