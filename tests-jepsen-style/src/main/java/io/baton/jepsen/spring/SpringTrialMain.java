@@ -2,6 +2,8 @@ package io.baton.jepsen.spring;
 
 import io.baton.jepsen.cluster.ClusterPlan;
 import io.baton.jepsen.cluster.LocalCluster;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.LocalTime;
 import java.time.ZoneId;
 import java.util.ArrayList;
@@ -23,7 +25,9 @@ public final class SpringTrialMain {
             : List.of(Variant.values());
     boolean passed = true;
     ExecutorService executor = Executors.newFixedThreadPool(Integer.parseInt(args[0]));
-    try (LocalCluster cluster = LocalCluster.started(ClusterPlan.of(3))) {
+    Path coordinators = Files.createDirectory(Settings.path("logs").resolve("coordinators"));
+    try (LocalCluster cluster = LocalCluster.started(ClusterPlan.of(3), coordinators)) {
+      cluster.keepFiles();
       List<Callable<Boolean>> runs = new ArrayList<>();
       variants.forEach(variant -> runs.add(() -> passes(variant, cluster)));
       for (Future<Boolean> run : executor.invokeAll(runs)) {

@@ -57,6 +57,7 @@ final class ProveTest {
             "installation",
             "python-member",
             "real-programs",
+            "spring-example",
             "fuzz",
             "long-tests",
             "transcript")) {
