@@ -66,6 +66,12 @@
         </exclusion>
       </exclusions>
     </dependency>
+    <!-- For tests that declare a TestCluster or a FakeAgent bean. -->
+    <dependency>
+      <groupId>io.baton</groupId>
+      <artifactId>baton-testkit</artifactId>
+      <scope>provided</scope>
+    </dependency>
     <!-- Its classes name annotations of this, and javac misses them. -->
     <dependency>
       <groupId>com.google.code.findbugs</groupId>

@@ -2,35 +2,47 @@ package io.baton.spring;
 
 import io.baton.agent.ActiveMember;
 import io.baton.agent.Agent;
+import io.baton.spring.internal.Groups;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/** What the actuator shows of the agent. It asks no coordinator. */
+/** What the actuator shows of the agent. It reads local state, and never calls a coordinator. */
 public final class AgentReport {
   private final Agent agent;
-  private final BatonProperties properties;
+  private final Groups groups;
 
-  AgentReport(Agent agent, BatonProperties properties) {
+  AgentReport(Agent agent, Groups groups) {
     this.agent = agent;
-    this.properties = properties;
+    this.groups = groups;
   }
 
   /**
-   * {@code group}, {@code member}, {@code role}, {@code connected}, who is {@code active}; and
-   * {@code epoch} and {@code problem} where there is one.
+   * Returns {@code group}, {@code member}, {@code role}, {@code active} and {@code connected}; also
+   * {@code epoch} and {@code problem} if there is one. The details of any other groups are under
+   * {@code groups}, by name.
    */
   public Map<String, Object> details() {
-    String group = properties.group();
+    Map<String, Object> details = detailsOf(groups.defaultGroup());
+    details.put("connected", agent.isConnected());
+    agent.problem().ifPresent(problem -> details.put("problem", problem));
+    Map<String, Object> others = new LinkedHashMap<>();
+    groups.others().forEach(each -> others.put(each.group(), detailsOf(each)));
+    if (!others.isEmpty()) {
+      details.put("groups", others);
+    }
+    return details;
+  }
+
+  private Map<String, Object> detailsOf(Groups.Membership membership) {
+    String group = membership.group();
     Map<String, Object> details = new LinkedHashMap<>();
     details.put("group", group);
-    details.put("member", properties.member());
+    details.put("member", membership.member());
     details.put("role", agent.role(group).name());
     agent.lease(group).ifPresent(lease -> details.put("epoch", lease.epoch()));
-    details.put("connected", agent.isConnected());
     details.put(
         "active",
         agent.activeMembers(group).stream().map(ActiveMember::member).distinct().toList());
-    agent.problem().ifPresent(problem -> details.put("problem", problem));
     return details;
   }
 }

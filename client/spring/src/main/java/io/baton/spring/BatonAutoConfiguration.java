@@ -1,54 +1,118 @@
 package io.baton.spring;
 
 import io.baton.agent.Agent;
-import io.baton.agent.AgentBuilder;
 import io.baton.agent.lock.Locks;
 import io.baton.agent.metrics.AgentMetrics;
 import io.baton.agent.runtime.AgentRuntime;
-import java.nio.file.Path;
-import java.util.function.BooleanSupplier;
+import io.baton.spring.internal.ExtendedProperties;
+import io.baton.spring.internal.Groups;
+import io.baton.spring.internal.LeaseGuard;
+import io.baton.spring.internal.TransactionFencing;
+import io.baton.spring.internal.config.AgentFactory;
+import io.baton.spring.internal.config.ClusterCoordination;
+import io.baton.spring.internal.config.Coordination;
+import io.baton.spring.internal.config.LocalCoordination;
+import io.baton.spring.internal.config.TestKitConfiguration;
+import io.baton.spring.internal.config.UnknownProperties;
+import io.baton.spring.internal.guard.OnlyWhileActiveProcessor;
+import io.baton.spring.internal.guard.SkippedCalls;
+import io.baton.spring.internal.listeners.MessageListenersConfiguration;
+import io.baton.spring.internal.role.AgentLifecycle;
+import io.baton.spring.internal.role.ApplicationRoles;
+import io.baton.spring.internal.role.GracefulShutdown;
+import io.micrometer.core.instrument.FunctionCounter;
+import io.micrometer.core.instrument.binder.MeterBinder;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Supplier;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.config.BeanDefinition;
+import org.springframework.beans.factory.config.BeanFactoryPostProcessor;
 import org.springframework.boot.actuate.autoconfigure.endpoint.condition.ConditionalOnAvailableEndpoint;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
-import org.springframework.boot.availability.ApplicationAvailability;
-import org.springframework.boot.availability.ReadinessState;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
-import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.context.ApplicationContext;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Import;
 import org.springframework.context.annotation.Lazy;
 import org.springframework.context.annotation.Role;
 import org.springframework.core.env.Environment;
 import org.springframework.util.function.SingletonSupplier;
 
 /**
- * The agent and what stands around it. Properties that are missing end the start: without an agent
- * every instance would work as the active.
+ * Configures the agent and the beans around it. Missing properties stop the application's start,
+ * because without an agent every instance would act as the active one.
  */
 @AutoConfiguration
 @ConditionalOnProperty(name = "baton.enabled", matchIfMissing = true)
-@EnableConfigurationProperties(BatonProperties.class)
+@EnableConfigurationProperties({BatonProperties.class, ExtendedProperties.class})
+@Import({MessageListenersConfiguration.class, TestKitConfiguration.class})
 public final class BatonAutoConfiguration {
   BatonAutoConfiguration() {}
 
+  /** Runs before any bean is created, so that a misspelled key is the first error. */
   @Bean
-  @ConditionalOnMissingBean
-  AgentRuntime batonRuntime(BatonProperties properties) {
-    Path credentials = properties.credentials();
-    return credentials == null
-        ? new AgentRuntime()
-        : new AgentRuntime(AgentRuntime.DEFAULT_CALLBACK_THREADS, credentials);
+  static BeanFactoryPostProcessor batonUnknownProperties(Environment environment) {
+    return beans -> UnknownProperties.report(environment);
   }
 
   @Bean
-  ApplicationRole batonRole(BatonProperties properties, ConfigurableApplicationContext context) {
-    return new ApplicationRole(
-        context.getBeanFactory(), context, properties.whileActive().listeners());
+  @Role(BeanDefinition.ROLE_INFRASTRUCTURE)
+  static OnlyWhileActiveProcessor batonProcessor(
+      ObjectProvider<Groups> groups,
+      ObjectProvider<LeaseGuard> guard,
+      ObjectProvider<SkippedCalls> skippedCalls,
+      Environment environment) {
+    return new OnlyWhileActiveProcessor(
+        lazily(groups),
+        lazily(guard),
+        lazily(skippedCalls),
+        environment.getProperty("baton.while-active.scheduled", Boolean.class, false));
+  }
+
+  private static <T> Supplier<T> lazily(ObjectProvider<T> bean) {
+    return SingletonSupplier.of(bean::getObject)::obtain;
+  }
+
+  @Bean
+  Groups batonGroups(BatonProperties properties, ExtendedProperties extended) {
+    return new Groups(properties, extended);
+  }
+
+  @Bean
+  @Lazy
+  @ConditionalOnMissingBean
+  AgentRuntime batonRuntime(BatonProperties properties, ExtendedProperties extended) {
+    return ClusterCoordination.newRuntime(properties, extended);
+  }
+
+  @Bean
+  @ConditionalOnMissingBean
+  Coordination batonCoordination(
+      BatonProperties properties,
+      ExtendedProperties extended,
+      ObjectProvider<AgentRuntime> runtime) {
+    return extended.local()
+        ? new LocalCoordination(properties)
+        : new ClusterCoordination(properties, extended, runtime);
+  }
+
+  @Bean
+  @ConditionalOnMissingBean
+  TransactionFencing batonFencing() {
+    return TransactionFencing.DISABLED;
+  }
+
+  @Bean
+  ApplicationRoles batonRole(
+      Groups groups,
+      ConfigurableApplicationContext context,
+      ObjectProvider<TransactionFencing> fencing) {
+    return new ApplicationRoles(groups, context, lazily(fencing));
   }
 
   @Bean
@@ -62,90 +126,53 @@ public final class BatonAutoConfiguration {
   @ConditionalOnMissingBean
   Agent batonAgent(
       BatonProperties properties,
-      AgentRuntime runtime,
+      ExtendedProperties extended,
+      Groups groups,
+      ApplicationRoles roles,
+      Coordination coordination,
       AgentStarter starter,
-      ApplicationRole role,
-      Environment environment,
-      ObjectProvider<ApplicationHealth> health,
-      ObjectProvider<ApplicationAvailability> availability) {
-    BooleanSupplier ready =
-        () ->
-            role.isRunning()
-                && availability.getObject().getReadinessState() == ReadinessState.ACCEPTING_TRAFFIC;
-    AgentBuilder builder = builder(properties).runtime(runtime);
-    if (isSet(environment, "baton.host")) {
-      builder.host(properties.host());
-    }
-    if (isSet(environment, "baton.close-timeout")) {
-      builder.closeTimeout(properties.closeTimeout());
-    }
-    for (String path : properties.followHealth()) {
-      builder.check(path.replace('/', '-'), new FollowedHealth(path, ready, health));
-    }
-    return starter.start(builder, role.attach());
-  }
-
-  private static AgentBuilder builder(BatonProperties properties) {
-    require(!properties.endpoints().isEmpty(), "endpoints");
-    require(!properties.group().isEmpty(), "group");
-    require(!properties.member().isEmpty(), "member");
-    AgentBuilder builder =
-        Agent.builder()
-            .endpoints(properties.endpoints().toArray(String[]::new))
-            .zone(properties.zone())
-            .http(properties.http())
-            .haltWhenStuck(properties.haltWhenStuck())
-            .group(properties.group())
-            .member(properties.member())
-            .address(properties.address());
-    properties.metadata().forEach(builder::metadata);
-    Path directory = properties.stateDirectory();
-    return directory == null ? builder : builder.stateDirectory(directory);
-  }
-
-  /**
-   * The agent computes some defaults itself, which a property's constant default cannot express.
-   */
-  private static boolean isSet(Environment environment, String key) {
-    return Binder.get(environment).bind(key, String.class).isBound();
-  }
-
-  private static void require(boolean given, String key) {
-    if (!given) {
-      throw new IllegalStateException(
-          "baton." + key + " is needed; or baton.enabled=false, for an instance that runs alone");
-    }
+      ApplicationContext context) {
+    return new AgentFactory(properties, extended, groups, roles, context)
+        .start(coordination, starter);
   }
 
   @Bean
   AgentLifecycle batonLifecycle(
       Agent agent,
-      BatonProperties properties,
-      ConfigurableApplicationContext context,
-      ApplicationRole role) {
-    return new AgentLifecycle(agent, properties.group(), context, role);
+      Groups groups,
+      ApplicationRoles roles,
+      Coordination coordination,
+      ApplicationContext context) {
+    // An agent that the application supplies, such as a fake, is not promoted by the coordination.
+    Runnable afterReady =
+        context.containsLocalBean("batonAgent") ? () -> coordination.afterReady(agent) : () -> {};
+    Runnable shutdown = new GracefulShutdown(agent, context.getEnvironment());
+    return new AgentLifecycle(agent, groups, context, roles, afterReady, shutdown);
+  }
+
+  @Bean
+  LeaseGuard batonGuard(
+      ObjectProvider<Agent> agent,
+      ApplicationRoles roles,
+      ObjectProvider<TransactionFencing> fencing) {
+    return new LeaseGuard(lazily(agent), roles::preparedLease, lazily(fencing));
+  }
+
+  @Bean
+  SkippedCalls batonSkippedCalls() {
+    return new SkippedCalls(System::nanoTime);
   }
 
   @Bean
   @Lazy
   @ConditionalOnMissingBean
-  Locks batonLocks(Agent agent) {
-    return agent.locks();
+  Locks batonLocks(Agent agent, Groups groups) {
+    return agent.locks(groups.defaultGroup().group());
   }
 
   @Bean
-  AgentReport batonReport(Agent agent, BatonProperties properties) {
-    return new AgentReport(agent, properties);
-  }
-
-  @Bean
-  @Role(BeanDefinition.ROLE_INFRASTRUCTURE)
-  static OnlyWhileActiveProcessor batonProcessor(
-      ObjectProvider<Agent> agent, ObjectProvider<ApplicationRole> role, Environment environment) {
-    return new OnlyWhileActiveProcessor(
-        SingletonSupplier.of(agent::getObject)::obtain,
-        SingletonSupplier.of(role::getObject)::obtain,
-        environment.getProperty("baton.while-active.scheduled", Boolean.class, false));
+  AgentReport batonReport(Agent agent, Groups groups) {
+    return new AgentReport(agent, groups);
   }
 
   @Configuration(proxyBeanMethods = false)
@@ -154,6 +181,17 @@ public final class BatonAutoConfiguration {
     @Bean
     AgentMetrics batonMeters(Agent agent) {
       return new AgentMetrics(agent);
+    }
+
+    @Bean
+    MeterBinder batonSkippedCallMeters(SkippedCalls calls) {
+      return registry ->
+          calls.observe(
+              (method, count) ->
+                  FunctionCounter.builder("baton.calls.skipped", count, AtomicLong::get)
+                      .description("Calls of a guarded method while the instance was not active")
+                      .tags("group", method.group(), "method", method.name())
+                      .register(registry));
     }
   }
 

@@ -9,27 +9,30 @@ import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 
 /**
- * What stands under {@code baton}. Unknown keys are not refused: the command's variables, such as
- * BATON_HOME, have the same prefix.
+ * The basic properties under {@code baton}. The manual's Spring page lists all properties.
  *
- * @param enabled Whether there is an agent. Without one, what is only for the active always runs.
- * @param endpoints API addresses of coordinators, host:port.
+ * @param enabled Whether to start an agent. Without one, every guarded method runs, and there are no
+ *     leases, locks or role callbacks.
+ * @param endpoints The coordinators' API addresses, as host:port.
  * @param group The group that this instance is a member of.
- * @param member Its id within the group. Two live instances must not share one.
- * @param address What clients of the service connect to.
- * @param metadata Anything else that members and observers should know.
- * @param host The machine it runs on; members of one host are drained together. If not set, the
- *     machine's host name. If set to an empty string, no host is reported.
- * @param zone The zone it runs in; a group's spec may prefer zones.
- * @param stateDirectory A local directory of this instance alone. With it a restart need not wait
- *     for the old lease to run out.
- * @param credentials A directory with ca.crt, and tls.crt with tls.key, or token.
- * @param http Where balancers ask for the role, host:port.
- * @param closeTimeout How long the application's shutdown waits for guarded work and held locks. If
- *     not set, the group's demote-deadline plus 5 s, and at least 15 s.
- * @param haltWhenStuck Whether to halt the process when its work outlives the lease.
- * @param followHealth Health indicators and groups that have to be UP for it to be a candidate.
- * @param whileActive What pauses with the role.
+ * @param member This instance's id in the group. Two running instances must not share one. If not
+ *     set, the host name with a generated suffix.
+ * @param address The address that the service's clients connect to.
+ * @param metadata Other values to publish to members and observers.
+ * @param host The machine's name; members of one host are drained together. If not set, the host
+ *     name. If empty, no host is reported.
+ * @param zone The zone that this instance runs in; a group's spec may prefer zones.
+ * @param stateDirectory A local directory for this instance alone. With it, a restarted instance
+ *     does not wait for its old lease to expire.
+ * @param credentials A directory with ca.crt, and either tls.crt and tls.key or token.
+ * @param http The host:port of the role endpoints for load balancers.
+ * @param closeTimeout How long the shutdown waits for guarded work and held locks before it stops
+ *     other beans. If not set, the longest of Spring's shutdown timeouts and the group's
+ *     demote-deadline.
+ * @param haltWhenStuck Whether to halt the process if its work outlives the lease.
+ * @param followHealth Health indicators and health groups that must be UP for this instance to be a
+ *     candidate.
+ * @param whileActive What runs only while this instance is active.
  */
 @ConfigurationProperties("baton")
 public record BatonProperties(
@@ -50,7 +53,7 @@ public record BatonProperties(
     @DefaultValue WhileActive whileActive) {
 
   /**
-   * What pauses with the role.
+   * What runs only while this instance is active.
    *
    * @param scheduled Whether all scheduled methods run only while this instance is active.
    * @param listeners Ids of message listeners and names of lifecycle beans that run only while this

@@ -1,39 +1,31 @@
 package io.baton.spring;
 
 import io.baton.agent.Lease;
-import org.jspecify.annotations.Nullable;
+import io.baton.spring.internal.LeaseScope;
 
-/** The lease under which an {@link OnlyWhileActive} method runs: its epoch fences the writes. */
+/**
+ * Gives a guarded method the lease that it runs under.
+ *
+ * <pre>{@code
+ * storage.put(key, value, CurrentLease.get().epoch());
+ * }</pre>
+ */
 public final class CurrentLease {
-  private static final ThreadLocal<Lease> OF_THREAD = new ThreadLocal<>();
-
   private CurrentLease() {}
 
   /**
-   * That of this thread, also where it has ended meanwhile.
+   * Returns the lease of the innermost guarded method on this thread, even if it has ended.
    *
-   * @throws IllegalStateException the thread is in no such method
+   * @throws IllegalStateException if the thread is not in an {@link OnlyWhileActive} or {@link
+   *     OnActive} method, or in a guarded message listener
    */
   public static Lease get() {
-    Lease lease = OF_THREAD.get();
-    if (lease == null) {
-      throw new IllegalStateException("this thread is in no @OnlyWhileActive method");
-    }
-    return lease;
-  }
-
-  static boolean isSet() {
-    return OF_THREAD.get() != null;
-  }
-
-  /** Returns the one before. */
-  static @Nullable Lease replace(@Nullable Lease next) {
-    Lease before = OF_THREAD.get();
-    if (next == null) {
-      OF_THREAD.remove();
-    } else {
-      OF_THREAD.set(next);
-    }
-    return before;
+    return LeaseScope.current()
+        .orElseThrow(
+            () ->
+                new IllegalStateException(
+                    "no lease: this thread is not in an @OnlyWhileActive method. Calls from within"
+                        + " the same bean are not guarded. To run without coordinators, set"
+                        + " baton.local=true instead of baton.enabled=false"));
   }
 }

@@ -5,12 +5,17 @@ import java.lang.annotation.ElementType;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
+import org.springframework.aot.hint.annotation.Reflective;
 
 /**
- * A bean's method that is called when this instance becomes active, in the order of {@code @Order}.
- * It takes the {@link io.baton.agent.Lease} or nothing. If it throws, the lease goes back.
+ * Marks a bean method that is called when this instance becomes active, in {@code @Order} order.
+ * The method takes a {@link io.baton.agent.Lease} or nothing. If it throws, the lease is released.
  */
 @Documented
+@Reflective
 @Retention(RetentionPolicy.RUNTIME)
 @Target(ElementType.METHOD)
-public @interface OnActive {}
+public @interface OnActive {
+  /** A group under {@code baton.groups}. The default is {@code baton.group}. */
+  String group() default "";
+}

@@ -5,15 +5,20 @@ import java.lang.annotation.ElementType;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
+import org.springframework.aot.hint.annotation.Reflective;
 
 /**
- * A bean's method that is called when this instance is active no more, in the reverse order of
- * {@code @Order}, also where an {@link OnActive} has thrown. It takes the {@link
+ * Marks a bean method that is called when this instance stops being active, in reverse {@code
+ * Order} order, also if an {@link OnActive} method has thrown. The method takes a {@link
  * io.baton.agent.Cause} or nothing. The successor waits for it, for up to the group's {@code
  * demote-deadline}. If it throws, the other methods are still called, and the stop counts as
  * forced.
  */
 @Documented
+@Reflective
 @Retention(RetentionPolicy.RUNTIME)
 @Target(ElementType.METHOD)
-public @interface OnPassive {}
+public @interface OnPassive {
+  /** A group under {@code baton.groups}. The default is {@code baton.group}. */
+  String group() default "";
+}

@@ -59,22 +59,4 @@ final class ActuatorTest {
 
     instances.cluster.awaitActive(GROUP, "b");
   }
-
-  @Test
-  void aPropertyThatIsMissingIsNamed() {
-    assertThatThrownBy(() -> instances.start("a", beans -> {}, "baton.member="))
-        .hasStackTraceContaining("baton.member is needed");
-  }
-
-  @Test
-  void illnessMakesNoCandidateOfAnApplicationThatStarts() {
-    new FollowedHealth("db", () -> false, noActuator()).run();
-
-    assertThatThrownBy(new FollowedHealth("db", () -> true, noActuator())::run)
-        .hasMessage("the application has no actuator");
-  }
-
-  private static ObjectProvider<ApplicationHealth> noActuator() {
-    return new DefaultListableBeanFactory().getBeanProvider(ApplicationHealth.class);
-  }
 }

@@ -171,7 +171,7 @@ final class PauseTest {
   @Test
   void aMethodThatCannotBeGuardedEndsTheStart() {
     assertThatThrownBy(() -> instances.start("a", beans -> beans.registerBean(Hidden.class)))
-        .hasStackTraceContaining("pay() is only for the active, so it can't be private, final");
+        .hasStackTraceContaining("pay(): is private, final or static");
   }
 
   static class Hanging {
@@ -286,8 +286,8 @@ final class PauseTest {
   @Test
   void whatAHandoverCouldNotWaitForEndsTheStart() {
     assertThatThrownBy(() -> instances.start("a", beans -> beans.registerBean(Secretive.class)))
-        .hasStackTraceContaining("flush() is called by way of the bean's proxy");
+        .hasStackTraceContaining("flush(): is private or final");
     assertThatThrownBy(() -> instances.start("b", beans -> beans.registerBean(Impatient.class)))
-        .hasStackTraceContaining("its work has to be done when it returns");
+        .hasStackTraceContaining("can return before its work is done");
   }
 }

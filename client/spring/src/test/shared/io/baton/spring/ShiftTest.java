@@ -11,6 +11,12 @@ import io.baton.agent.Lease;
 import io.baton.agent.RoleListener;
 import java.time.Duration;
 import java.util.List;
+import io.baton.spring.internal.Groups;
+import io.baton.spring.internal.ExtendedProperties;
+import io.baton.spring.internal.TransactionFencing;
+import io.baton.spring.internal.role.ApplicationRoles;
+import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.boot.context.properties.source.MapConfigurationPropertySource;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
@@ -84,9 +90,17 @@ final class ShiftTest {
   private void start(Map<String, Listener> listeners, Runnable last) {
     listeners.forEach(context.getBeanFactory()::registerSingleton);
     List<String> names = listeners.keySet().stream().sorted().toList();
-    ApplicationRole role = new ApplicationRole(context.getBeanFactory(), context, names);
-    RoleListener application = role.attach();
-    context.registerBean(ApplicationRole.class, () -> role);
+    Binder binder =
+        new Binder(
+            new MapConfigurationPropertySource(
+                Map.of("baton.group", GROUP, "baton.while-active.listeners", String.join(",", names))));
+    Groups groups =
+        new Groups(
+            binder.bindOrCreate("baton", BatonProperties.class),
+            binder.bindOrCreate("baton", ExtendedProperties.class));
+    ApplicationRoles roles = new ApplicationRoles(groups, context, () -> TransactionFencing.DISABLED);
+    RoleListener application = roles.attach(GROUP);
+    context.registerBean(ApplicationRoles.class, () -> roles);
     context.refresh();
     Agent started =
         instances

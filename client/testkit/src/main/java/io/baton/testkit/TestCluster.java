@@ -109,6 +109,11 @@ public final class TestCluster implements AutoCloseable {
 
   // ------------------------------------------------------------------ looks
 
+  /** Whether the group exists. */
+  public boolean hasGroup(String name) {
+    return coordinator.look(state -> state.group(name) != null);
+  }
+
   /**
    * Who holds a lease of that group, has started and is not stopping, by slot, as the cluster sees
    * it.

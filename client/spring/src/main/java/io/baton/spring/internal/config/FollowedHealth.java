@@ -1,6 +1,7 @@
-package io.baton.spring;
+package io.baton.spring.internal.config;
 
 import io.baton.agent.health.Check;
+import io.baton.spring.ApplicationHealth;
 import java.util.function.BooleanSupplier;
 import org.springframework.beans.factory.ObjectProvider;
 
@@ -11,8 +12,8 @@ final class FollowedHealth implements Check {
   private final ObjectProvider<ApplicationHealth> health;
 
   /**
-   * It passes while the application is not ready: that member is no candidate, and an ill one would
-   * be the last resort.
+   * The check passes while the application is not ready. Such a member is no candidate, whereas an
+   * unhealthy one would be promoted as a last resort.
    */
   FollowedHealth(String path, BooleanSupplier ready, ObjectProvider<ApplicationHealth> health) {
     this.path = path;

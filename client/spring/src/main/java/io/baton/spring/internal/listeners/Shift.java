@@ -1,5 +1,6 @@
-package io.baton.spring;
+package io.baton.spring.internal.listeners;
 
+import io.baton.spring.internal.Callbacks;
 import io.baton.agent.Lease;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
@@ -63,7 +64,7 @@ final class Shift {
       if (!held) {
         PausedListeners.stop(listener).join();
       } else if (!listening) {
-        ApplicationRole.goOnAfter(listener::start);
+        Callbacks.runAndLogFailure(listener::start);
       }
       listening = held;
     }

@@ -1,5 +1,6 @@
-package io.baton.spring;
+package io.baton.spring.internal.listeners;
 
+import io.baton.spring.internal.Callbacks;
 import java.lang.reflect.Method;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -107,7 +108,7 @@ final class PausedListeners {
   static CompletableFuture<Boolean> stop(SmartLifecycle listener) {
     CompletableFuture<Boolean> end = new CompletableFuture<>();
     if (!listener.isRunning()
-        || !ApplicationRole.goOnAfter(() -> listener.stop(() -> end.complete(true)))) {
+        || !Callbacks.runAndLogFailure(() -> listener.stop(() -> end.complete(true)))) {
       end.complete(false);
     }
     return end;

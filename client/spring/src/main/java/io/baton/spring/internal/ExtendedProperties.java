@@ -1,0 +1,86 @@
+package io.baton.spring.internal;
+
+import io.baton.spring.BatonProperties;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import org.springframework.boot.context.properties.ConfigurationProperties;
+import org.springframework.boot.context.properties.bind.DefaultValue;
+
+/**
+ * The properties under {@code baton} that {@link BatonProperties} does not have. That record is
+ * public API, so it cannot gain components.
+ *
+ * @param local Whether to run without coordinators, for development. The instance is then always
+ *     active, leases and locks work within the process, and the fence is off.
+ * @param weight This member's share of a sharded group, from 1 to 1000.
+ * @param margin How much earlier than the coordinators the agent considers a lease expired. If not
+ *     set, a tenth of the group's TTL, and at least 250 ms.
+ * @param comesBack Whether the process is restarted soon after it stops. A sharded group then keeps
+ *     its slots for it.
+ * @param proveDeath Whether the state directory may prove that the previous process is dead. Turn
+ *     it off if child processes can outlive the application.
+ * @param checksWhileActive Whether health checks count only while this instance is active.
+ * @param allowSpecCommands Whether commands in the group's spec may run here as health checks.
+ * @param progress Loops that call Agent.progress, each with the longest allowed pause between calls.
+ * @param callbackThreads The maximum number of threads that run role callbacks.
+ * @param peers How other members reach this one, for the policy hold-if-peers-agree.
+ * @param fence Fencing of database transactions.
+ * @param groups More groups to join, by name.
+ */
+@ConfigurationProperties("baton")
+public record ExtendedProperties(
+    boolean local,
+    @DefaultValue("1") int weight,
+    @Nullable Duration margin,
+    boolean comesBack,
+    @DefaultValue("true") boolean proveDeath,
+    boolean checksWhileActive,
+    boolean allowSpecCommands,
+    @DefaultValue Map<String, Duration> progress,
+    @DefaultValue("32") int callbackThreads,
+    @DefaultValue Peers peers,
+    @DefaultValue Fencing fence,
+    @DefaultValue Map<String, Group> groups) {
+
+  /**
+   * The port for other members.
+   *
+   * @param bind The host:port to listen on for other members.
+   * @param address The host:port that other members connect to. If not set, the same as bind.
+   * @param insecure Whether to accept other machines' connections without TLS.
+   */
+  public record Peers(
+      @DefaultValue("") String bind, @DefaultValue("") String address, boolean insecure) {}
+
+  /**
+   * Fencing of database transactions.
+   *
+   * @param enabled Whether the database rejects guarded methods' transactions once their epoch has
+   *     been superseded.
+   * @param createTable Whether to create the table baton_fence if it does not exist.
+   * @param dataSources The names of the DataSource beans to fence. If not set, the only or primary
+   *     one.
+   */
+  public record Fencing(
+      boolean enabled,
+      @DefaultValue("true") boolean createTable,
+      @DefaultValue List<String> dataSources) {}
+
+  /** One more group. Its settings mean the same as those directly under {@code baton}. */
+  public record Group(
+      @DefaultValue("true") boolean enabled,
+      @DefaultValue("") String member,
+      @DefaultValue("") String address,
+      @DefaultValue Map<String, String> metadata,
+      @DefaultValue("1") int weight,
+      @DefaultValue List<String> followHealth,
+      boolean checksWhileActive,
+      boolean allowSpecCommands,
+      @DefaultValue Map<String, Duration> progress,
+      @DefaultValue WhileActive whileActive) {}
+
+  /** What runs only while the instance is active in a {@link Group}. */
+  public record WhileActive(@DefaultValue List<String> listeners) {}
+}

@@ -1,0 +1,81 @@
+package io.baton.spring.internal;
+
+import io.baton.agent.Agent;
+import io.baton.agent.Lease;
+import io.baton.agent.LeaseTask;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+/** Runs application code under a group's lease, so that a handover waits for it. Thread-safe. */
+public final class LeaseGuard {
+  private final Supplier<Agent> agent;
+  private final Function<String, Optional<Lease>> preparedLease;
+  private final Supplier<TransactionFencing> fencing;
+
+  /**
+   * Creates a guard.
+   *
+   * @param preparedLease for a group, the lease whose {@code @OnActive} methods have returned
+   */
+  public LeaseGuard(
+      Supplier<Agent> agent,
+      Function<String, Optional<Lease>> preparedLease,
+      Supplier<TransactionFencing> fencing) {
+    this.agent = agent;
+    this.preparedLease = preparedLease;
+    this.fencing = fencing;
+  }
+
+  /**
+   * Runs the task in a {@link LeaseScope} if the instance is active in the group, or is starting
+   * its listeners for that role. If the thread is already under a lease of the group, the task runs
+   * under that one, because skipping a step would leave the caller's work half done.
+   *
+   * <p>A failure that the database fence caused is rethrown as {@code FencedException}.
+   *
+   * @return whether the task ran
+   */
+  public <E extends Exception> boolean runIfActive(String group, LeaseTask<E> task) throws E {
+    Optional<Lease> enclosing = LeaseScope.current(group);
+    if (enclosing.isPresent()) {
+      task.run(enclosing.get());
+      return true;
+    }
+    return agent.get().runIfActive(group, lease -> runUnder(lease, task))
+        || runIfPrepared(group, task);
+  }
+
+  /** Listeners receive messages before the agent reports the role as active. */
+  private <E extends Exception> boolean runIfPrepared(String group, LeaseTask<E> task) throws E {
+    Lease prepared = preparedLease.apply(group).filter(Lease::isHeld).orElse(null);
+    if (prepared == null) {
+      return false;
+    }
+    AtomicBoolean ran = new AtomicBoolean();
+    LeaseTask<E> ifSameEpoch =
+        lease -> {
+          if (lease.epoch() == prepared.epoch()) {
+            ran.set(true);
+            runUnder(prepared, task);
+          }
+        };
+    return agent.get().runIfActive(group, prepared.slot(), ifSameEpoch) && ran.get();
+  }
+
+  private <E extends Exception> void runUnder(Lease lease, LeaseTask<E> task) throws E {
+    FencingToken token = FencingToken.of(lease);
+    LeaseScope scope = LeaseScope.enter(lease);
+    try (scope) {
+      fencing.get().coverEnclosingTransaction(token);
+      task.run(lease);
+    } catch (Exception e) {
+      Optional<RuntimeException> fenced = fencing.get().explain(e, token);
+      if (fenced.isPresent()) {
+        throw fenced.get();
+      }
+      throw e;
+    }
+  }
+}

@@ -1,0 +1,34 @@
+package io.baton.spring.internal;
+
+import java.sql.SQLException;
+import java.util.Optional;
+
+/** What the rest of the starter needs from the database fence. */
+public interface TransactionFencing {
+  /** For applications that have not enabled the fence. */
+  TransactionFencing DISABLED =
+      new TransactionFencing() {
+        @Override
+        public void claim(FencingToken token) {}
+
+        @Override
+        public void coverEnclosingTransaction(FencingToken token) {}
+
+        @Override
+        public Optional<RuntimeException> explain(Throwable failure, FencingToken token) {
+          return Optional.empty();
+        }
+      };
+
+  /** Records the epoch in the database. After this, no earlier epoch can commit. */
+  void claim(FencingToken token) throws SQLException;
+
+  /**
+   * If the caller is inside a transaction, fences that transaction's commit. JPA may defer a guarded
+   * method's writes until then.
+   */
+  void coverEnclosingTransaction(FencingToken token);
+
+  /** The {@code FencedException} behind a failure, if the epoch has been superseded. */
+  Optional<RuntimeException> explain(Throwable failure, FencingToken token);
+}

@@ -1,0 +1,103 @@
+package io.baton.spring.internal.config;
+
+import io.baton.agent.Agent;
+import io.baton.agent.AgentBuilder;
+import io.baton.agent.Readiness;
+import io.baton.spring.AgentStarter;
+import io.baton.spring.ApplicationHealth;
+import io.baton.spring.BatonProperties;
+import io.baton.spring.internal.ExtendedProperties;
+import io.baton.spring.internal.Groups;
+import io.baton.spring.internal.role.ApplicationRoles;
+import java.time.Duration;
+import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.boot.availability.ApplicationAvailability;
+import org.springframework.boot.availability.ReadinessState;
+import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.context.ApplicationContext;
+import org.springframework.core.env.Environment;
+
+/** Builds the agent from the properties, and reports its errors under the properties' names. */
+public final class AgentFactory {
+  private static final Logger LOG = LoggerFactory.getLogger(AgentFactory.class);
+
+  private final BatonProperties properties;
+  private final ExtendedProperties extended;
+  private final Groups groups;
+  private final ApplicationRoles roles;
+  private final ApplicationContext context;
+
+  /** Creates a factory for one application. */
+  public AgentFactory(
+      BatonProperties properties,
+      ExtendedProperties extended,
+      Groups groups,
+      ApplicationRoles roles,
+      ApplicationContext context) {
+    this.properties = properties;
+    this.extended = extended;
+    this.groups = groups;
+    this.roles = roles;
+    this.context = context;
+  }
+
+  /** Starts the agent, which connects in the background. */
+  public Agent start(Coordination coordination, AgentStarter starter) {
+    AgentBuilder builder = Agent.builder();
+    coordination.configure(builder);
+    Groups.Membership defaultGroup = groups.defaultGroup();
+    try {
+      addAgentSettings(builder, context.getEnvironment());
+      for (Groups.Membership each : groups.others()) {
+        addGroup(builder, each).listener(roles.attach(each.group()));
+      }
+      // The default group comes last, so that the starter's group settings apply to it.
+      Agent agent =
+          starter.start(addGroup(builder, defaultGroup), roles.attach(defaultGroup.group()));
+      groups.all().forEach(each -> LOG.info("Joining group {} as {}", each.group(), each.member()));
+      return agent;
+    } catch (RuntimeException e) {
+      throw SettingErrors.translate(e, groups);
+    }
+  }
+
+  private void addAgentSettings(AgentBuilder builder, Environment environment) {
+    builder
+        .zone(properties.zone())
+        .haltWhenStuck(properties.haltWhenStuck())
+        .comesBack(extended.comesBack());
+    Optional.ofNullable(extended.margin()).ifPresent(builder::margin);
+    // The agent computes these defaults itself, which a property's constant cannot express.
+    Binder binder = Binder.get(environment);
+    binder.bind("baton.host", String.class).ifBound(builder::host);
+    binder.bind("baton.close-timeout", Duration.class).ifBound(builder::closeTimeout);
+  }
+
+  private AgentBuilder addGroup(AgentBuilder builder, Groups.Membership membership) {
+    ExtendedProperties.Group settings = membership.settings();
+    builder
+        .group(membership.group())
+        .member(membership.member())
+        .readiness(Readiness.SYNCING)
+        .address(settings.address())
+        .weight(settings.weight())
+        .checksWhileActive(settings.checksWhileActive())
+        .allowSpecCommands(settings.allowSpecCommands());
+    settings.metadata().forEach(builder::metadata);
+    settings.progress().forEach(builder::progress);
+    ObjectProvider<ApplicationHealth> health = context.getBeanProvider(ApplicationHealth.class);
+    for (String path : settings.followHealth()) {
+      builder.check(path.replace('/', '-'), new FollowedHealth(path, this::acceptsTraffic, health));
+    }
+    return builder;
+  }
+
+  private boolean acceptsTraffic() {
+    return roles.isRunning()
+        && context.getBean(ApplicationAvailability.class).getReadinessState()
+            == ReadinessState.ACCEPTING_TRAFFIC;
+  }
+}

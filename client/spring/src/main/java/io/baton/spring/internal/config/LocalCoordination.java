@@ -1,0 +1,47 @@
+package io.baton.spring.internal.config;
+
+import io.baton.agent.Agent;
+import io.baton.agent.AgentBuilder;
+import io.baton.spring.BatonProperties;
+import java.time.Duration;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** {@code baton.local=true}: no coordinators, and the instance is active once it has started. */
+public final class LocalCoordination implements Coordination {
+  private static final Logger LOG = LoggerFactory.getLogger(LocalCoordination.class);
+
+  private final BatonProperties properties;
+
+  /** Ignores the properties that need a cluster or a prepared machine. */
+  public LocalCoordination(BatonProperties properties) {
+    this.properties = properties;
+  }
+
+  @Override
+  public void configure(AgentBuilder builder) {
+    LOG.warn(
+        "baton.local is true: this instance is always active, and nothing keeps a second instance"
+            + " from being active too. Do not use this in production");
+    builder.local(true).http(properties.http());
+  }
+
+  @Override
+  public void afterReady(Agent agent) {
+    agent.groups().forEach(group -> awaitPromotion(agent, group));
+  }
+
+  /** Lets a test call guarded methods as soon as the application has started. */
+  static void awaitPromotion(Agent agent, String group) {
+    try {
+      if (agent.awaitActive(group, Duration.ofSeconds(30)).isEmpty()) {
+        LOG.warn(
+            "This instance has not become active in group {}: {}",
+            group,
+            agent.problem().orElse("its @OnActive methods are still running"));
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+  }
+}

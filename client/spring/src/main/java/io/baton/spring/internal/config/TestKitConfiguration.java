@@ -1,0 +1,63 @@
+package io.baton.spring.internal.config;
+
+import io.baton.agent.Agent;
+import io.baton.agent.AgentBuilder;
+import io.baton.spring.internal.ConfigurationException;
+import io.baton.spring.internal.Groups;
+import io.baton.spring.internal.role.ApplicationRoles;
+import io.baton.testkit.FakeAgent;
+import io.baton.testkit.TestCluster;
+import java.util.Set;
+import org.springframework.beans.factory.SmartInitializingSingleton;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+
+/** Connects a {@link TestCluster} or {@link FakeAgent} bean of a test to the application. */
+@Configuration(proxyBeanMethods = false)
+@ConditionalOnClass(TestCluster.class)
+public final class TestKitConfiguration {
+  TestKitConfiguration() {}
+
+  /** Ignores ports, directories and credentials, which cached test contexts could not share. */
+  @Bean
+  @ConditionalOnBean(TestCluster.class)
+  Coordination batonTestCoordination(TestCluster cluster, Groups groups) {
+    return new Coordination() {
+      @Override
+      public void configure(AgentBuilder builder) {
+        groups.all().stream()
+            .map(Groups.Membership::group)
+            .filter(group -> !cluster.hasGroup(group))
+            .forEach(cluster::createGroup);
+        builder
+            .endpoints(cluster.endpoint())
+            .runtime(cluster.runtimeOf(groups.defaultGroup().member()));
+      }
+
+      @Override
+      public void afterReady(Agent agent) {
+        for (Groups.Membership each : groups.all()) {
+          if (cluster.active(each.group()).stream().allMatch(each.member()::equals)) {
+            LocalCoordination.awaitPromotion(agent, each.group());
+          }
+        }
+      }
+    };
+  }
+
+  @Bean
+  @ConditionalOnBean(FakeAgent.class)
+  SmartInitializingSingleton batonFakeAgentListener(
+      FakeAgent agent, Groups groups, ApplicationRoles roles) {
+    String group = groups.defaultGroup().group();
+    if (!agent.groups().equals(Set.of(group)) || !groups.others().isEmpty()) {
+      throw new ConfigurationException(
+          "baton.group",
+          "the FakeAgent bean is a member of " + agent.groups() + " only",
+          "Create the FakeAgent for \"" + group + "\". For several groups, use a TestCluster bean.");
+    }
+    return () -> agent.listener(roles.attach(group));
+  }
+}

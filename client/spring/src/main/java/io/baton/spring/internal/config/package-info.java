@@ -1,0 +1,5 @@
+/** Turns properties into an agent, and reports configuration mistakes. */
+@NullMarked
+package io.baton.spring.internal.config;
+
+import org.jspecify.annotations.NullMarked;

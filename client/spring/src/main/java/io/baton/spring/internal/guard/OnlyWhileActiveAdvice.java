@@ -1,0 +1,57 @@
+package io.baton.spring.internal.guard;
+
+import io.baton.agent.Lease;
+import io.baton.agent.NotActiveException;
+import io.baton.spring.OnlyWhileActive;
+import io.baton.spring.internal.Groups;
+import io.baton.spring.internal.Invocations;
+import io.baton.spring.internal.LeaseGuard;
+import io.baton.spring.internal.LeaseScope;
+import java.lang.reflect.Method;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Supplier;
+import org.aopalliance.intercept.MethodInterceptor;
+import org.aopalliance.intercept.MethodInvocation;
+import org.jspecify.annotations.Nullable;
+import org.springframework.aop.support.AopUtils;
+import org.springframework.core.annotation.AnnotatedElementUtils;
+
+/** Runs a guarded method under its group's lease, or skips or rejects the call. */
+final class OnlyWhileActiveAdvice implements MethodInterceptor {
+  private final Supplier<Groups> groups;
+  private final Supplier<LeaseGuard> guard;
+  private final Supplier<SkippedCalls> skippedCalls;
+
+  OnlyWhileActiveAdvice(
+      Supplier<Groups> groups, Supplier<LeaseGuard> guard, Supplier<SkippedCalls> skippedCalls) {
+    this.groups = groups;
+    this.guard = guard;
+    this.skippedCalls = skippedCalls;
+  }
+
+  @Override
+  public @Nullable Object invoke(MethodInvocation invocation) throws Exception {
+    Object bean = invocation.getThis();
+    Method method =
+        AopUtils.getMostSpecificMethod(
+            invocation.getMethod(), bean == null ? null : AopUtils.getTargetClass(bean));
+    // Null for a method that is guarded by baton.while-active.scheduled.
+    OnlyWhileActive annotation =
+        AnnotatedElementUtils.findMergedAnnotation(method, OnlyWhileActive.class);
+    String group = groups.get().named(annotation == null ? "" : annotation.group(), method).group();
+    boolean orThrow = annotation != null && annotation.orThrow();
+    if (orThrow) {
+      LeaseScope.current(group).ifPresent(Lease::assertHeld);
+    }
+    AtomicReference<Object> result = new AtomicReference<>();
+    if (guard.get().runIfActive(group, lease -> result.set(Invocations.proceed(invocation)))) {
+      return result.get();
+    }
+    String name = method.getDeclaringClass().getSimpleName() + "." + method.getName();
+    skippedCalls.get().record(new SkippedCalls.GuardedMethod(group, name));
+    if (annotation == null || (method.getReturnType() == void.class && !orThrow)) {
+      return null;
+    }
+    throw new NotActiveException(group, 0, 0);
+  }
+}

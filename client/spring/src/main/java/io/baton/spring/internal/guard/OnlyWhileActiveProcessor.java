@@ -1,0 +1,123 @@
+package io.baton.spring.internal.guard;
+
+import io.baton.spring.OnlyWhileActive;
+import io.baton.spring.internal.ConfigurationException;
+import io.baton.spring.internal.Groups;
+import io.baton.spring.internal.LeaseGuard;
+import java.lang.annotation.Annotation;
+import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
+import java.util.List;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Flow;
+import java.util.concurrent.Future;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.springframework.aop.ClassFilter;
+import org.springframework.aop.framework.AopProxyUtils;
+import org.springframework.aop.framework.autoproxy.AbstractBeanFactoryAwareAdvisingPostProcessor;
+import org.springframework.aop.support.AopUtils;
+import org.springframework.aop.support.DefaultPointcutAdvisor;
+import org.springframework.aop.support.StaticMethodMatcherPointcut;
+import org.springframework.core.ReactiveAdapterRegistry;
+import org.springframework.core.annotation.AnnotatedElementUtils;
+import org.springframework.core.annotation.AnnotationUtils;
+import org.springframework.scheduling.annotation.Async;
+import org.springframework.scheduling.annotation.Scheduled;
+import org.springframework.scheduling.annotation.Schedules;
+import org.springframework.util.ReflectionUtils;
+
+/**
+ * Adds the guard to methods that run only while active. The guard is outside the method's
+ * transaction and inside {@code @Async}. A method that a proxy cannot guard stops the application's
+ * start, because it would run on every instance.
+ */
+public final class OnlyWhileActiveProcessor extends AbstractBeanFactoryAwareAdvisingPostProcessor {
+  private static final int NOT_PROXIED = Modifier.PRIVATE | Modifier.FINAL | Modifier.STATIC;
+  private static final String KOTLIN_CONTINUATION = "kotlin.coroutines.Continuation";
+
+  private final List<Class<? extends Annotation>> annotations;
+  private final Supplier<Groups> groups;
+
+  /**
+   * Creates the post-processor. Its collaborators are looked up at their first use.
+   *
+   * @param allScheduled whether every {@code @Scheduled} method is guarded
+   */
+  public OnlyWhileActiveProcessor(
+      Supplier<Groups> groups,
+      Supplier<LeaseGuard> guard,
+      Supplier<SkippedCalls> skippedCalls,
+      boolean allScheduled) {
+    this.groups = groups;
+    annotations =
+        allScheduled
+            ? List.of(OnlyWhileActive.class, Scheduled.class, Schedules.class)
+            : List.of(OnlyWhileActive.class);
+    advisor =
+        new DefaultPointcutAdvisor(
+            new GuardedMethods(), new OnlyWhileActiveAdvice(groups, guard, skippedCalls));
+    setBeforeExistingAdvisors(true);
+    setProxyTargetClass(true);
+    setOrder(LOWEST_PRECEDENCE - 1);
+  }
+
+  @Override
+  public Object postProcessAfterInitialization(Object bean, String name) {
+    Class<?> type = AopProxyUtils.ultimateTargetClass(bean);
+    if (AnnotationUtils.isCandidateClass(type, annotations)) {
+      ReflectionUtils.doWithMethods(type, this::validate, this::isGuarded);
+    }
+    return super.postProcessAfterInitialization(bean, name);
+  }
+
+  private boolean isGuarded(Method method) {
+    return annotations.stream().anyMatch(each -> AnnotatedElementUtils.hasAnnotation(method, each));
+  }
+
+  private void validate(Method method) {
+    if ((method.getModifiers() & NOT_PROXIED) != 0) {
+      throw new ConfigurationException(
+          method.toString(),
+          "is private, final or static, so a proxy cannot keep it from running on a standby",
+          "Remove that modifier.");
+    }
+    if (isAsynchronous(method)) {
+      throw new ConfigurationException(
+          method.toString(),
+          "can return before its work is done, so a handover could not wait for that work",
+          "Make it a blocking method. It may return a Future only if it is also @Async.");
+    }
+    OnlyWhileActive annotation =
+        AnnotatedElementUtils.findMergedAnnotation(method, OnlyWhileActive.class);
+    if (annotation != null && !annotation.group().isEmpty()) {
+      groups.get().named(annotation.group(), method);
+    }
+  }
+
+  private static boolean isAsynchronous(Method method) {
+    Class<?> result = method.getReturnType();
+    if (Future.class.isAssignableFrom(result)) {
+      return !AnnotatedElementUtils.hasAnnotation(method, Async.class)
+          && !AnnotatedElementUtils.hasAnnotation(method.getDeclaringClass(), Async.class);
+    }
+    return CompletionStage.class.isAssignableFrom(result)
+        || Flow.Publisher.class.isAssignableFrom(result)
+        || ReactiveAdapterRegistry.getSharedInstance().getAdapter(result) != null
+        || Stream.of(method.getParameterTypes())
+            .anyMatch(type -> type.getName().equals(KOTLIN_CONTINUATION));
+  }
+
+  private final class GuardedMethods extends StaticMethodMatcherPointcut {
+    @Override
+    public boolean matches(Method method, @Nullable Class<?> type) {
+      return isGuarded(AopUtils.getMostSpecificMethod(method, type));
+    }
+
+    @Override
+    public ClassFilter getClassFilter() {
+      return type -> AnnotationUtils.isCandidateClass(type, annotations);
+    }
+  }
+}

@@ -1,0 +1,76 @@
+package io.baton.spring.internal.guard;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BiConsumer;
+import java.util.function.LongSupplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Counts the calls of guarded methods that did not run because the instance was passive. Each method
+ * logs its first skipped call, and then at most one line every ten minutes. Thread-safe.
+ */
+public final class SkippedCalls {
+  private static final Logger LOG = LoggerFactory.getLogger(SkippedCalls.class);
+  private static final long LOG_INTERVAL_NANOS = Duration.ofMinutes(10).toNanos();
+
+  /** A guarded method, by {@code Class.method}. */
+  public record GuardedMethod(String group, String name) {}
+
+  private static final class Tally {
+    final AtomicLong count = new AtomicLong();
+    final AtomicLong nextLogNanos;
+
+    Tally(long now) {
+      nextLogNanos = new AtomicLong(now);
+    }
+  }
+
+  private final LongSupplier nanoClock;
+  private final Map<GuardedMethod, Tally> tallies = new ConcurrentHashMap<>();
+  private final List<BiConsumer<GuardedMethod, AtomicLong>> observers = new ArrayList<>();
+
+  /** Creates an empty count. */
+  public SkippedCalls(LongSupplier nanoClock) {
+    this.nanoClock = nanoClock;
+  }
+
+  /** Counts a call, and returns whether it was logged. */
+  public boolean record(GuardedMethod method) {
+    long now = nanoClock.getAsLong();
+    Tally known = tallies.get(method);
+    Tally tally = known != null ? known : add(method, now);
+    long count = tally.count.incrementAndGet();
+    long due = tally.nextLogNanos.get();
+    if (now - due < 0 || !tally.nextLogNanos.compareAndSet(due, now + LOG_INTERVAL_NANOS)) {
+      return false;
+    }
+    LOG.info(
+        "Skipped {} because this instance is not active in group {} (skipped calls so far: {})",
+        method.name(),
+        method.group(),
+        count);
+    return true;
+  }
+
+  private synchronized Tally add(GuardedMethod method, long now) {
+    Tally created = new Tally(now);
+    Tally earlier = tallies.putIfAbsent(method, created);
+    if (earlier != null) {
+      return earlier;
+    }
+    observers.forEach(observer -> observer.accept(method, created.count));
+    return created;
+  }
+
+  /** Hands each method's counter to the observer, now or at the method's first skipped call. */
+  public synchronized void observe(BiConsumer<GuardedMethod, AtomicLong> observer) {
+    observers.add(observer);
+    tallies.forEach((method, tally) -> observer.accept(method, tally.count));
+  }
+}

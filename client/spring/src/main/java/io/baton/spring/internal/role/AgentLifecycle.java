@@ -1,0 +1,121 @@
+package io.baton.spring.internal.role;
+
+import io.baton.agent.Agent;
+import io.baton.agent.Readiness;
+import io.baton.spring.internal.Groups;
+import java.util.List;
+import org.springframework.boot.availability.AvailabilityChangeEvent;
+import org.springframework.boot.availability.ReadinessState;
+import org.springframework.context.ApplicationContext;
+import org.springframework.context.ApplicationEvent;
+import org.springframework.context.ApplicationListener;
+import org.springframework.context.SmartLifecycle;
+import org.springframework.context.event.ContextClosedEvent;
+import org.springframework.context.event.ContextStartedEvent;
+import org.springframework.core.Ordered;
+
+/**
+ * Ties the agent to the application's lifecycle. The member is a candidate while the application
+ * accepts traffic. It hands over as the first step of the shutdown, while executors, pools and the
+ * web server still run. A context that is stopped, to be restarted later, hands over too.
+ */
+public final class AgentLifecycle
+    implements ApplicationListener<ApplicationEvent>, Ordered, SmartLifecycle {
+  private static final String STOPPED = "the application is stopped";
+
+  private final Agent agent;
+  private final List<String> groups;
+  private final ApplicationContext context;
+  private final ApplicationRoles roles;
+  private final Runnable afterReady;
+  private final Runnable shutdown;
+  private volatile boolean accepting;
+  private volatile boolean running;
+  private volatile boolean closed;
+
+  /**
+   * Creates the lifecycle bean.
+   *
+   * @param afterReady runs each time the member has become a candidate
+   * @param shutdown closes the agent
+   */
+  public AgentLifecycle(
+      Agent agent,
+      Groups groups,
+      ApplicationContext context,
+      ApplicationRoles roles,
+      Runnable afterReady,
+      Runnable shutdown) {
+    this.agent = agent;
+    this.groups = groups.all().stream().map(Groups.Membership::group).toList();
+    this.context = context;
+    this.roles = roles;
+    this.afterReady = afterReady;
+    this.shutdown = shutdown;
+  }
+
+  /** Also receives the events of child contexts, such as the management port's. */
+  @Override
+  public void onApplicationEvent(ApplicationEvent event) {
+    if (event instanceof ContextClosedEvent end && end.getApplicationContext().equals(context)) {
+      closed = true;
+      shutdown.run();
+    } else if (event instanceof ContextStartedEvent) {
+      roles.stopListenersUnlessActive();
+    } else if (event instanceof AvailabilityChangeEvent<?> change && !isFromChild(change)) {
+      follow(change);
+    }
+  }
+
+  private boolean isFromChild(ApplicationEvent event) {
+    return event.getSource() instanceof ApplicationContext source && !source.equals(context);
+  }
+
+  /** A closing context refuses traffic first. Reporting UNHEALTHY would count as a failover. */
+  private void follow(AvailabilityChangeEvent<?> change) {
+    if (change.getState() == ReadinessState.ACCEPTING_TRAFFIC) {
+      accepting = true;
+      becomeCandidate();
+    } else if (change.getState() == ReadinessState.REFUSING_TRAFFIC) {
+      accepting = false;
+      withdraw("the application refuses traffic");
+    }
+  }
+
+  private void becomeCandidate() {
+    groups.forEach(group -> agent.setReadiness(group, Readiness.READY));
+    afterReady.run();
+  }
+
+  private void withdraw(String reason) {
+    groups.forEach(group -> agent.setReadiness(group, Readiness.SYNCING, reason));
+  }
+
+  @Override
+  public void start() {
+    roles.stopListenersUnlessActive();
+    running = true;
+    if (accepting) {
+      becomeCandidate();
+    }
+  }
+
+  @Override
+  public void stop() {
+    running = false;
+    if (!closed) {
+      withdraw(STOPPED);
+      groups.forEach(group -> agent.resign(group, STOPPED));
+    }
+  }
+
+  @Override
+  public boolean isRunning() {
+    return running;
+  }
+
+  @Override
+  public int getOrder() {
+    return HIGHEST_PRECEDENCE;
+  }
+}

@@ -1,0 +1,112 @@
+package io.baton.spring.internal.role;
+
+import io.baton.agent.Cause;
+import io.baton.agent.ForcedStopException;
+import io.baton.agent.Lease;
+import io.baton.agent.RoleListener;
+import io.baton.spring.BecameActive;
+import io.baton.spring.BecamePassive;
+import io.baton.spring.internal.Callbacks;
+import io.baton.spring.internal.FenceScope;
+import io.baton.spring.internal.FencingToken;
+import io.baton.spring.internal.LeaseScope;
+import io.baton.spring.internal.TransactionFencing;
+import io.baton.spring.internal.listeners.GroupListeners;
+import io.baton.spring.internal.role.RoleMethods.RoleMethod;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.ExecutionException;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.springframework.context.ApplicationEventPublisher;
+
+/**
+ * Carries out the application's role changes in one group. A promotion claims the fence, calls the
+ * {@code @OnActive} methods, publishes the event and starts the listeners. A demotion stops the
+ * listeners, calls the {@code @OnPassive} methods in reverse order and publishes the event.
+ */
+final class GroupRole implements RoleListener {
+  /** The parts of the application that follow the role. */
+  record Participants(
+      List<RoleMethod> onActive, List<RoleMethod> onPassive, GroupListeners listeners) {
+    boolean isEmpty() {
+      return onActive.isEmpty() && onPassive.isEmpty() && listeners.isEmpty();
+    }
+  }
+
+  private final ApplicationEventPublisher events;
+  private final Supplier<TransactionFencing> fencing;
+  private volatile @Nullable Participants participants;
+  private volatile @Nullable Lease promoted;
+  private volatile @Nullable Lease prepared;
+
+  GroupRole(ApplicationEventPublisher events, Supplier<TransactionFencing> fencing) {
+    this.events = events;
+    this.fencing = fencing;
+  }
+
+  void setParticipants(Participants found) {
+    participants = found;
+  }
+
+  /** The lease whose {@code @OnActive} methods have returned, until the demotion begins. */
+  Optional<Lease> prepared() {
+    return Optional.ofNullable(prepared);
+  }
+
+  @Override
+  public void onActive(Lease lease) throws InterruptedException, ExecutionException, SQLException {
+    Participants all = participants;
+    if (all == null) {
+      throw new IllegalStateException("the application has not started yet");
+    }
+    promoted = lease;
+    fencing.get().claim(FencingToken.of(lease));
+    LeaseScope scope = LeaseScope.enter(lease);
+    try (scope) {
+      for (RoleMethod method : all.onActive()) {
+        lease.assertHeld();
+        method.call(lease);
+      }
+      lease.assertHeld();
+      events.publishEvent(new BecameActive(lease));
+    }
+    prepared = lease;
+    all.listeners().start(lease);
+  }
+
+  /** Writes of the demotion are fenced too: after a lost lease, the successor is already active. */
+  @Override
+  public void onPassive(Cause cause) {
+    Participants all = participants;
+    Lease lease = promoted;
+    if (all == null || lease == null) {
+      return;
+    }
+    prepared = null;
+    all.listeners().stop();
+    List<String> failed = new ArrayList<>();
+    FenceScope scope = FenceScope.enter(FencingToken.of(lease));
+    try (scope) {
+      for (int i = all.onPassive().size() - 1; i >= 0; i--) {
+        RoleMethod method = all.onPassive().get(i);
+        if (!Callbacks.runAndLogFailure(() -> method.call(cause))) {
+          failed.add(method.bean() + "." + method.method().getName());
+        }
+      }
+      events.publishEvent(new BecamePassive(cause));
+    }
+    if (!failed.isEmpty()) {
+      throw new ForcedStopException("@OnPassive failed: " + String.join(", ", failed));
+    }
+  }
+
+  void stopListenersUnlessActive() {
+    Participants all = participants;
+    if (all != null) {
+      all.listeners().stopUnlessActive();
+    }
+  }
+}

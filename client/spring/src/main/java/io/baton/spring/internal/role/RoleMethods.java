@@ -1,0 +1,98 @@
+package io.baton.spring.internal.role;
+
+import io.baton.spring.OnActive;
+import io.baton.spring.OnPassive;
+import io.baton.spring.internal.ConfigurationException;
+import io.baton.spring.internal.Groups;
+import java.lang.annotation.Annotation;
+import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import org.springframework.aop.framework.autoproxy.AutoProxyUtils;
+import org.springframework.aop.scope.ScopedProxyUtils;
+import org.springframework.aop.support.AopUtils;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.core.MethodIntrospector;
+import org.springframework.core.Ordered;
+import org.springframework.core.annotation.AnnotatedElementUtils;
+import org.springframework.core.annotation.AnnotationUtils;
+import org.springframework.core.annotation.MergedAnnotations;
+import org.springframework.core.annotation.OrderUtils;
+import org.springframework.util.ReflectionUtils;
+
+/** Finds the bean methods that are annotated with {@link OnActive} or {@link OnPassive}. */
+final class RoleMethods {
+  private RoleMethods() {}
+
+  /** An annotated method of a bean. */
+  record RoleMethod(
+      ConfigurableListableBeanFactory beans, String bean, Method method, String group) {
+    void call(Object argument) {
+      Object target = beans.getBean(bean);
+      Method invocable = AopUtils.selectInvocableMethod(method, target.getClass());
+      ReflectionUtils.makeAccessible(invocable);
+      ReflectionUtils.invokeMethod(
+          invocable,
+          target,
+          method.getParameterCount() == 0 ? new Object[0] : new Object[] {argument});
+    }
+
+    private int order() {
+      Integer own = OrderUtils.getOrder(method);
+      return own != null
+          ? own
+          : OrderUtils.getOrder(method.getDeclaringClass(), Ordered.LOWEST_PRECEDENCE);
+    }
+  }
+
+  /**
+   * Returns the annotated methods of all beans, sorted by {@code @Order}.
+   *
+   * @param parameter the type of the one parameter that a method may have
+   * @throws ConfigurationException if a method cannot be called, or names an unknown group
+   */
+  static List<RoleMethod> find(
+      Class<? extends Annotation> annotation,
+      Class<?> parameter,
+      Groups groups,
+      ConfigurableListableBeanFactory beans) {
+    List<RoleMethod> all = new ArrayList<>();
+    ReflectionUtils.MethodFilter annotated =
+        method -> AnnotatedElementUtils.hasAnnotation(method, annotation);
+    for (String bean : beans.getBeanNamesForType(Object.class)) {
+      Class<?> type = AutoProxyUtils.determineTargetClass(beans, bean);
+      if (type != null
+          && !ScopedProxyUtils.isScopedTarget(bean)
+          && AnnotationUtils.isCandidateClass(type, annotation)) {
+        for (Method method : MethodIntrospector.selectMethods(type, annotated)) {
+          validate(method, parameter);
+          String named =
+              MergedAnnotations.from(method, MergedAnnotations.SearchStrategy.TYPE_HIERARCHY)
+                  .get(annotation)
+                  .getString("group");
+          all.add(new RoleMethod(beans, bean, method, groups.named(named, method).group()));
+        }
+      }
+    }
+    all.sort(Comparator.comparingInt(RoleMethod::order));
+    return List.copyOf(all);
+  }
+
+  private static void validate(Method method, Class<?> parameter) {
+    if (Modifier.isPrivate(method.getModifiers()) || Modifier.isFinal(method.getModifiers())) {
+      throw new ConfigurationException(
+          method.toString(),
+          "is private or final, so it cannot be called through the bean's proxy",
+          "Remove that modifier.");
+    }
+    List<Class<?>> parameters = List.of(method.getParameterTypes());
+    if (!parameters.isEmpty() && !parameters.equals(List.of(parameter))) {
+      throw new ConfigurationException(
+          method.toString(),
+          "has parameters that Baton cannot supply",
+          "Let it take one " + parameter.getName() + ", or nothing.");
+    }
+  }
+}
