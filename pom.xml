@@ -68,6 +68,8 @@
     <spotbugs.version>4.9.8</spotbugs.version>
     <spring-boot-3.version>3.5.16</spring-boot-3.version>
     <spring-boot-4.version>4.2.0</spring-boot-4.version>
+    <!-- The version that Spring Boot 3 uses. -->
+    <spring-framework-6.version>6.2.19</spring-framework-6.version>
     <surefire.version>3.6.1</surefire.version>
     <zookeeper.version>3.9.6</zookeeper.version>
 

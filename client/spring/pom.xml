@@ -22,6 +22,10 @@
       <artifactId>baton-agent</artifactId>
     </dependency>
     <dependency>
+      <groupId>io.baton</groupId>
+      <artifactId>baton-fence-jdbc</artifactId>
+    </dependency>
+    <dependency>
       <groupId>org.slf4j</groupId>
       <artifactId>slf4j-api</artifactId>
     </dependency>
@@ -63,6 +67,31 @@
         <exclusion>
           <groupId>io.micrometer</groupId>
           <artifactId>micrometer-commons</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <!-- The fence uses these if the application has them. -->
+    <dependency>
+      <groupId>org.springframework</groupId>
+      <artifactId>spring-tx</artifactId>
+      <version>${spring-framework-6.version}</version>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.baton</groupId>
+      <artifactId>baton-shedlock</artifactId>
+      <version>${project.version}</version>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
+      <groupId>net.javacrumbs.shedlock</groupId>
+      <artifactId>shedlock-spring</artifactId>
+      <version>${shedlock.version}</version>
+      <scope>provided</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>org.springframework</groupId>
+          <artifactId>*</artifactId>
         </exclusion>
       </exclusions>
     </dependency>

@@ -2,53 +2,72 @@ package io.baton.shedlock;
 
 import io.baton.agent.lock.HeldLock;
 import io.baton.agent.lock.Locks;
+import java.util.Deque;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentLinkedDeque;
 import net.javacrumbs.shedlock.core.AbstractSimpleLock;
 import net.javacrumbs.shedlock.core.ExtensibleLockProvider;
 import net.javacrumbs.shedlock.core.LockConfiguration;
 import net.javacrumbs.shedlock.core.SimpleLock;
 
 /**
- * Takes ShedLock's locks in a group of Baton's. The lock of an instance that has died is free after
- * the group's TTL, or after {@code lockAtLeastFor}: not only after {@code lockAtMostFor}.
+ * A ShedLock provider that takes its locks in a Baton group. The lock of a crashed instance is free
+ * after the group's TTL or {@code lockAtLeastFor}, without waiting for {@code lockAtMostFor}.
  *
- * <p>Without coordinators {@link #lock} throws {@link
- * io.baton.agent.lock.LocksUnavailableException}, and the task does not run. ShedLock tells no task
- * that its lock is lost: the TTL has to be longer than an instance may be cut off while it works.
+ * <p>If no coordinator is reachable, {@link #lock} throws {@link
+ * io.baton.agent.lock.LocksUnavailableException}, and the task does not run. ShedLock cannot tell a
+ * task that its lock is lost, so a task that must never overlap fences its writes with the epoch of
+ * {@link #currentLock}.
  */
 public final class BatonLockProvider implements ExtensibleLockProvider {
+  /** The unreleased locks that each thread took, latest first. Another thread may release one. */
+  private static final ThreadLocal<Deque<HeldLock>> TAKEN =
+      ThreadLocal.withInitial(ConcurrentLinkedDeque::new);
+
   private final Locks locks;
 
-  /** Of {@link io.baton.agent.Agent#locks}. */
+  /** Creates a provider for the locks of {@link io.baton.agent.Agent#locks}. */
   public BatonLockProvider(Locks locks) {
     this.locks = locks;
   }
 
-  @Override
-  public Optional<SimpleLock> lock(LockConfiguration wanted) {
-    return locks
-        .tryLock(wanted.getName(), wanted.getLockAtMostFor(), wanted.getLockAtLeastFor())
-        .map(held -> new Taken(wanted, held));
+  /**
+   * Returns the latest lock that this thread took through a provider and that ShedLock has not
+   * released. A lock that has been lost is still returned, so that its epoch can be rejected.
+   */
+  public static Optional<HeldLock> currentLock() {
+    return Optional.ofNullable(TAKEN.get().peekFirst());
   }
 
-  private static final class Taken extends AbstractSimpleLock {
-    private final HeldLock held;
+  @Override
+  public Optional<SimpleLock> lock(LockConfiguration wanted) {
+    Optional<HeldLock> held =
+        locks.tryLock(wanted.getName(), wanted.getLockAtMostFor(), wanted.getLockAtLeastFor());
+    held.ifPresent(TAKEN.get()::addFirst);
+    return held.map(lock -> new TakenLock(wanted, lock, TAKEN.get()));
+  }
 
-    Taken(LockConfiguration terms, HeldLock held) {
-      super(terms);
+  private static final class TakenLock extends AbstractSimpleLock {
+    private final HeldLock held;
+    private final Deque<HeldLock> threadsLocks;
+
+    TakenLock(LockConfiguration configuration, HeldLock held, Deque<HeldLock> threadsLocks) {
+      super(configuration);
       this.held = held;
+      this.threadsLocks = threadsLocks;
     }
 
     @Override
     protected void doUnlock() {
+      threadsLocks.remove(held);
       held.close();
     }
 
-    /** What can't be extended is kept for its longest time, since the task goes on. */
+    /** A lock that cannot be extended is not released, because its task is still running. */
     @Override
-    protected Optional<SimpleLock> doExtend(LockConfiguration terms) {
-      return held.extend(terms.getLockAtMostFor(), terms.getLockAtLeastFor())
-          ? Optional.of(new Taken(terms, held))
+    protected Optional<SimpleLock> doExtend(LockConfiguration configuration) {
+      return held.extend(configuration.getLockAtMostFor(), configuration.getLockAtLeastFor())
+          ? Optional.of(new TakenLock(configuration, held, threadsLocks))
           : Optional.empty();
     }
   }

@@ -13,6 +13,8 @@ import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import io.baton.agent.lock.HeldLock;
 import net.javacrumbs.shedlock.core.LockConfiguration;
 import net.javacrumbs.shedlock.core.LockProvider;
 import net.javacrumbs.shedlock.core.SimpleLock;
@@ -59,6 +61,18 @@ final class BatonLockProviderTest {
 
     awaitFree();
     assertThat(lost.extend(DAY, Duration.ZERO)).isEmpty();
+  }
+
+  @Test
+  void theCurrentLockIsForgottenWhicheverThreadReleasesIt() {
+    SimpleLock taken = lock(a, DAY, Duration.ZERO).orElseThrow();
+    HeldLock current = BatonLockProvider.currentLock().orElseThrow();
+    assertThat(current.isHeld()).isTrue();
+    SimpleLock extended = taken.extend(DAY, Duration.ZERO).orElseThrow();
+
+    CompletableFuture.runAsync(extended::unlock).join();
+
+    assertThat(BatonLockProvider.currentLock()).isNotEqualTo(Optional.of(current));
   }
 
   @Test

@@ -14,6 +14,7 @@ import io.baton.spring.internal.config.Coordination;
 import io.baton.spring.internal.config.LocalCoordination;
 import io.baton.spring.internal.config.TestKitConfiguration;
 import io.baton.spring.internal.config.UnknownProperties;
+import io.baton.spring.internal.fence.FenceConfiguration;
 import io.baton.spring.internal.guard.OnlyWhileActiveProcessor;
 import io.baton.spring.internal.guard.SkippedCalls;
 import io.baton.spring.internal.listeners.MessageListenersConfiguration;
@@ -50,7 +51,7 @@ import org.springframework.util.function.SingletonSupplier;
 @AutoConfiguration
 @ConditionalOnProperty(name = "baton.enabled", matchIfMissing = true)
 @EnableConfigurationProperties({BatonProperties.class, ExtendedProperties.class})
-@Import({MessageListenersConfiguration.class, TestKitConfiguration.class})
+@Import({FenceConfiguration.class, MessageListenersConfiguration.class, TestKitConfiguration.class})
 public final class BatonAutoConfiguration {
   BatonAutoConfiguration() {}
 

@@ -28,7 +28,12 @@ final class Instances implements AutoCloseable {
   final TestCluster cluster = TestCluster.start();
   private final List<ConfigurableApplicationContext> running = new ArrayList<>();
 
-  @EnableAutoConfiguration
+  /** A test that needs a database declares its own beans. */
+  @EnableAutoConfiguration(
+      excludeName = {
+        "org.springframework.boot.autoconfigure.jdbc.DataSourceAutoConfiguration",
+        "org.springframework.boot.autoconfigure.orm.jpa.HibernateJpaAutoConfiguration"
+      })
   @EnableScheduling
   static class Application {}
 

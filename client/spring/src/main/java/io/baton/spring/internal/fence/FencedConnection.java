@@ -1,0 +1,146 @@
+package io.baton.spring.internal.fence;
+
+import io.baton.spring.internal.FenceScope;
+import io.baton.spring.internal.FencingToken;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Method;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Intercepts a JDBC connection, and checks the thread's {@linkplain FenceScope fencing tokens} in
+ * each transaction. Working below Spring's transaction managers covers JDBC, JPA and any other
+ * library alike, and also statements outside a transaction.
+ *
+ * <p>A token is checked before the first statement that runs under it. A transaction may have begun
+ * before the token's scope, so the commit checks whatever is still unchecked. Like the connection,
+ * an instance is used by one thread at a time.
+ */
+final class FencedConnection implements InvocationHandler {
+  /** The execution of one statement. */
+  interface Execution {
+    @Nullable Object run() throws Throwable;
+  }
+
+  private final Connection target;
+  private final DatabaseFences fences;
+
+  /** The tokens under which the current transaction has executed statements. */
+  private final Set<FencingToken> used = new LinkedHashSet<>();
+
+  /** The tokens whose fence lock the current transaction holds. */
+  private final Set<FencingToken> checked = new HashSet<>();
+
+  private boolean inTransaction;
+
+  private FencedConnection(Connection target, DatabaseFences fences) {
+    this.target = target;
+    this.fences = fences;
+  }
+
+  static Connection wrap(Connection target, DatabaseFences fences) {
+    return JdbcProxies.create(Connection.class, new FencedConnection(target, fences));
+  }
+
+  @Override
+  public @Nullable Object invoke(Object proxy, Method method, Object @Nullable [] arguments)
+      throws Throwable {
+    switch (method.getName()) {
+      case "commit" -> beforeCommit();
+      case "setAutoCommit" -> {
+        // Turning auto-commit on commits the open transaction.
+        if (Objects.requireNonNull(arguments)[0].equals(true)) {
+          beforeCommit();
+        }
+      }
+      case "rollback" -> {
+        // A rollback to a savepoint releases the locks that were taken after it.
+        checked.clear();
+        if (method.getParameterCount() == 0) {
+          forgetTransaction();
+        }
+      }
+      default -> {}
+    }
+    Object result = JdbcProxies.forward(proxy, target, method, arguments);
+    return result instanceof Statement statement
+        ? FencedStatement.wrap(statement, method.getReturnType(), this, (Connection) proxy)
+        : result;
+  }
+
+  /** Executes a statement, after checking the tokens that this transaction has not checked yet. */
+  @Nullable Object execute(Statement statement, Execution execution) throws Throwable {
+    List<FencingToken> tokens = FenceScope.tokens();
+    if (target.getAutoCommit()) {
+      return tokens.isEmpty() ? execution.run() : executeAlone(statement, execution);
+    }
+    inTransaction = true;
+    check(tokens);
+    return execution.run();
+  }
+
+  /** Gives an auto-commit statement a transaction of its own, which the check needs. */
+  private @Nullable Object executeAlone(Statement statement, Execution execution) throws Throwable {
+    // The commit would close a cursor, so the driver has to fetch the whole result.
+    statement.setFetchSize(0);
+    target.setAutoCommit(false);
+    Object result;
+    try {
+      check(FenceScope.tokens());
+      result = execution.run();
+      target.commit();
+    } catch (Throwable failure) {
+      try {
+        target.rollback();
+        target.setAutoCommit(true);
+      } catch (SQLException broken) {
+        failure.addSuppressed(broken);
+      }
+      throw failure;
+    } finally {
+      forgetTransaction();
+    }
+    target.setAutoCommit(true);
+    return result;
+  }
+
+  private void beforeCommit() throws SQLException {
+    try {
+      if (inTransaction) {
+        check(FenceScope.tokens());
+      }
+    } catch (SQLException | RuntimeException failure) {
+      try {
+        target.rollback();
+      } catch (SQLException broken) {
+        failure.addSuppressed(broken);
+      }
+      throw failure;
+    } finally {
+      forgetTransaction();
+    }
+  }
+
+  private void check(List<FencingToken> tokens) throws SQLException {
+    used.addAll(tokens);
+    for (FencingToken token : used) {
+      if (!checked.contains(token)) {
+        fences.of(token).check(target, token.epoch());
+        checked.add(token);
+      }
+    }
+  }
+
+  private void forgetTransaction() {
+    inTransaction = false;
+    used.clear();
+    checked.clear();
+  }
+}

@@ -1,0 +1,112 @@
+package io.baton.spring.internal.fence;
+
+import io.baton.fence.FencedException;
+import io.baton.spring.internal.ConfigurationException;
+import io.baton.spring.internal.FencingToken;
+import io.baton.spring.internal.TransactionFencing;
+import java.sql.SQLException;
+import java.sql.SQLTransientConnectionException;
+import java.util.Collections;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.context.SmartLifecycle;
+
+/** Prepares the fence table at startup, claims epochs, and recognizes the fence's failures. */
+final class JdbcFencing implements TransactionFencing, SmartLifecycle {
+  private static final Logger LOG = LoggerFactory.getLogger(JdbcFencing.class);
+
+  private final List<DatabaseFences> databases;
+  private final boolean createTable;
+  private volatile boolean prepared;
+  private volatile boolean running;
+
+  JdbcFencing(List<DatabaseFences> databases, boolean createTable) {
+    this.databases = databases;
+    this.createTable = createTable;
+  }
+
+  /** Runs after all singletons exist, and so after schema migrations. */
+  @Override
+  public void start() {
+    try {
+      prepare();
+    } catch (SQLException e) {
+      if (!isConnectionFailure(e)) {
+        throw new ConfigurationException(
+            "baton.fence.enabled",
+            "the database cannot be fenced: " + e.getMessage(),
+            "Correct the database's setup. If a migration creates the table baton_fence, set"
+                + " baton.fence.create-table=false.",
+            e);
+      }
+      LOG.warn(
+          "Cannot reach the database to prepare the fence; trying again at promotion: {}",
+          e.getMessage());
+    }
+    running = true;
+  }
+
+  private static boolean isConnectionFailure(SQLException e) {
+    return e instanceof SQLTransientConnectionException
+        || String.valueOf(e.getSQLState()).startsWith("08");
+  }
+
+  private void prepare() throws SQLException {
+    if (prepared) {
+      return;
+    }
+    for (DatabaseFences database : databases) {
+      if (createTable) {
+        database.any().createTable();
+      }
+      LOG.info("Fencing the transactions of guarded methods on {}", database.beanName());
+    }
+    prepared = true;
+  }
+
+  @Override
+  public void claim(FencingToken token) throws SQLException {
+    prepare();
+    for (DatabaseFences database : databases) {
+      database.of(token).claim(token.epoch());
+    }
+  }
+
+  @Override
+  public void coverEnclosingTransaction(FencingToken token) {
+    EnclosingTransaction.fenceCommit(token);
+  }
+
+  /** Frameworks wrap a rejected commit, and replace a failure if the rollback fails too. */
+  @Override
+  public Optional<RuntimeException> explain(Throwable failure, FencingToken token) {
+    Set<Throwable> seen = Collections.newSetFromMap(new IdentityHashMap<>());
+    for (Throwable cause = failure; cause != null && seen.add(cause); cause = cause.getCause()) {
+      if (cause instanceof FencedException fenced) {
+        return Optional.of(fenced);
+      }
+    }
+    return databases.stream()
+        .<RuntimeException>flatMap(each -> each.of(token).explain(failure, token.epoch()).stream())
+        .findFirst();
+  }
+
+  @Override
+  public void stop() {
+    running = false;
+  }
+
+  @Override
+  public boolean isRunning() {
+    return running;
+  }
+
+  @Override
+  public int getPhase() {
+    return Integer.MIN_VALUE;
+  }
+}

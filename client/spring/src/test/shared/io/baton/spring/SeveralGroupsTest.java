@@ -1,0 +1,82 @@
+package io.baton.spring;
+
+import static io.baton.spring.Instances.GROUP;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.micrometer.core.instrument.MeterRegistry;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.springframework.context.ConfigurableApplicationContext;
+
+final class SeveralGroupsTest {
+  private final Instances instances = new Instances();
+  private final Diary diary = new Diary();
+
+  static class Jobs {
+    private final String member;
+    private final Diary diary;
+
+    Jobs(String member, Diary diary) {
+      this.member = member;
+      this.diary = diary;
+    }
+
+    @OnlyWhileActive
+    void report(Runnable nested) {
+      diary.add(member + " reports");
+      nested.run();
+    }
+
+    @OnlyWhileActive(group = "billing")
+    void bill() {
+      diary.add(member + " bills in " + CurrentLease.get().group());
+    }
+
+    @OnActive(group = "billing")
+    void open() {
+      diary.add(member + " opens billing");
+    }
+  }
+
+  @AfterEach
+  void stop() {
+    instances.close();
+  }
+
+  private ConfigurableApplicationContext start(String member) {
+    return instances.start(
+        member,
+        beans -> beans.registerBean(Jobs.class, () -> new Jobs(member, diary)),
+        "baton.groups.billing.enabled=true");
+  }
+
+  @Test
+  void eachGroupHasItsOwnRoleAndSkippedCallsAreCounted() {
+    instances.cluster.createGroup("billing");
+    ConfigurableApplicationContext a = start("a");
+    instances.cluster.awaitActive(GROUP, "a");
+    instances.cluster.awaitActive("billing", "a");
+    Jobs jobsOfB = start("b").getBean(Jobs.class);
+    instances.cluster.awaitReady("billing", "b");
+    instances.cluster.switchover("billing", "b");
+    instances.cluster.awaitActive("billing", "b");
+    Jobs jobsOfA = a.getBean(Jobs.class);
+
+    jobsOfA.report(jobsOfA::bill);
+    jobsOfB.report(jobsOfB::bill);
+    jobsOfB.bill();
+
+    assertThat(diary.lines())
+        .containsExactly("a opens billing", "b opens billing", "a reports", "b bills in billing");
+    assertThat(
+            a.getBean(MeterRegistry.class)
+                .get("baton.calls.skipped")
+                .tags("group", "billing", "method", "Jobs.bill")
+                .functionCounter()
+                .count())
+        .isEqualTo(1);
+    assertThat(a.getBean(AgentReport.class).details().get("groups"))
+        .asString()
+        .contains("billing", "role=PASSIVE");
+  }
+}

@@ -1,0 +1,81 @@
+package io.baton.spring;
+
+import static io.baton.spring.Instances.GROUP;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.baton.agent.lock.Locks;
+import io.baton.shedlock.BatonLockProvider;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BiConsumer;
+import net.javacrumbs.shedlock.core.LockProvider;
+import net.javacrumbs.shedlock.spring.annotation.EnableSchedulerLock;
+import net.javacrumbs.shedlock.spring.annotation.SchedulerLock;
+import org.junit.jupiter.api.AfterEach;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.annotation.Bean;
+
+/** A job that ignores interrupts, as JDBC does, keeps its lease or lock beyond every timeout. */
+final class ShutdownTest {
+  private final Instances instances = new Instances();
+  private final Diary diary = new Diary();
+  private final CompletableFuture<Boolean> mayEnd = new CompletableFuture<>();
+
+  @EnableSchedulerLock(defaultLockAtMostFor = "1d")
+  static class Jobs {
+    @Bean
+    static LockProvider lockProvider(Locks locks) {
+      return new BatonLockProvider(locks);
+    }
+
+    @OnlyWhileActive
+    public void guarded(Runnable body) {
+      body.run();
+    }
+
+    @SchedulerLock(name = "report")
+    public void locked(Runnable body) {
+      body.run();
+    }
+  }
+
+  @AfterEach
+  void stop() {
+    mayEnd.complete(true);
+    instances.close();
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void theSuccessorWaitsForAJobThatOutlivesTheContext(boolean withLock) {
+    ConfigurableApplicationContext a =
+        instances.start("a", beans -> beans.registerBean(Jobs.class), "baton.close-timeout=200ms");
+    instances.cluster.awaitActive(GROUP, "a");
+    Jobs b = instances.start("b", beans -> beans.registerBean(Jobs.class)).getBean(Jobs.class);
+    instances.cluster.awaitReady(GROUP, "b");
+    BiConsumer<Jobs, Runnable> run = withLock ? Jobs::locked : Jobs::guarded;
+    Runnable longJob =
+        () -> {
+          diary.add("a begins");
+          mayEnd.join();
+          diary.add("a ends");
+        };
+    Jobs jobsOfA = a.getBean(Jobs.class);
+    new Thread(() -> run.accept(jobsOfA, longJob)).start();
+    diary.awaitLine("a begins");
+
+    a.close();
+    instances.cluster.turn(Instances.LONG_JOB);
+    run.accept(b, () -> diary.add("b overlaps"));
+    mayEnd.complete(true);
+
+    await()
+        .atMost(Diary.PATIENCE)
+        .until(
+            () -> {
+              run.accept(b, () -> diary.add("b runs"));
+              return diary.lines().contains("b runs");
+            });
+    assertThat(diary.lines()).containsExactly("a begins", "a ends", "b runs");
+  }
+}

@@ -1,0 +1,142 @@
+package io.baton.spring;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import io.baton.agent.lock.Locks;
+import io.baton.spring.internal.config.UnknownProperties;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.springframework.boot.Banner;
+import org.springframework.boot.WebApplicationType;
+import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
+import org.springframework.boot.builder.SpringApplicationBuilder;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.core.env.SystemEnvironmentPropertySource;
+
+/** A mistake stops the start, and the report names the property and the fix. */
+@ExtendWith(OutputCaptureExtension.class)
+final class StartupDiagnosticsTest {
+  @ImportAutoConfiguration(BatonAutoConfiguration.class)
+  static class Application {}
+
+  private static ConfigurableApplicationContext start(Class<?> bean, String... properties) {
+    return new SpringApplicationBuilder(Application.class, bean)
+        .web(WebApplicationType.NONE)
+        .bannerMode(Banner.Mode.OFF)
+        .registerShutdownHook(false)
+        .properties("baton.endpoints=127.0.0.1:1", "baton.group=reports")
+        .properties(properties)
+        .run();
+  }
+
+  static class Plain {}
+
+  private static String report(CapturedOutput output, Class<?> bean, String... properties) {
+    assertThatThrownBy(() -> start(bean, properties).close());
+    assertThat(output).contains("APPLICATION FAILED TO START");
+    return output.getAll().substring(output.getAll().indexOf("Description:"));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          baton.member=${BATON_TEST_UNSET}        | baton.member:                   | generated from the host name
+          baton.member=DESKTOP-AB12               | baton.member:                   | generated from the host name
+          baton.group=                            | baton.group: is not set         | Set it to
+          baton.endpoints=                        | baton.endpoints: is not set     | baton.local=true
+          baton.weight=-5                         | baton.weight:                   | Correct baton.weight
+          baton.margin=1h                         | baton.margin:                   | Correct baton.margin
+          baton.http=nonsense:port                | baton.http:                     | Correct baton.http
+          baton.credentials=no/such/directory     | baton.credentials:              | ca.crt
+          baton.state-directory=pom.xml/baton     | baton.state-directory:          | remove the property
+          baton.while-active.listener=*           | baton.while-active.listener:    | listeners, scheduled
+          baton.groups.mail.whileActive.all=true  | baton.groups.mail.whileactive   | listeners
+          baton.fence.enabled=true                | baton.fence.enabled:            | spring.datasource.url
+          """)
+  void aWrongPropertyIsNamed(String property, String named, String fix, CapturedOutput output) {
+    assertThat(report(output, Plain.class, property)).containsSubsequence(named, "Action:", fix);
+  }
+
+  static class NeedsLocks {
+    NeedsLocks(Locks unused) {}
+  }
+
+  @Test
+  void aDisabledStarterPointsToLocalMode(CapturedOutput output) {
+    assertThat(report(output, NeedsLocks.class, "baton.enabled=false")).contains("baton.local=true");
+    assertThatThrownBy(CurrentLease::get).hasMessageContaining("baton.local=true");
+  }
+
+  static class WrongGroup {
+    @OnlyWhileActive(group = "biling")
+    void bill() {}
+  }
+
+  @Test
+  void anAnnotationCannotNameAGroupThatIsNotJoined(CapturedOutput output) {
+    assertThat(report(output, WrongGroup.class)).contains("baton.groups.biling.enabled=true");
+  }
+
+  /** What the Kotlin compiler generates for a {@code suspend} function. */
+  static class Suspending {
+    @OnlyWhileActive
+    Object send(kotlin.coroutines.Continuation<?> continuation) {
+      return continuation;
+    }
+  }
+
+  @Test
+  void aSuspendFunctionCannotBeGuarded(CapturedOutput output) {
+    assertThat(report(output, Suspending.class)).contains("can return before its work is done");
+  }
+
+  @Test
+  void onlyUnknownKeysGetAWarning(CapturedOutput output) {
+    start(
+            Plain.class,
+            "baton.endpoint=typo",
+            "baton.fence.enable=true",
+            "baton.closeTimeout=5s",
+            "baton.follow-health[0]=db",
+            "baton.metadata.any.key=value",
+            "baton.groups.mail.while-active.listeners=")
+        .close();
+
+    assertThat(output.getAll().lines().filter(line -> line.contains("is not a property of Baton")))
+        .hasSize(2)
+        .anyMatch(line -> line.contains("baton.endpoint is") && line.contains("endpoints"))
+        .anyMatch(line -> line.contains("baton.fence.enable is"));
+  }
+
+  @Test
+  void environmentVariablesAreExempt(CapturedOutput output) {
+    MockEnvironment environment = new MockEnvironment();
+    Map<String, Object> variables = Map.of("BATON_HOME", "/opt", "BATON_WHILEACTIVE_X", "1");
+    environment
+        .getPropertySources()
+        .addFirst(new SystemEnvironmentPropertySource("systemEnvironment", variables));
+
+    UnknownProperties.report(environment);
+
+    assertThat(output).doesNotContain("is not a property of Baton");
+  }
+
+  @Test
+  void anUnreachableCoordinatorNamesTheProperty(CapturedOutput output) {
+    try (ConfigurableApplicationContext application = start(Plain.class)) {
+      await()
+          .atMost(Diary.PATIENCE)
+          .until(() -> output.getAll().contains("coordinator at baton.endpoints=127.0.0.1:1"));
+      assertThat(application.getBean(AgentReport.class).details().get("problem"))
+          .asString()
+          .contains("coordinator");
+    }
+    assertThat(output).doesNotContain("daemon", "ready()");
+  }
+}
