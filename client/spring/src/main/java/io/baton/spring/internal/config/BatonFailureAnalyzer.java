@@ -4,7 +4,7 @@ import io.baton.agent.Agent;
 import io.baton.agent.lock.Locks;
 import io.baton.spring.internal.ConfigurationException;
 import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.Order;
+import org.springframework.core.annotation.Order;
 import org.springframework.beans.factory.NoSuchBeanDefinitionException;
 import org.springframework.boot.diagnostics.FailureAnalysis;
 import org.springframework.boot.diagnostics.FailureAnalyzer;

@@ -20,9 +20,6 @@ public final class LocalCoordination implements Coordination {
 
   @Override
   public void configure(AgentBuilder builder) {
-    LOG.warn(
-        "baton.local is true: this instance is always active, and nothing keeps a second instance"
-            + " from being active too. Do not use this in production");
     builder.local(true).http(properties.http());
   }
 

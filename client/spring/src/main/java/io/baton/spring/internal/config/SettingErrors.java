@@ -1,56 +1,48 @@
 package io.baton.spring.internal.config;
 
+import io.baton.agent.InvalidSettingException;
 import io.baton.spring.internal.ConfigurationException;
 import io.baton.spring.internal.Groups;
 import java.util.List;
-import java.util.Locale;
-import java.util.Set;
+import java.util.Optional;
+import org.springframework.boot.context.properties.bind.DataObjectPropertyName;
 
 /** Translates the agent's errors, which name builder methods, into errors that name properties. */
 final class SettingErrors {
-  private static final Set<String> PER_GROUP =
-      Set.of("member", "address", "metadata", "weight", "progress", "follow-health");
-
   private SettingErrors() {}
 
   /** Returns the translated error, or the original one if no property caused it. */
   static RuntimeException translate(RuntimeException error, Groups groups) {
     if (error instanceof InvalidSettingException invalid) {
-      return invalid(keyOf(invalid.setting()), invalid.reason(), groups, error);
+      String prefix =
+          groups.others().stream()
+              .filter(each -> invalid.group().equals(Optional.of(each.group())))
+              .map(Groups.Membership::prefix)
+              .findFirst()
+              .orElse("baton");
+      return mistake(prefix, invalid.setting(), invalid.reason(), error);
     }
+    // Directories and ports fail with other exception types, but with the same message format.
     String message = String.valueOf(error.getMessage());
-    String problem = error.getCause() == null ? message : message + " (" + error.getCause() + ")";
-    if (message.startsWith("state directory") || message.startsWith("stateDirectory")) {
-      return new ConfigurationException(
-          "baton.state-directory",
-          problem,
-          "Set it to a local directory that only this instance uses and may write to, or remove"
-              + " the property.",
-          error);
-    }
-    for (String key : List.of("http", "peers", "progress")) {
-      if (message.startsWith(key + ": ")) {
-        return invalid(key, problem.substring(key.length() + 2), groups, error);
+    for (String setting : List.of("stateDirectory", "http", "peers")) {
+      if (message.startsWith(setting + ": ")) {
+        return mistake("baton", setting, message.substring(setting.length() + 2), error);
       }
     }
     return error;
   }
 
-  private static String keyOf(String builderMethod) {
-    return builderMethod.equals("check")
-        ? "follow-health"
-        : builderMethod.replaceAll("(?=[A-Z])", "-").toLowerCase(Locale.ROOT);
-  }
-
-  private static ConfigurationException invalid(
-      String key, String problem, Groups groups, RuntimeException cause) {
-    String fix = "Correct baton." + key;
-    if (PER_GROUP.contains(key) && !groups.others().isEmpty()) {
-      fix += ", or baton.groups.NAME." + key;
-    }
-    if (key.equals("member")) {
-      fix += ". Or remove it: by default the id is generated from the host name";
-    }
-    return new ConfigurationException("baton." + key, problem, fix + ".", cause);
+  private static ConfigurationException mistake(
+      String prefix, String setting, String problem, RuntimeException cause) {
+    String key = setting.equals("check") ? "followHealth" : setting;
+    String property = prefix + "." + DataObjectPropertyName.toDashedForm(key);
+    String alternative =
+        switch (setting) {
+          case "member" -> ", or remove it: by default the id is generated from the host name";
+          case "stateDirectory" -> ", or remove the property: the directory is optional";
+          default -> "";
+        };
+    return new ConfigurationException(
+        property, problem, "Correct " + property + alternative + ".", cause);
   }
 }

@@ -3,6 +3,9 @@ package io.baton.spring.internal.role;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.springframework.mock.env.MockEnvironment;
 
 final class ShutdownTimesTest {
   @ParameterizedTest
