@@ -84,12 +84,10 @@ final class HandoverTest {
     String readme = Files.readString(Path.of("../../README.md"));
     int begin = readme.indexOf("baton:\n");
     String yaml = readme.substring(begin, readme.indexOf("```", begin));
-    assertThat(yaml).hasLineCount(5);
+    assertThat(yaml).hasLineCount(3);
     return Files.writeString(
         directory.resolve(member + ".yaml"),
-        yaml.replaceFirst("endpoints: .*", "endpoints: " + instances.cluster.endpoint())
-            .replace("${HOSTNAME}", member)
-            .replace("/var/lib/reports/baton", directory.resolve(member).toString()));
+        yaml.replaceFirst("endpoints: .*", "endpoints: " + instances.cluster.endpoint()));
   }
 
   @Test
