@@ -524,7 +524,8 @@ final class Membership {
               returns,
               part.releasing,
               part.demoting,
-              acceptsReleasing ? part.forced : List.of()));
+              // Sent at every feature level, because the level may rise before the report arrives.
+              part.forced));
     }
     return reports;
   }

@@ -170,7 +170,7 @@ class OwnReleaseTest {
   }
 
   @Test
-  void belowFeatureLevel3AResignationIsALapseAndNothingIsReportedAsForced() {
+  void belowFeatureLevel3AResignationIsALapseButAForcedStopIsStillReported() {
     script.acceptsReleasing = false;
     script.receive(script.set(hold(30)));
     script.tasks.add(30L);
@@ -181,6 +181,6 @@ class OwnReleaseTest {
 
     assertThat(script.lastReport().lapsed()).hasSize(1);
     assertThat(script.lastReport().releasing()).isEmpty();
-    assertThat(script.lastReport().forced()).isEmpty();
+    assertThat(script.lastReport().forced()).hasSize(1);
   }
 }
