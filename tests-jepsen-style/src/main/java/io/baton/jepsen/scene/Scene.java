@@ -118,7 +118,8 @@ public final class Scene implements AutoCloseable {
         members.add(new Member(home(team, seat, seat.member(), stateDirectory(team, number))));
       }
     }
-    awaitWhole(cast.bound());
+    // The bound is for the recovery from one fault. A cold start of all JVMs at once takes longer.
+    awaitWhole(cast.bound().multipliedBy(5));
   }
 
   /** Makes a group, if there is none of that name. */
