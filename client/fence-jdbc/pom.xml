@@ -10,7 +10,7 @@
 
   <artifactId>baton-fence-jdbc</artifactId>
   <name>Baton: fence</name>
-  <description>Refuses the writes of whoever was active once: in databases, over HTTP, and anywhere else.</description>
+  <description>Rejects the writes of a superseded active: in databases, over HTTP, and in any other resource.</description>
 
   <properties>
     <maven.deploy.skip>false</maven.deploy.skip>
@@ -41,6 +41,12 @@
     <dependency>
       <groupId>org.mariadb.jdbc</groupId>
       <artifactId>mariadb-java-client</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>com.zaxxer</groupId>
+      <artifactId>HikariCP</artifactId>
+      <version>${hikari.version}</version>
       <scope>test</scope>
     </dependency>
     <dependency>

@@ -1,83 +1,94 @@
 package io.baton.fence;
 
-import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Objects;
 import java.util.concurrent.Callable;
 import java.util.concurrent.locks.ReadWriteLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
+import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lets only the newest epoch of a resource in: for whatever is no database, such as a device, a
- * directory or a service, in the process that has it. What is done {@linkplain #run inside} is done
- * before anybody newer gets in.
+ * Fences a resource that is not a database, such as a device, a directory or a service, inside the
+ * process that owns it. The gate admits only the newest epoch, and a newer epoch waits until the
+ * work of the previous one has returned.
  *
- * <p>It knows what it has seen itself. Two processes in front of one resource have a gate each, and
- * one that has not heard of the newest epoch lets the one before in.
+ * <pre>{@code
+ * EpochGate gate = EpochGate.inFile("valve", Path.of("/var/lib/valve/epoch"));
+ * gate.run(epoch, () -> valve.open());
+ * }</pre>
  *
- * <p>Any thread may use it.
+ * <p>A wrong epoch that is too high would lock out every later active. The gate therefore refuses
+ * numbers that no cluster can have granted, can {@linkplain #verifyWith verify} each new epoch, and
+ * can be {@linkplain #reset reset}.
+ *
+ * <p>A gate knows only the epochs that it has seen. If two processes share a resource, the one that
+ * has not seen the newest epoch still admits the previous one.
+ *
+ * <p>This class is thread-safe.
  */
 public final class EpochGate {
+  /** A device without a real-time clock may believe that it is 1970. */
+  private static final Instant EARLIEST_NOW = Instant.parse("2027-01-01T00:00:00Z");
+
+  private static final Duration CLOCK_TOLERANCE = Duration.ofDays(10 * 365);
+
   private final String resource;
-  private final @Nullable Path file;
+  private final @Nullable EpochFile file;
   private final ReadWriteLock lock = new ReentrantReadWriteLock(true);
+  private volatile LongPredicate verifier = epoch -> true;
   private long newest;
 
-  private EpochGate(String resource, @Nullable Path file, long newest) {
+  private EpochGate(String resource, @Nullable EpochFile file) {
     this.resource = resource;
     this.file = file;
-    this.newest = newest;
+    this.newest = file == null ? 0 : file.read();
   }
 
-  /** One that forgets with the process: right where the resource does so, too. */
+  /** Creates a gate that forgets its epoch when the process exits. */
   public static EpochGate inMemory(String resource) {
-    return new EpochGate(resource, null, 0);
+    return new EpochGate(resource, null);
   }
 
   /**
-   * One that keeps the newest epoch in a file of its own.
+   * Creates a gate that stores the newest epoch in a file before it admits that epoch.
    *
-   * @throws UncheckedIOException it can't be read, or is no such file
+   * @throws UncheckedIOException if the file cannot be read, or contains something else
    */
   public static EpochGate inFile(String resource, Path file) {
-    try {
-      return new EpochGate(resource, file, Files.exists(file) ? read(file) : 0);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    return new EpochGate(resource, new EpochFile(file));
   }
 
-  private static long read(Path file) throws IOException {
-    String text = Files.readString(file).strip();
-    try {
-      return Long.parseLong(text);
-    } catch (NumberFormatException e) {
-      throw new IOException(file + ": '" + text + "' is no epoch", e);
-    }
+  /**
+   * Makes the gate ask the verifier before it accepts an epoch above its newest one. The verifier
+   * can, for example, compare the epoch with the group's current lease. It runs on the caller's
+   * thread, without the gate's lock; its exceptions reach the caller of {@link #run}.
+   *
+   * @return this gate
+   */
+  public EpochGate verifyWith(LongPredicate verifier) {
+    this.verifier = Objects.requireNonNull(verifier, "verifier");
+    return this;
   }
 
-  /** What it fences. */
+  /** The fenced resource. */
   public String resource() {
     return resource;
   }
 
   /**
-   * Does something under an epoch. A newer epoch waits until that has returned, and what is older
-   * than one that was here is refused.
+   * Runs the work under an epoch.
    *
-   * @throws FencedException it is older; nothing was done
-   * @throws UncheckedIOException the epoch can't be kept; nothing was done
-   * @throws Exception what the work throws
+   * @throws FencedException if the epoch is superseded, impossibly high, or rejected by the
+   *     verifier; the work has not run
+   * @throws UncheckedIOException if a new epoch cannot be stored; the work has not run
+   * @throws Exception whatever the work throws
    */
   public <T> T run(long epoch, Callable<T> work) throws Exception {
-    raise(epoch);
+    advance(epoch);
     lock.readLock().lock();
     try {
       if (newest != epoch) {
@@ -89,24 +100,7 @@ public final class EpochGate {
     }
   }
 
-  private void raise(long epoch) {
-    if (newest() >= epoch) {
-      return;
-    }
-    lock.writeLock().lock();
-    try {
-      if (newest < epoch) {
-        keep(epoch);
-        newest = epoch;
-      }
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    } finally {
-      lock.writeLock().unlock();
-    }
-  }
-
-  /** The newest epoch that was here; 0 before any was. */
+  /** The newest epoch that the gate has accepted, or 0 if there was none. */
   public long newest() {
     lock.readLock().lock();
     try {
@@ -116,30 +110,54 @@ public final class EpochGate {
     }
   }
 
-  /** On the disk before anybody is let in by it. */
-  private void keep(long epoch) throws IOException {
-    if (file == null) {
+  /**
+   * Sets the newest epoch, even to a lower one, to recover from a wrong epoch. Pass the epoch of
+   * the current active. This waits for running work, so it must not be called from {@link #run}.
+   *
+   * @throws UncheckedIOException if the epoch cannot be stored
+   */
+  public void reset(long epoch) {
+    lock.writeLock().lock();
+    try {
+      store(epoch);
+    } finally {
+      lock.writeLock().unlock();
+    }
+  }
+
+  private void advance(long epoch) {
+    long known = newest();
+    if (known >= epoch) {
       return;
     }
-    Path next = file.resolveSibling(file.getFileName() + ".new");
-    try (FileChannel channel =
-        FileChannel.open(
-            next,
-            StandardOpenOption.CREATE,
-            StandardOpenOption.TRUNCATE_EXISTING,
-            StandardOpenOption.WRITE)) {
-      ByteBuffer text = ByteBuffer.wrap((epoch + "\n").getBytes(StandardCharsets.US_ASCII));
-      while (text.hasRemaining()) {
-        int unused = channel.write(text);
-      }
-      channel.force(true);
+    if (epoch > highestPossibleEpoch(Instant.now())) {
+      throw new FencedException(resource, epoch, known, "is higher than any cluster can grant");
     }
-    Files.move(next, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
-    Path directory = file.toAbsolutePath().getParent();
-    if (directory != null) {
-      try (FileChannel entries = FileChannel.open(directory)) {
-        entries.force(true);
-      }
+    if (!verifier.test(epoch)) {
+      throw new FencedException(resource, epoch, known, "was rejected by the gate's verifier");
     }
+    lock.writeLock().lock();
+    try {
+      if (newest < epoch) {
+        store(epoch);
+      }
+    } finally {
+      lock.writeLock().unlock();
+    }
+  }
+
+  /**
+   * The highest epochs follow a restore, which continues at the Unix time in seconds times 2^20.
+   */
+  static long highestPossibleEpoch(Instant now) {
+    return (now.isAfter(EARLIEST_NOW) ? now : EARLIEST_NOW).plus(CLOCK_TOLERANCE).getEpochSecond()
+        << 20;
+  }
+
+  private void store(long epoch) {
+    if (file != null) {
+      file.write(epoch);
+    }
+    newest = epoch;
   }
 }

@@ -1,8 +1,8 @@
 package io.baton.fence;
 
 /**
- * Somebody newer has been active: whoever gets this has to stop, and nothing of what it was about
- * to write may be kept. Unchecked, so that frameworks roll the transaction back.
+ * Thrown when a fence refuses an epoch, usually because a newer one has superseded it. The caller
+ * must roll back and stop its work. The exception is unchecked, so that frameworks roll back.
  */
 public final class FencedException extends RuntimeException {
   private static final long serialVersionUID = 1;
@@ -11,18 +11,23 @@ public final class FencedException extends RuntimeException {
   private final long epoch;
   private final long newest;
 
-  /** An epoch that is refused, and the newest that has been seen. */
+  /** Creates the exception for a refused epoch, and the newest epoch that the fence has seen. */
   public FencedException(String resource, long epoch, long newest) {
-    super(
-        epoch == newest
-            ? "epoch " + epoch + " of " + resource + " is somebody else's"
-            : "epoch " + epoch + " of " + resource + " is over: " + newest + " was here");
+    this(
+        resource,
+        epoch,
+        newest,
+        epoch == newest ? "belongs to another holder" : "was superseded by epoch " + newest);
+  }
+
+  FencedException(String resource, long epoch, long newest, String reason) {
+    super("epoch " + epoch + " of " + resource + " " + reason);
     this.resource = resource;
     this.epoch = epoch;
     this.newest = newest;
   }
 
-  /** What is fenced. */
+  /** The fenced resource. */
   public String resource() {
     return resource;
   }
@@ -32,7 +37,10 @@ public final class FencedException extends RuntimeException {
     return epoch;
   }
 
-  /** The newest that has been seen; the same where another holder has it. */
+  /**
+   * The newest epoch that the fence has seen. It equals {@link #epoch} if another holder has that
+   * epoch, and is smaller if an {@link EpochGate} did not believe the epoch.
+   */
   public long newest() {
     return newest;
   }

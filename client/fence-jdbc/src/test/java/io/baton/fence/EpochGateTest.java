@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
@@ -75,6 +76,39 @@ final class EpochGateTest {
     assertThatExceptionOfType(UncheckedIOException.class)
         .isThrownBy(() -> EpochGate.inFile("valve", file))
         .withMessageContaining("epoch: 'hello' is no epoch");
+  }
+
+  @Test
+  void theEpochsOfARestoredClusterAreAcceptedEvenIfTheGateHasNoClock() throws Exception {
+    long restored = (Instant.now().getEpochSecond() << 20) + (1L << 32);
+
+    assertThat(EpochGate.inMemory("valve").run(restored, () -> true)).isTrue();
+    assertThat(EpochGate.highestPossibleEpoch(Instant.EPOCH)).isGreaterThan(1_800_000_000L << 20);
+  }
+
+  @Test
+  void anEpochThatTheVerifierRejectsIsNotStored() throws Exception {
+    Path file = directory.resolve("epoch");
+    EpochGate gate = EpochGate.inFile("valve", file).verifyWith(epoch -> epoch == 23);
+
+    assertThatExceptionOfType(FencedException.class)
+        .isThrownBy(() -> gate.run(2300, () -> true))
+        .withMessageContaining("verifier");
+
+    assertThat(file).doesNotExist();
+    assertThat(gate.run(23, () -> true)).isTrue();
+  }
+
+  @Test
+  void aResetUndoesAWrongEpochDurably() throws Exception {
+    Path file = directory.resolve("epoch");
+    EpochGate gate = EpochGate.inFile("valve", file);
+    assertThat(gate.run(2300, () -> true)).isTrue();
+
+    gate.reset(23);
+
+    assertThat(gate.run(23, () -> true)).isTrue();
+    assertThat(EpochGate.inFile("valve", file).newest()).isEqualTo(23);
   }
 
   private static long unchecked(EpochGate gate, long epoch, Callable<Long> work) {

@@ -1,119 +1,110 @@
 package io.baton.fence.jdbc;
 
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
-import java.sql.PreparedStatement;
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.SQLFeatureNotSupportedException;
-import java.sql.SQLIntegrityConstraintViolationException;
-import java.sql.Statement;
-import java.util.Objects;
+import java.util.List;
+import java.util.Optional;
 
-/** The fence's statements, as one database wants them. */
-abstract class Dialect {
-  /** The dialect of the database behind a connection. */
+/**
+ * The fence's locks and statements for one database product. Implementations are thread-safe.
+ *
+ * <p>All locks end with the transaction. A transaction that {@link #lock} has admitted excludes
+ * every {@link #claim} of its resource, and carries a proof of its epoch that {@link #blockers} can
+ * read from another session.
+ */
+interface Dialect {
+  /**
+   * What a transaction found when it tried to lock the fence.
+   *
+   * @param readOnly the database rejects all writes of this transaction, so nothing was locked
+   */
+  record Observation(FenceRow row, boolean readOnly) {}
+
   static Dialect of(Connection connection) throws SQLException {
     String product = connection.getMetaData().getDatabaseProductName();
     return switch (product) {
       case "PostgreSQL" -> new PostgresDialect();
-      case "MySQL", "MariaDB" -> new MysqlDialect();
+      case "MySQL", "MariaDB" -> MysqlDialect.of(connection);
       case "H2" -> new H2Dialect();
       default ->
           throw new SQLFeatureNotSupportedException(
-              "the fence knows PostgreSQL, MySQL, MariaDB and H2, and not " + product);
+              "the fence supports PostgreSQL, MySQL, MariaDB and H2, but this is " + product);
     };
   }
 
-  /** The file with the statement that makes the table. */
-  abstract String schema();
+  /** The name of the class path resource that has the {@code CREATE TABLE} statement. */
+  String schemaFile();
 
-  /** Adds the row of a resource that nobody has fenced yet; does nothing if it is there. */
-  abstract String adding();
+  /** Throws if the server's configuration would let a superseded epoch commit. */
+  default void requireSafeServer(Connection connection) throws SQLException {}
 
-  /** Reads a resource's row, and keeps others from raising it until the transaction ends. */
-  abstract String locking();
+  /** Whether the transaction can be restarted without losing anything that the caller did. */
+  boolean isTransactionEmpty(Connection connection) throws SQLException;
 
-  /** This connection's session, by the database's own number. */
-  abstract String session();
+  /** Whether the database rejects all writes of the current transaction. */
+  boolean isReadOnly(Connection connection) throws SQLException;
+
+  /** Whether the current transaction could see a claim that another connection commits now. */
+  boolean seesConcurrentClaims(Connection connection) throws SQLException;
 
   /**
-   * Ends the sessions that keep this one waiting for a resource's row.
+   * Runs a transaction of the fence's own and commits it. The session's isolation level is the same
+   * afterwards.
    *
-   * @param from where the fence stands, and with it those that are in the way
+   * @param isolation {@code READ COMMITTED} or {@code READ UNCOMMITTED}
    */
-  abstract void endBlockers(Connection connection, String resource, Stand from, long waiting)
+  default <T> T transaction(
+      Connection connection, String isolation, Sql.Function<Connection, T> body)
+      throws SQLException {
+    return Transaction.run(
+        connection,
+        c -> {
+          new Sql(c).execute("SET TRANSACTION ISOLATION LEVEL " + isolation);
+          return body.apply(c);
+        });
+  }
+
+  /** Runs statements that each wait for locks for about {@code millis} at most. */
+  <T> T bounded(Connection connection, long millis, Sql.Function<Sql, T> body) throws SQLException;
+
+  /**
+   * Reads the resource's latest committed row. If that is the token's row, no claim can succeed
+   * until the transaction ends.
+   *
+   * @return empty if the lock is not available yet; the transaction remains usable
+   * @throws SQLException with SQLSTATE 40001 if the row has changed since the snapshot
+   */
+  Optional<Observation> lock(Connection connection, Token token, Deadline deadline)
       throws SQLException;
 
-  /** Has whoever raises the row come before those who only read it, and ask later. */
-  void queue(Connection connection, String resource, boolean raises) throws SQLException {}
+  /**
+   * Waits until no fenced transaction of the resource is open, and moves the row to the token.
+   *
+   * @param from the row as it was last read
+   * @param brief whether the transaction ends right after this call
+   * @return false if another session has changed the row in the meantime
+   */
+  boolean claim(Sql sql, Token token, FenceRow from, boolean brief) throws SQLException;
 
-  /** Reads a resource's row as it was committed last, before it is raised. */
-  String reading() {
-    return "SELECT epoch, holder FROM baton_fence WHERE resource = ?";
-  }
+  /**
+   * Finds the sessions that keep the token waiting, without changing any data.
+   *
+   * @param committed the row as it was last read
+   * @param dirtyReads whether the transaction runs at {@code READ UNCOMMITTED}
+   */
+  List<Blocker> blockers(Sql sql, Token token, FenceRow committed, boolean dirtyReads)
+      throws SQLException;
 
-  final void createTable(Connection connection) throws SQLException {
-    try (InputStream file = Dialect.class.getResourceAsStream(schema());
-        Statement create = connection.createStatement()) {
-      byte[] text = Objects.requireNonNull(file, schema()).readAllBytes();
-      create.execute(new String(text, StandardCharsets.UTF_8));
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
-  }
+  /** Terminates the session if its evidence still holds, and returns whether it did. */
+  boolean terminate(Sql sql, Token token, Blocker blocker) throws SQLException;
 
-  final long session(Connection connection) throws SQLException {
-    try (Statement select = connection.createStatement();
-        ResultSet row = select.executeQuery(session())) {
-      row.next();
-      return row.getLong(1);
-    }
-  }
+  /** What an administrator must do so that this user can find and terminate other sessions. */
+  String terminationRemedy();
 
-  final Stand read(Connection connection, String resource) throws SQLException {
-    return stand(connection, reading(), resource);
-  }
+  /** Lets a successor that runs release 0.2.0 find this session, until {@link #unmark}. */
+  default void mark(Connection connection, Token token) throws SQLException {}
 
-  final Stand lock(Connection connection, String resource) throws SQLException {
-    queue(connection, resource, false);
-    return stand(connection, locking(), resource);
-  }
-
-  private static Stand stand(Connection connection, String query, String resource)
-      throws SQLException {
-    try (PreparedStatement select = connection.prepareStatement(query)) {
-      select.setString(1, resource);
-      try (ResultSet row = select.executeQuery()) {
-        return row.next() ? new Stand(row.getLong(1), row.getString(2)) : Stand.NOBODY;
-      }
-    }
-  }
-
-  final boolean add(Connection connection, String resource) throws SQLException {
-    try (PreparedStatement insert = connection.prepareStatement(adding())) {
-      insert.setString(1, resource);
-      return insert.executeUpdate() == 1;
-    } catch (SQLIntegrityConstraintViolationException addedMeanwhile) {
-      return false;
-    }
-  }
-
-  /** False: the row is elsewhere by now. Waits for who has it locked. */
-  final boolean raise(Connection connection, String resource, Stand from, long epoch, String holder)
-      throws SQLException {
-    queue(connection, resource, true);
-    try (PreparedStatement update =
-        connection.prepareStatement(
-            "UPDATE baton_fence SET epoch = ?, holder = ? WHERE resource = ? AND epoch = ?")) {
-      update.setLong(1, epoch);
-      update.setString(2, holder);
-      update.setString(3, resource);
-      update.setLong(4, from.epoch());
-      return update.executeUpdate() == 1;
-    }
-  }
+  /** Undoes {@link #mark}. */
+  default void unmark(Connection connection, Token token) throws SQLException {}
 }

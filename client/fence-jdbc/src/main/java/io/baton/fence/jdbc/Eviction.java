@@ -1,110 +1,131 @@
 package io.baton.fence.jdbc;
 
-import java.sql.Connection;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
 import java.sql.SQLException;
-import java.util.concurrent.TimeUnit;
-import javax.sql.DataSource;
+import java.sql.SQLTimeoutException;
+import java.util.List;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Ends the sessions that keep a claim waiting, from when its patience is over until it is closed.
- * They are all of earlier epochs: only who has raised a fence keeps it locked for long.
+ * Deals with the sessions that keep one call waiting: logs them, terminates those of earlier epochs
+ * once the patience is over, and explains a timeout. Used by the calling thread only.
  */
-final class Eviction implements AutoCloseable {
-  private static final long PAUSE_MILLIS = 50;
+final class Eviction {
+  private static final Logger LOG = System.getLogger(Fence.class.getName());
+  private static final long LOG_INTERVAL_MILLIS = 2_000;
+  private static final int MAX_NAMED = 5;
 
-  private final DataSource database;
-  private final Dialect dialect;
-  private final String resource;
-  private final Stand from;
-  private final long waiting;
-  private boolean closed;
-  private @Nullable Exception failure;
+  private final Token token;
+  private final Deadline deadline;
+  private final EpochMemory memory;
+  private List<Blocker> blockers = List.of();
+  private @Nullable SQLException denial;
+  private long nextLogMillis;
 
-  private Eviction(
-      DataSource database, Dialect dialect, String resource, Stand from, long waiting) {
-    this.database = database;
-    this.dialect = dialect;
-    this.resource = resource;
-    this.from = from;
-    this.waiting = waiting;
+  Eviction(Token token, Deadline deadline, EpochMemory memory) {
+    this.token = token;
+    this.deadline = deadline;
+    this.memory = memory;
   }
 
-  /**
-   * Begins on a thread of its own.
-   *
-   * @param from where the fence stands
-   * @param waiting the session of who claims
-   * @param beginning when its patience is over, by {@link System#nanoTime}
-   */
-  static Eviction begin(
-      DataSource database,
-      Dialect dialect,
-      String resource,
-      Stand from,
-      long waiting,
-      long beginning) {
-    Eviction eviction = new Eviction(database, dialect, resource, from, waiting);
-    Thread thread = new Thread(() -> eviction.run(beginning), "baton-fence");
-    thread.setDaemon(true);
-    thread.start();
-    return eviction;
-  }
-
-  private void run(long beginning) {
-    long left = TimeUnit.NANOSECONDS.toMillis(beginning - System.nanoTime());
-    if (isClosedWithin(Math.max(0, left))) {
-      return;
-    }
-    try (Connection connection = database.getConnection()) {
-      while (endedBlockers(connection)) {
-        if (isClosedWithin(PAUSE_MILLIS)) {
-          return;
+  /** Call this after each attempt that timed out on a lock. */
+  void onBlocked(Steps steps, FenceRow committed) throws SQLException {
+    Dialect dialect = steps.dialect();
+    try {
+      blockers =
+          steps.inspect(sql -> dialect.blockers(sql, token, committed, steps.ownTransactions()));
+      for (Blocker blocker : blockers) {
+        if (blocker.isLaterThan(token)) {
+          throw memory.refuse(token, blocker.epoch().getAsLong());
         }
       }
-    } catch (SQLException | RuntimeException e) {
-      failed(e);
-    }
-  }
-
-  /**
-   * Unless it is closed, which waits for this: a moment later the claimer's session may be somebody
-   * else's, and who is in its way a newer holder.
-   */
-  private synchronized boolean endedBlockers(Connection connection) throws SQLException {
-    if (!closed) {
-      dialect.endBlockers(connection, resource, from, waiting);
-    }
-    return !closed;
-  }
-
-  private synchronized boolean isClosedWithin(long millis) {
-    long end = System.nanoTime() + millis * 1_000_000;
-    try {
-      for (long left = millis; !closed && left > 0; left = (end - System.nanoTime()) / 1_000_000) {
-        wait(left);
+      logWait();
+      if (deadline.isPatienceOver()) {
+        terminateEarlierEpochs(steps);
       }
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      return true;
+    } catch (SQLException e) {
+      if (!SqlErrors.isTimeout(e)) {
+        throw e;
+      }
+      logWait();
     }
-    return closed;
+    Deadline.pause(1);
   }
 
-  private synchronized void failed(Exception why) {
-    failure = why;
-  }
-
-  /** Adds why nobody could be ended to what the claim ended with. */
-  synchronized void explain(SQLException claim) {
-    if (failure != null) {
-      claim.addSuppressed(failure);
+  private void terminateEarlierEpochs(Steps steps) throws SQLException {
+    for (Blocker blocker : blockers) {
+      if (blocker.isEarlierThan(token)) {
+        terminate(steps, blocker);
+      }
     }
   }
 
-  @Override
-  public synchronized void close() {
-    closed = true;
-    notifyAll();
+  private void terminate(Steps steps, Blocker blocker) throws SQLException {
+    try {
+      if (steps.inspect(sql -> steps.dialect().terminate(sql, token, blocker))) {
+        LOG.log(Level.WARNING, "Fence: " + token + " terminated " + blocker);
+      }
+    } catch (SQLException e) {
+      if (!SqlErrors.isDenied(e)) {
+        throw e;
+      }
+      if (denial == null) {
+        String remedy = steps.dialect().terminationRemedy();
+        LOG.log(Level.WARNING, "Fence: " + token + " may not terminate " + blocker + ". " + remedy);
+      }
+      denial = e;
+    }
+  }
+
+  private void logWait() {
+    long elapsed = deadline.elapsedMillis();
+    if (elapsed >= nextLogMillis) {
+      LOG.log(
+          elapsed < LOG_INTERVAL_MILLIS ? Level.INFO : Level.WARNING,
+          "Fence: " + token + " has waited " + elapsed + " ms for " + describeBlockers());
+      nextLogMillis = elapsed + LOG_INTERVAL_MILLIS;
+    }
+  }
+
+  /** Throws once the call has used up its time. */
+  void requireTimeLeft(Dialect dialect) throws SQLTimeoutException {
+    if (deadline.remainingMillis() > 0) {
+      return;
+    }
+    String advice;
+    if (denial != null) {
+      advice = "This database user may not terminate it. " + dialect.terminationRemedy();
+    } else if (blockers.isEmpty()) {
+      advice =
+          "Look for a lock on the table baton_fence. If another member's user holds it: "
+              + dialect.terminationRemedy();
+    } else if (blockers.stream().anyMatch(blocker -> blocker.isEarlierThan(token))) {
+      advice = "It was terminated, but has not finished its rollback. Retry later.";
+    } else {
+      advice =
+          "Only sessions of earlier epochs are terminated. Retry when that transaction has ended.";
+    }
+    throw new SQLTimeoutException(
+        token
+            + " timed out after "
+            + deadline.elapsedMillis()
+            + " ms at the fence, waiting for "
+            + describeBlockers()
+            + ". "
+            + advice,
+        "HYT00",
+        denial);
+  }
+
+  private String describeBlockers() {
+    if (blockers.isEmpty()) {
+      return "a session that it cannot identify";
+    }
+    String named =
+        blockers.stream().limit(MAX_NAMED).map(Blocker::toString).collect(Collectors.joining(", "));
+    int others = blockers.size() - MAX_NAMED;
+    return others > 0 ? named + " and " + others + " more" : named;
   }
 }

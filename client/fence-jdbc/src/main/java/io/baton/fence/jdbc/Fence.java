@@ -9,143 +9,290 @@ import java.util.Optional;
 import javax.sql.DataSource;
 
 /**
- * A row of a database that remembers the newest epoch of a resource, such as a group, and refuses
- * the writes of every older one.
+ * Makes a database reject the transactions of a superseded epoch.
  *
- * <p>A lease alone can't stop a process that is paused between its last look at the clock and its
- * write. The fence can: every transaction that writes begins with a look at the row, which it keeps
- * locked until it ends, together with others of its epoch. Whoever is active next raises the row
- * first, and for that nobody may have it locked. So a transaction commits wholly before the next
- * epoch, or not at all.
- *
- * <p>Who is frozen inside a transaction would keep the row for ever. His session is ended instead:
- * nothing that he wrote in it is kept. That takes a second connection, and the same database user,
- * or one who may end others' sessions.
+ * <p>A lease cannot stop a process that is paused between checking the lease and writing. The fence
+ * can. The table {@code baton_fence} stores the newest epoch of each resource. Every fenced
+ * transaction verifies that row, and holds a lock that keeps the next epoch from claiming it. So a
+ * transaction commits entirely before the next epoch begins, or not at all.
  *
  * <pre>{@code
- * Fence fence = new Fence(dataSource, "scheduler", "sched-a");
- * ...
+ * Fence fence = new Fence(dataSource, "scheduler", memberId);
+ * fence.createTable();
+ * fence.claim(lease.epoch()); // in onActive
  * fence.inTransaction(lease.epoch(), connection -> store(connection, job));
  * }</pre>
  *
- * <p>It protects what is written in these transactions, and nothing else: no other database, no
- * mail that was sent meanwhile, no transaction that doesn't ask it. The table is {@code
- * baton_fence}; the statements that make it are beside this class, one file a database, for those
- * who keep their schema themselves.
+ * <p>If a transaction of an earlier epoch is still open when the patience is over, the claim
+ * terminates its session. Waits and terminations are logged to the {@link System.Logger} named
+ * after this class.
  *
- * <p>Any thread may use it.
+ * <p><b>Only statements on the fenced connection are protected.</b> A {@code JdbcTemplate} or an
+ * {@code EntityManager} inside {@link #inTransaction} takes another connection, and its writes are
+ * not fenced. If a framework manages the transactions, call {@link #check} on its connection.
+ *
+ * <p>This class is thread-safe.
  */
 public final class Fence {
-  /** How long a transaction of an earlier epoch may take to end by itself. */
+  /** The default for how long a transaction of an earlier epoch may take to finish. */
   public static final Duration PATIENCE = Duration.ofMillis(250);
+
+  /** The default for how long a call keeps waiting for locks after the patience is over. */
+  public static final Duration TIMEOUT = Duration.ofSeconds(10);
+
+  private static final long SPARE_CONNECTION_MILLIS = 100;
+  private static final long RECONNECT_PAUSE_MILLIS = 50;
 
   private final DataSource database;
   private final String resource;
   private final String holder;
   private final Duration patience;
-  private volatile long claimed = Long.MIN_VALUE;
+  private final Duration timeout;
+  private final FenceTable table = new FenceTable();
+  private final EpochMemory memory = new EpochMemory();
 
-  /** As below, with {@link #PATIENCE}. */
+  /** Creates a fence with the default {@link #PATIENCE} and {@link #TIMEOUT}. */
   public Fence(DataSource database, String resource, String holder) {
     this(database, resource, holder, PATIENCE);
   }
 
+  /** Creates a fence with the default {@link #TIMEOUT}. */
+  public Fence(DataSource database, String resource, String holder, Duration patience) {
+    this(database, resource, holder, patience, TIMEOUT);
+  }
+
   /**
-   * A fence around a resource; nothing is asked of the database yet.
+   * Creates a fence. This does not access the database.
    *
    * @param database PostgreSQL, MySQL, MariaDB or H2
-   * @param resource what has one active at a time: a group, or a group and a slot
-   * @param holder who is active here, such as the member's id; an epoch counts for one holder only
-   * @param patience how long a transaction of an earlier epoch may take to end by itself
+   * @param resource what has one active at a time, such as a group, a slot of a group, or a lock
+   * @param holder the member's id; an epoch is accepted from one holder only
+   * @param patience how long a transaction of an earlier epoch may take to finish before its
+   *     session is terminated
+   * @param timeout how long a call keeps waiting for locks after that, before it throws {@link
+   *     java.sql.SQLTimeoutException}
    */
-  public Fence(DataSource database, String resource, String holder, Duration patience) {
+  public Fence(
+      DataSource database, String resource, String holder, Duration patience, Duration timeout) {
     this.database = database;
-    this.resource = Objects.requireNonNull(resource);
-    this.holder = Objects.requireNonNull(holder);
-    this.patience = patience;
-  }
-
-  /** Makes the table, unless it is there. */
-  public void createTable() throws SQLException {
-    try (Connection connection = database.getConnection()) {
-      boolean unused =
-          Transaction.run(
-              connection,
-              c -> {
-                Dialect.of(c).createTable(c);
-                return true;
-              });
+    this.resource = Objects.requireNonNull(resource, "resource");
+    this.holder = Objects.requireNonNull(holder, "holder");
+    this.patience = Objects.requireNonNull(patience, "patience");
+    this.timeout = Objects.requireNonNull(timeout, "timeout");
+    if (timeout.isNegative() || timeout.isZero()) {
+      throw new IllegalArgumentException("the fence's timeout must be positive: " + timeout);
     }
   }
 
   /**
-   * Raises the row to this epoch, in a transaction of its own. From its return on no earlier epoch
-   * writes anything. Call it in {@code onActive}, so that the first transaction need not.
-   *
-   * @throws FencedException somebody newer was here, or the epoch is another holder's
+   * Creates the table if it does not exist. Several members may call this at the same time. If the
+   * table exists, no privilege to create one is needed.
    */
-  public synchronized void claim(long epoch) throws SQLException {
-    if (claimed != epoch) {
-      new Claim(database, resource, holder, patience).raiseTo(epoch);
-      claimed = epoch;
+  public void createTable() throws SQLException {
+    withConnection(table::create);
+  }
+
+  /**
+   * Verifies, without changing anything, that the database can be fenced, that the table exists,
+   * and that this user may use it. Call it at startup to find such problems before a failover does.
+   *
+   * @throws SQLException with the reason and the remedy
+   */
+  public void verify() throws SQLException {
+    try {
+      withConnection(table::verify);
+    } catch (SQLException e) {
+      throw FenceTable.withRemedy(e);
     }
   }
 
   /**
-   * Runs the work in a transaction that is committed only if this epoch is the newest then.
+   * Claims the epoch on one connection from the data source. Once this returns, no earlier epoch
+   * commits a fenced transaction. Call it in {@code onActive}. Calling it again is cheap, and
+   * restores a claim that the database has lost.
    *
-   * @return what the work returned
-   * @throws FencedException it is not; nothing was written
+   * @throws FencedException if the epoch is superseded, or belongs to another holder
+   * @throws java.sql.SQLTimeoutException if a session that cannot be terminated blocks the claim
+   */
+  public void claim(long epoch) throws SQLException {
+    Token token = token(epoch);
+    Deadline deadline = new Deadline(patience, timeout);
+    Admission admission = new Admission(token, deadline, memory);
+    while (true) {
+      try {
+        withConnection(connection -> claimOn(connection, admission));
+        return;
+      } catch (SQLException e) {
+        // A claim of release 0.2.0 terminates whoever is in its way, including newer claims.
+        if (!SqlErrors.isConnectionLost(e) || deadline.remainingMillis() <= 0) {
+          throw FenceTable.withRemedy(e);
+        }
+      }
+      Deadline.pause(RECONNECT_PAUSE_MILLIS);
+    }
+  }
+
+  /**
+   * Runs the work in a fenced transaction, on one connection from the data source. Claims the epoch
+   * first if necessary.
+   *
+   * @return the work's result
+   * @throws FencedException if the epoch is superseded. Nothing was written, with one exception: if
+   *     the cause is a connection that broke during the commit, the transaction may have committed
+   *     before the newer epoch's claim.
    */
   public <T, E extends Exception> T inTransaction(long epoch, FencedWork<T, E> work)
       throws SQLException, E {
-    claim(epoch);
-    try (Connection connection = database.getConnection()) {
-      return Transaction.run(
-          connection,
-          c -> {
-            check(c, epoch);
-            return work.run(c);
-          });
+    Token token = token(epoch);
+    try {
+      return Transaction.<T, E>borrow(database, connection -> runFenced(connection, token, work));
+    } catch (SQLException | RuntimeException e) {
+      throwIfSuperseded(e, epoch);
+      throw e;
     }
   }
 
   /**
-   * Makes a fenced transaction of the one that has begun on this connection: the first thing to do
-   * in it. For services whose framework begins and ends transactions; they {@link #claim} the epoch
-   * before, or the first of them needs a second connection for that.
+   * Fences the transaction on this connection, for callers whose framework commits and rolls back.
+   * It needs no other connection. A read-only transaction is checked, but neither claims nor locks.
    *
-   * @throws FencedException the epoch is not the newest: the transaction has to be rolled back
-   * @throws IllegalStateException no transaction has begun
+   * <p>Call it before the transaction's first statement if possible. If the epoch is not claimed
+   * yet, the claim is then committed separately. A later call protects the whole transaction too,
+   * but may have to make the claim part of it; other transactions of the epoch then wait until this
+   * one ends.
+   *
+   * @throws FencedException if the epoch is superseded; the caller must roll back
+   * @throws SQLException the caller must roll back. SQLSTATE 40001 means that the transaction
+   *     conflicted with a claim, and can be retried.
+   * @throws IllegalStateException if the connection is in auto-commit mode
    */
   public void check(Connection connection, long epoch) throws SQLException {
     if (connection.getAutoCommit()) {
       throw new IllegalStateException(
-          "no transaction has begun: turn the connection's auto-commit off first");
+          "the fence needs a transaction: turn the connection's auto-commit off first");
     }
-    claim(epoch);
-    Stand stand = Dialect.of(connection).lock(connection, resource);
-    if (!stand.isAt(epoch, holder)) {
-      throw new FencedException(resource, epoch, stand.epoch());
+    Token token = token(epoch);
+    Admission admission = new Admission(token, new Deadline(patience, timeout), memory);
+    try {
+      Dialect dialect = table.dialect(connection);
+      boolean empty = dialect.isTransactionEmpty(connection) && canRestart(connection);
+      if (!empty
+          && !memory.wasClaimed(token)
+          && !dialect.isReadOnly(connection)
+          && dialect.seesConcurrentClaims(connection)) {
+        claimOnSpareConnection(admission);
+      }
+      admission.enter(new Steps(connection, dialect, empty));
+    } catch (SQLException e) {
+      if (SqlErrors.isSerializationFailure(e)) {
+        throwIfSuperseded(e, epoch);
+      }
+      throw FenceTable.withRemedy(e);
     }
   }
 
   /**
-   * Finds out whether a database error means that the epoch was superseded. Call it after the
-   * failed connection was closed or aborted.
+   * Finds out whether a database error means that the epoch was superseded. A session that a
+   * successor has terminated sees only a broken connection. {@link #inTransaction} calls this
+   * itself; callers of {@link #check} call it after they have closed the failed connection.
+   *
+   * <p>Only lost connections and serialization failures, at any depth of the chain of causes, are
+   * investigated. That takes a connection from the data source, and about one second at most.
+   *
+   * @return the exception to throw instead, with the failure as its cause; empty if the epoch is
+   *     current or the database does not answer
    */
   public Optional<FencedException> explain(Throwable failure, long epoch) {
-    try (Connection connection = database.getConnection()) {
-      Stand stand = Transaction.run(connection, c -> Dialect.of(c).read(c, resource));
-      if (stand.epoch() <= epoch) {
-        return Optional.empty();
-      }
-      FencedException fenced = new FencedException(resource, epoch, stand.epoch());
-      fenced.initCause(failure);
+    if (failure instanceof FencedException fenced) {
       return Optional.of(fenced);
-    } catch (SQLException e) {
-      failure.addSuppressed(e);
-      return Optional.empty();
     }
+    return new Diagnosis(database, table, memory)
+        .explain(failure, new Token(resource, epoch, holder));
+  }
+
+  private Token token(long epoch) {
+    Token token = new Token(resource, epoch, holder);
+    memory.requireNotSuperseded(token);
+    return token;
+  }
+
+  private <T, E extends Exception> T runFenced(
+      Connection connection, Token token, FencedWork<T, E> work) throws SQLException, E {
+    Dialect dialect = table.dialect(connection);
+    Admission admission = new Admission(token, new Deadline(patience, timeout), memory);
+    dialect.mark(connection, token);
+    try {
+      return Transaction.<T, E>run(
+          connection,
+          c -> {
+            try {
+              admission.enter(new Steps(c, dialect, true));
+            } catch (SQLException e) {
+              throw FenceTable.withRemedy(e);
+            }
+            return work.run(c);
+          });
+    } finally {
+      try {
+        dialect.unmark(connection, token);
+      } catch (SQLException lost) {
+        // The mark has ended with the session, and the transaction's outcome stands.
+      }
+    }
+  }
+
+  private void claimOn(Connection connection, Admission admission) throws SQLException {
+    Dialect dialect = table.dialect(connection);
+    dialect.requireSafeServer(connection);
+    connection.commit();
+    admission.claim(new Steps(connection, dialect, true));
+  }
+
+  /** A separately committed claim survives the caller's rollback, and delays no other caller. */
+  private void claimOnSpareConnection(Admission admission) throws SQLException {
+    Optional<Connection> spare = SpareConnection.within(database, SPARE_CONNECTION_MILLIS);
+    if (spare.isPresent()) {
+      try (Connection connection = spare.get()) {
+        withoutAutoCommit(connection, c -> claimOn(c, admission));
+      }
+    }
+  }
+
+  /** Ends an empty transaction. A connection in a global (XA) transaction refuses that. */
+  private static boolean canRestart(Connection connection) {
+    try {
+      connection.rollback();
+      return true;
+    } catch (SQLException managedElsewhere) {
+      return false;
+    }
+  }
+
+  private void throwIfSuperseded(Exception failure, long epoch) {
+    Optional<FencedException> fenced = explain(failure, epoch);
+    if (fenced.isPresent()) {
+      throw fenced.get();
+    }
+  }
+
+  private void withConnection(Action action) throws SQLException {
+    try (Connection connection = database.getConnection()) {
+      withoutAutoCommit(connection, action);
+    }
+  }
+
+  private static void withoutAutoCommit(Connection connection, Action action) throws SQLException {
+    boolean unused =
+        Transaction.withoutAutoCommit(
+            connection,
+            c -> {
+              action.run(c);
+              return true;
+            });
+  }
+
+  @FunctionalInterface
+  private interface Action {
+    void run(Connection connection) throws SQLException;
   }
 }

@@ -4,13 +4,16 @@ import java.sql.Connection;
 import java.sql.SQLException;
 
 /**
- * What is written in one fenced transaction.
+ * The body of a fenced transaction.
  *
- * @param <T> what comes of it
- * @param <E> what else it throws
+ * @param <T> the result type
+ * @param <E> a checked exception that the work may throw besides {@link SQLException}
  */
 @FunctionalInterface
 public interface FencedWork<T, E extends Exception> {
-  /** Writes; neither commits nor rolls back. */
+  /**
+   * Does the work. Only statements on the given connection are fenced. The work must not commit,
+   * roll back or close the connection.
+   */
   T run(Connection connection) throws SQLException, E;
 }

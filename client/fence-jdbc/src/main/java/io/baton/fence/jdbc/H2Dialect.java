@@ -1,42 +1,148 @@
 package io.baton.fence.jdbc;
 
 import java.sql.Connection;
-import java.sql.PreparedStatement;
 import java.sql.SQLException;
+import java.sql.SQLTimeoutException;
+import java.sql.Savepoint;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
 
-/** H2 has no shared locks of rows: of one epoch's transactions, too, one comes after the other. */
-final class H2Dialect extends Dialect {
+/**
+ * H2: transactions lock the row FOR UPDATE. H2 has no shared row locks, so the fenced transactions
+ * of one resource run one at a time.
+ *
+ * <p>The fence polls with SKIP LOCKED and never waits for a row lock. H2 ignores the lock timeout,
+ * and spins, if the lock's holder has had a failed statement or rolled back to a savepoint.
+ */
+final class H2Dialect implements Dialect {
+  static final String TRY_LOCK = " FOR UPDATE SKIP LOCKED";
+
+  private static final String TRY_ADVANCE =
+      "UPDATE baton_fence SET epoch = ?, holder = ? WHERE resource ="
+          + " (SELECT resource FROM baton_fence WHERE resource = ? AND epoch < ?"
+          + TRY_LOCK
+          + ")";
+
+  private final MarkerRows markers = new MarkerRows("SESSION_ID()", TRY_LOCK);
+
   @Override
-  String schema() {
+  public String schemaFile() {
     return "h2.sql";
   }
 
+  /** Above READ COMMITTED a transaction that has only read still has a snapshot to lose. */
   @Override
-  String adding() {
-    return "MERGE INTO baton_fence f USING (SELECT CAST(? AS VARCHAR) AS resource) AS new"
-        + " ON f.resource = new.resource"
-        + " WHEN NOT MATCHED THEN INSERT (resource, epoch, holder) VALUES (new.resource, -1, '')";
+  public boolean isTransactionEmpty(Connection connection) throws SQLException {
+    return connection.getTransactionIsolation() <= Connection.TRANSACTION_READ_COMMITTED
+        && new Sql(connection)
+            .test(
+                "SELECT NOT contains_uncommitted FROM information_schema.sessions"
+                    + " WHERE session_id = SESSION_ID()");
+  }
+
+  /** H2 ignores JDBC's read-only flag. */
+  @Override
+  public boolean isReadOnly(Connection connection) {
+    return false;
   }
 
   @Override
-  String locking() {
-    return reading() + " FOR UPDATE";
+  public boolean seesConcurrentClaims(Connection connection) throws SQLException {
+    return connection.getTransactionIsolation() <= Connection.TRANSACTION_READ_COMMITTED;
   }
 
+  /** H2's isolation level and lock timeout belong to the session, so both are restored. */
   @Override
-  String session() {
-    return "SELECT SESSION_ID()";
-  }
-
-  @Override
-  void endBlockers(Connection connection, String resource, Stand from, long waiting)
+  public <T> T transaction(
+      Connection connection, String isolation, Sql.Function<Connection, T> body)
       throws SQLException {
-    try (PreparedStatement end =
-        connection.prepareStatement(
-            "SELECT ABORT_SESSION(blocker_id) FROM information_schema.sessions"
-                + " WHERE session_id = ? AND blocker_id IS NOT NULL")) {
-      end.setLong(1, waiting);
-      end.execute();
+    int before = connection.getTransactionIsolation();
+    new Sql(connection)
+        .execute("SET SESSION CHARACTERISTICS AS TRANSACTION ISOLATION LEVEL " + isolation);
+    Restore restore = () -> connection.setTransactionIsolation(before);
+    try (restore) {
+      return Transaction.run(connection, body::apply);
     }
+  }
+
+  @Override
+  public <T> T bounded(Connection connection, long millis, Sql.Function<Sql, T> body)
+      throws SQLException {
+    return withLockTimeout(new Sql(connection), millis, body);
+  }
+
+  static <T> T withLockTimeout(Sql sql, long millis, Sql.Function<Sql, T> body)
+      throws SQLException {
+    String before = sql.text("SELECT LOCK_TIMEOUT()");
+    sql.execute("SET LOCK_TIMEOUT " + millis);
+    Restore restore = () -> sql.execute("SET LOCK_TIMEOUT " + before);
+    try (restore) {
+      return body.apply(sql);
+    }
+  }
+
+  @Override
+  public Optional<Observation> lock(Connection connection, Token token, Deadline deadline)
+      throws SQLException {
+    Sql sql = new Sql(connection);
+    long endMillis = deadline.elapsedMillis() + Deadline.LOCK_WAIT_MILLIS;
+    do {
+      FenceRow locked = markers.lock(sql, token);
+      FenceRow row = locked.equals(FenceRow.MISSING) ? sql.row(token.resource(), "") : locked;
+      // An unlocked read may refuse the token or ask for a claim, but never admits it.
+      if (row.equals(locked) || !row.equals(token.row())) {
+        return Optional.of(new Observation(row, false));
+      }
+      Deadline.pause(1);
+    } while (deadline.elapsedMillis() < endMillis);
+    return Optional.empty();
+  }
+
+  @Override
+  public boolean claim(Sql sql, Token token, FenceRow from, boolean brief) throws SQLException {
+    if (from.equals(FenceRow.MISSING)) {
+      markers.mark(sql, token);
+      return sql.insertRow(token);
+    }
+    Duration limit = Duration.ofMillis(Long.parseLong(sql.text("SELECT LOCK_TIMEOUT()")));
+    Deadline deadline = new Deadline(Duration.ZERO, limit);
+    do {
+      Savepoint unmarked = sql.connection().setSavepoint();
+      markers.mark(sql, token);
+      if (sql.update(TRY_ADVANCE, token.epoch(), token.holder(), token.resource(), token.epoch())) {
+        return true;
+      }
+      sql.connection().rollback(unmarked);
+      if (!sql.row(token.resource(), "").equals(from)) {
+        return false;
+      }
+      Deadline.pause(1);
+    } while (deadline.remainingMillis() > 0);
+    throw new SQLTimeoutException("the fence's row is locked");
+  }
+
+  @Override
+  public List<Blocker> blockers(Sql sql, Token token, FenceRow committed, boolean dirtyReads)
+      throws SQLException {
+    return H2Blockers.find(sql, token, dirtyReads);
+  }
+
+  @Override
+  public boolean terminate(Sql sql, Token token, Blocker blocker) throws SQLException {
+    return H2Blockers.find(sql, token, blocker.evidence().isEmpty()).stream()
+            .anyMatch(now -> now.session() == blocker.session() && now.isEarlierThan(token))
+        && sql.test("SELECT ABORT_SESSION(CAST(? AS INT))", blocker.session());
+  }
+
+  @Override
+  public String terminationRemedy() {
+    return "H2 lets only administrators see and terminate sessions: run ALTER USER <user> ADMIN"
+        + " TRUE for each member.";
+  }
+
+  private interface Restore extends AutoCloseable {
+    @Override
+    void close() throws SQLException;
   }
 }

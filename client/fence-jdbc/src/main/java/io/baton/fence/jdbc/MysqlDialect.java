@@ -1,91 +1,165 @@
 package io.baton.fence.jdbc;
 
+import java.math.BigDecimal;
 import java.sql.Connection;
-import java.sql.PreparedStatement;
-import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.Statement;
-import java.util.ArrayList;
+import java.sql.SQLNonTransientException;
 import java.util.List;
+import java.util.Optional;
 
 /**
- * MySQL and MariaDB tell only administrators who has locked a row, but everybody who has a lock by
- * name. So whoever reads the fence takes one, whose name has the epoch and the connection in it; it
- * goes with the connection.
+ * MariaDB and MySQL: transactions hold a shared lock on the row, and a claim updates it. Locking
+ * reads see the latest committed row at every isolation level.
  */
-final class MysqlDialect extends Dialect {
-  private static final int NO_SUCH_CONNECTION = 1094;
+final class MysqlDialect implements Dialect {
+  private static final int LOCK_WAIT_TIMEOUT = 1205;
+
+  private final boolean mariadb;
+  private final MarkerRows markers = new MarkerRows("CONNECTION_ID()", " LOCK IN SHARE MODE");
+  private final MysqlBlockers blockers;
+
+  private MysqlDialect(boolean mariadb) {
+    this.mariadb = mariadb;
+    this.blockers = new MysqlBlockers(mariadb ? " LOCK IN SHARE MODE" : " FOR SHARE");
+  }
+
+  /** Either driver may be connected to either server. */
+  static MysqlDialect of(Connection connection) throws SQLException {
+    return new MysqlDialect(new Sql(connection).text("SELECT VERSION()").contains("MariaDB"));
+  }
 
   @Override
-  String schema() {
+  public String schemaFile() {
     return "mysql.sql";
   }
 
   @Override
-  String adding() {
-    return "INSERT IGNORE INTO baton_fence (resource, epoch, holder) VALUES (?, -1, '')";
-  }
-
-  @Override
-  String reading() {
-    return "SELECT epoch, holder, GET_LOCK("
-        + mark("CONNECTION_ID()")
-        + ", 0) FROM baton_fence WHERE resource = ?";
-  }
-
-  @Override
-  String locking() {
-    return reading() + " LOCK IN SHARE MODE";
-  }
-
-  @Override
-  String session() {
-    return "SELECT CONNECTION_ID()";
-  }
-
-  /** At most 64 characters. */
-  private static String mark(String connection) {
-    return "CONCAT('baton:', LEFT(SHA1(resource), 16), ':', epoch, ':', " + connection + ")";
-  }
-
-  /** Those that have read the fence where it still stands. */
-  @Override
-  void endBlockers(Connection connection, String resource, Stand from, long waiting)
-      throws SQLException {
-    for (long id : readers(connection, resource, from)) {
-      if (id != waiting) {
-        end(connection, id);
-      }
+  public void requireSafeServer(Connection connection) throws SQLException {
+    Sql sql = new Sql(connection);
+    List<String> settings =
+        sql.list(
+            "SHOW GLOBAL VARIABLES WHERE Variable_name IN"
+                + " ('wsrep_on', 'wsrep_provider', 'group_replication_single_primary_mode')",
+            row -> row.getString(1) + "=" + row.getString(2));
+    if (settings.contains("wsrep_on=ON") && !settings.contains("wsrep_provider=none")) {
+      throw multiPrimary("a Galera cluster (wsrep_on=ON)");
+    }
+    if (settings.contains("group_replication_single_primary_mode=OFF")) {
+      throw multiPrimary("multi-primary Group Replication");
+    }
+    if (sql.test(
+        "SELECT engine <> 'InnoDB' FROM information_schema.tables"
+            + " WHERE table_schema = DATABASE() AND table_name = 'baton_fence'")) {
+      throw new SQLNonTransientException(
+          "the fence needs row locks and transactions, but baton_fence is not an InnoDB table."
+              + " Run ALTER TABLE baton_fence ENGINE = InnoDB",
+          "55000");
     }
   }
 
-  private static List<Long> readers(Connection connection, String resource, Stand from)
+  private static SQLException multiPrimary(String setup) {
+    return new SQLNonTransientException(
+        "the fence cannot protect "
+            + setup
+            + ": row locks are local to a node, so a superseded epoch could still commit on"
+            + " another node. Keep the fenced tables in a database with a single primary",
+        "55000");
+  }
+
+  /** MySQL has no such variable. */
+  @Override
+  public boolean isTransactionEmpty(Connection connection) throws SQLException {
+    return mariadb && !new Sql(connection).test("SELECT @@in_transaction");
+  }
+
+  @Override
+  public boolean isReadOnly(Connection connection) throws SQLException {
+    return new Sql(connection)
+        .test(mariadb ? "SELECT @@tx_read_only" : "SELECT @@transaction_read_only");
+  }
+
+  @Override
+  public boolean seesConcurrentClaims(Connection connection) {
+    return true;
+  }
+
+  /** MySQL has no statement-scoped limit for writes, so its driver cancels them. */
+  @Override
+  public <T> T bounded(Connection connection, long millis, Sql.Function<Sql, T> body)
       throws SQLException {
-    List<Long> ids = new ArrayList<>();
-    try (PreparedStatement select =
-        connection.prepareStatement(
-            "SELECT p.id FROM information_schema.processlist p, baton_fence"
-                + " WHERE resource = ? AND epoch = ? AND IS_USED_LOCK("
-                + mark("p.id")
-                + ") = p.id")) {
-      select.setString(1, resource);
-      select.setLong(2, from.epoch());
-      try (ResultSet rows = select.executeQuery()) {
-        while (rows.next()) {
-          ids.add(rows.getLong(1));
+    if (!mariadb) {
+      return body.apply(new Sql(connection, "", Sql.seconds(millis)));
+    }
+    String limit = "SET STATEMENT max_statement_time=" + BigDecimal.valueOf(millis, 3) + " FOR ";
+    return body.apply(new Sql(connection, limit, 0));
+  }
+
+  @Override
+  public Optional<Observation> lock(Connection connection, Token token, Deadline deadline)
+      throws SQLException {
+    try {
+      return Optional.of(bounded(connection, Deadline.LOCK_WAIT_MILLIS, sql -> lock(sql, token)));
+    } catch (SQLException e) {
+      if (e.getErrorCode() == LOCK_WAIT_TIMEOUT
+          && new Sql(connection).test("SELECT @@innodb_rollback_on_timeout")) {
+        throw Steps.rolledBack(e);
+      }
+      if (SqlErrors.isTimeout(e)) {
+        return Optional.empty();
+      }
+      throw e;
+    }
+  }
+
+  private Observation lock(Sql sql, Token token) throws SQLException {
+    // Not every driver passes the JDBC flag on, so only the server's answer counts.
+    if (!sql.connection().isReadOnly() || !isReadOnly(sql.connection())) {
+      try {
+        return new Observation(markers.lock(sql, token), false);
+      } catch (SQLException e) {
+        if (!SqlErrors.isReadOnlyTransaction(e)) {
+          throw e;
         }
       }
     }
-    return ids;
+    return new Observation(sql.row(token.resource(), ""), true);
   }
 
-  private static void end(Connection connection, long id) throws SQLException {
-    try (Statement kill = connection.createStatement()) {
-      kill.execute("KILL " + id);
-    } catch (SQLException e) {
-      if (e.getErrorCode() != NO_SUCH_CONNECTION) {
-        throw e;
-      }
-    }
+  @Override
+  public boolean claim(Sql sql, Token token, FenceRow from, boolean brief) throws SQLException {
+    markers.mark(sql, token);
+    return from.equals(FenceRow.MISSING) ? sql.insertRow(token) : sql.advanceRow(token);
+  }
+
+  @Override
+  public List<Blocker> blockers(Sql sql, Token token, FenceRow committed, boolean dirtyReads)
+      throws SQLException {
+    return blockers.find(sql, token, committed);
+  }
+
+  @Override
+  public boolean terminate(Sql sql, Token token, Blocker blocker) throws SQLException {
+    return blockers.kill(sql, blocker);
+  }
+
+  @Override
+  public String terminationRemedy() {
+    return "Let all members use the same database user, or run GRANT PROCESS, "
+        + (mariadb ? "CONNECTION ADMIN" : "CONNECTION_ADMIN")
+        + " ON *.* TO <user> for each.";
+  }
+
+  @Override
+  public void mark(Connection connection, Token token) throws SQLException {
+    new Sql(connection).execute("DO GET_LOCK(CONCAT(?, CONNECTION_ID()), 0)", legacyLock(token));
+  }
+
+  @Override
+  public void unmark(Connection connection, Token token) throws SQLException {
+    new Sql(connection).execute("DO RELEASE_LOCK(CONCAT(?, CONNECTION_ID()))", legacyLock(token));
+  }
+
+  private static String legacyLock(Token token) {
+    return MysqlBlockers.legacyLockPrefix(token.resource(), token.epoch());
   }
 }

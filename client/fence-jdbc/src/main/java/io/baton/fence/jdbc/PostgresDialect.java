@@ -2,52 +2,185 @@ package io.baton.fence.jdbc;
 
 import java.sql.Connection;
 import java.sql.PreparedStatement;
+import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.sql.Savepoint;
+import java.util.List;
+import java.util.Optional;
 
-/** PostgreSQL says itself who keeps a session waiting. */
-final class PostgresDialect extends Dialect {
+/**
+ * PostgreSQL: transactions and claims exclude each other with the advisory locks of {@link
+ * PostgresLocks}. Transactions do not lock the row, because shared row locks create multixacts.
+ */
+final class PostgresDialect implements Dialect {
+  private static final long POLL_MILLIS = 10;
+
+  /**
+   * Two statements in one round trip. The first locks only if the row is the token's, and never
+   * waits. The second reads the row again: at READ COMMITTED its snapshot is newer than the locks.
+   */
+  private static final String LOCK =
+      "SELECT current_setting('transaction_read_only') = 'on', "
+          + "current_setting('transaction_isolation') LIKE 'read %', "
+          + "f.epoch, f.holder, "
+          + "CASE WHEN f.epoch = k.epoch AND f.holder = ? "
+          + "AND current_setting('transaction_read_only') = 'off' THEN "
+          + PostgresLocks.TRY_SHARED
+          + " END FROM "
+          + PostgresLocks.KEYS
+          + " LEFT JOIN baton_fence f ON f.resource = k.resource; "
+          + Sql.READ_ROW;
+
+  private static final String INSERT = Sql.INSERT_ROW + " ON CONFLICT DO NOTHING";
+
   @Override
-  String schema() {
+  public String schemaFile() {
     return "postgresql.sql";
   }
 
   @Override
-  String adding() {
-    return "INSERT INTO baton_fence (resource, epoch, holder) VALUES (?, -1, '')"
-        + " ON CONFLICT DO NOTHING";
+  public boolean isTransactionEmpty(Connection connection) {
+    return PostgresDriver.isIdle(connection);
   }
 
   @Override
-  String locking() {
-    return reading() + " FOR SHARE";
+  public boolean isReadOnly(Connection connection) throws SQLException {
+    return new Sql(connection).text("SHOW transaction_read_only").equals("on");
   }
 
   @Override
-  String session() {
-    return "SELECT pg_backend_pid()";
+  public boolean seesConcurrentClaims(Connection connection) throws SQLException {
+    return new Sql(connection).text("SHOW transaction_isolation").startsWith("read ");
   }
 
-  /** A row's lock is no queue: as long as one reader follows the other, nobody could raise it. */
+  /** If the body fails, the rollback that must follow restores the setting. */
   @Override
-  void queue(Connection connection, String resource, boolean raises) throws SQLException {
-    try (PreparedStatement lock =
-        connection.prepareStatement(
-            "SELECT pg_advisory_xact_lock"
-                + (raises ? "" : "_shared")
-                + "(hashtextextended('baton_fence:' || ?, 0))")) {
-      lock.setString(1, resource);
-      lock.execute();
-    }
-  }
-
-  @Override
-  void endBlockers(Connection connection, String resource, Stand from, long waiting)
+  public <T> T bounded(Connection connection, long millis, Sql.Function<Sql, T> body)
       throws SQLException {
-    try (PreparedStatement end =
-        connection.prepareStatement(
-            "SELECT pg_terminate_backend(pid) FROM unnest(pg_blocking_pids(?)) AS pid")) {
-      end.setInt(1, (int) waiting);
-      end.execute();
+    Sql sql = new Sql(connection);
+    String before = sql.text("SHOW lock_timeout");
+    setLockTimeout(sql, Long.toString(millis));
+    T result = body.apply(sql);
+    setLockTimeout(sql, before);
+    return result;
+  }
+
+  private static void setLockTimeout(Sql sql, String value) throws SQLException {
+    sql.execute("SELECT set_config('lock_timeout', ?, true)", value);
+  }
+
+  @Override
+  public Optional<Observation> lock(Connection connection, Token token, Deadline deadline)
+      throws SQLException {
+    // The query timeout only matters if the whole table is locked.
+    Sql sql = new Sql(connection, "", Sql.seconds(deadline.remainingMillis()));
+    long endMillis = deadline.elapsedMillis() + Deadline.LOCK_WAIT_MILLIS;
+    Optional<Observation> found = tryLock(sql, token);
+    while (found.isEmpty() && deadline.elapsedMillis() < endMillis) {
+      Deadline.pause(POLL_MILLIS);
+      found = tryLock(sql, token);
     }
+    return found;
+  }
+
+  private static Optional<Observation> tryLock(Sql sql, Token token) throws SQLException {
+    String resource = token.resource();
+    boolean readCommitted;
+    FenceRow row;
+    try (PreparedStatement both =
+        sql.prepare(LOCK, token.holder(), resource, token.epoch(), resource)) {
+      both.execute();
+      try (ResultSet first = both.getResultSet()) {
+        first.next();
+        String holder = first.getString(4);
+        row = holder == null ? FenceRow.MISSING : new FenceRow(first.getLong(3), holder);
+        if (first.getBoolean(1) || !row.equals(token.row())) {
+          return Optional.of(new Observation(row, first.getBoolean(1)));
+        }
+        if (!first.getBoolean(5)) {
+          return Optional.empty();
+        }
+        readCommitted = first.getBoolean(2);
+      }
+      both.getMoreResults();
+      try (ResultSet again = both.getResultSet()) {
+        row = again.next() ? new FenceRow(again.getLong(1), again.getString(2)) : FenceRow.MISSING;
+      }
+    }
+    if (!readCommitted) {
+      requireUnchangedSinceSnapshot(sql, token);
+    }
+    return Optional.of(new Observation(row, false));
+  }
+
+  /**
+   * At REPEATABLE READ and SERIALIZABLE the snapshot may be older than a claim. The uniqueness
+   * check of an INSERT ignores the snapshot, takes no row lock, and fails with SQLSTATE 40001 if
+   * the conflicting row is a version that the snapshot cannot see.
+   */
+  private static void requireUnchangedSinceSnapshot(Sql sql, Token token) throws SQLException {
+    if (insert(sql, token)) {
+      throw new SQLException(
+          "the fence's row was deleted after this transaction's snapshot; retry the transaction",
+          SqlErrors.SERIALIZATION_FAILURE);
+    }
+  }
+
+  @Override
+  public boolean claim(Sql sql, Token token, FenceRow from, boolean brief) throws SQLException {
+    PostgresLocks.lockExclusively(sql, token);
+    if (from.equals(FenceRow.MISSING)) {
+      return insert(sql, token);
+    }
+    if (brief && sql.row(token.resource(), " FOR UPDATE SKIP LOCKED").equals(FenceRow.MISSING)) {
+      queueBeforeOldWriters(sql, token);
+    }
+    return sql.advanceRow(token);
+  }
+
+  private static boolean insert(Sql sql, Token token) throws SQLException {
+    return sql.update(INSERT, token.resource(), token.epoch(), token.holder());
+  }
+
+  /**
+   * Writers of release 0.2.0 lock the row FOR SHARE, and can overtake a waiting UPDATE for ever.
+   * They queue behind their own advisory lock. Other schemas share that lock, so the claim waits
+   * for it only briefly, and goes on without it.
+   */
+  private static void queueBeforeOldWriters(Sql sql, Token token) throws SQLException {
+    String before = sql.text("SHOW lock_timeout");
+    Savepoint savepoint = sql.connection().setSavepoint();
+    try {
+      setLockTimeout(sql, "100ms");
+      PostgresLocks.lockLegacyKeyExclusively(sql, token);
+      setLockTimeout(sql, before);
+    } catch (SQLException e) {
+      if (!SqlErrors.isTimeout(e)) {
+        throw e;
+      }
+      sql.connection().rollback(savepoint);
+    }
+  }
+
+  @Override
+  public List<Blocker> blockers(Sql sql, Token token, FenceRow committed, boolean dirtyReads)
+      throws SQLException {
+    return PostgresBlockers.find(sql, token);
+  }
+
+  /** The evidence is the virtual transaction id, so a later transaction of the session is safe. */
+  @Override
+  public boolean terminate(Sql sql, Token token, Blocker blocker) throws SQLException {
+    return sql.test(
+        "SELECT pg_terminate_backend(pid) FROM pg_locks"
+            + " WHERE pid = ? AND virtualxid = ? AND mode = 'ExclusiveLock' AND granted",
+        blocker.session(),
+        blocker.evidence());
+  }
+
+  @Override
+  public String terminationRemedy() {
+    return "Let all members use the same database user, or run GRANT pg_signal_backend TO <user>"
+        + " for each. A superuser's session can only be terminated by a superuser.";
   }
 }

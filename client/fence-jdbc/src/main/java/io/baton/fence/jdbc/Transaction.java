@@ -2,34 +2,64 @@ package io.baton.fence.jdbc;
 
 import java.sql.Connection;
 import java.sql.SQLException;
+import javax.sql.DataSource;
 
-/** One transaction on a connection that is given back as it was. */
+/** Transaction boundaries that leave a connection as they found it. */
 final class Transaction {
   private Transaction() {}
 
+  /** Commits the work, or rolls it back if it fails. Auto-commit must be off. */
   static <T, E extends Exception> T run(Connection connection, FencedWork<T, E> work)
       throws SQLException, E {
-    boolean autoCommit = connection.getAutoCommit();
+    try {
+      T result = work.run(connection);
+      connection.commit();
+      return result;
+    } catch (Throwable e) {
+      try {
+        connection.rollback();
+      } catch (SQLException lost) {
+        e.addSuppressed(lost);
+      }
+      throw e;
+    }
+  }
+
+  /**
+   * Lends the work a connection that has auto-commit off and no open transaction. The work must end
+   * every transaction that it begins.
+   */
+  static <T, E extends Exception> T borrow(DataSource database, FencedWork<T, E> work)
+      throws SQLException, E {
+    try (Connection connection = database.getConnection()) {
+      return withoutAutoCommit(connection, work);
+    }
+  }
+
+  /** As {@link #borrow}, with a connection that was just taken from a pool. */
+  static <T, E extends Exception> T withoutAutoCommit(Connection connection, FencedWork<T, E> work)
+      throws SQLException, E {
+    if (!connection.getAutoCommit()) {
+      // A pool's test query may have begun a transaction. A rollback would also undo the pool's
+      // own initialization of the connection, such as its schema.
+      connection.commit();
+      return work.run(connection);
+    }
     connection.setAutoCommit(false);
     T result;
     try {
       result = work.run(connection);
-      connection.commit();
     } catch (Throwable e) {
-      undo(connection, autoCommit, e);
+      try {
+        // Switching auto-commit on would commit a transaction that is still open.
+        connection.rollback();
+        connection.setAutoCommit(true);
+      } catch (SQLException lost) {
+        e.addSuppressed(lost);
+      }
       throw e;
     }
-    connection.setAutoCommit(autoCommit);
+    connection.setAutoCommit(true);
     return result;
-  }
-
-  /** The connection may be what failed. */
-  private static void undo(Connection connection, boolean autoCommit, Throwable reason) {
-    try {
-      connection.rollback();
-      connection.setAutoCommit(autoCommit);
-    } catch (SQLException e) {
-      reason.addSuppressed(e);
-    }
   }
 }

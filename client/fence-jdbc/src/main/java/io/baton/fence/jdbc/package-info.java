@@ -1,4 +1,4 @@
-/** The fence as a row of the database that it protects. */
+/** Fences database transactions with a row in the database that they write to. */
 @NullMarked
 package io.baton.fence.jdbc;
 

@@ -38,11 +38,22 @@ final class EpochFilterTest {
 
     assertThat(told)
         .containsExactly(
-            "412 epoch 17 of scheduler is over: 23 was here",
+            "412 epoch 17 of scheduler was superseded by epoch 23",
             "400 Baton-Epoch: 'soon' is no epoch",
             "400 Baton-Epoch: '-1' is no epoch",
             "428 Baton-Epoch has to name the epoch of scheduler",
             "428 Baton-Epoch has to name the epoch of scheduler");
+  }
+
+  @Test
+  void anImpossibleEpochInAHeaderDoesNotLockOutLaterActives() throws Exception {
+    ask(EpochHeader.of("scheduler", Long.MAX_VALUE));
+    ask(EpochHeader.of("scheduler", 23));
+
+    assertThat(told)
+        .containsExactly(
+            "412 epoch " + Long.MAX_VALUE + " of scheduler is higher than any cluster can grant",
+            "served");
   }
 
   private void ask(String... headers) throws Exception {

@@ -1,0 +1,64 @@
+package io.baton.fence;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+
+/** The file in which an {@link EpochGate} stores its newest epoch, as a decimal number. */
+record EpochFile(Path file) {
+  /** Returns 0 if the file does not exist. */
+  long read() {
+    try {
+      if (!Files.exists(file)) {
+        return 0;
+      }
+      String text = Files.readString(file).strip();
+      try {
+        return Long.parseLong(text);
+      } catch (NumberFormatException e) {
+        throw new IOException(file + ": '" + text + "' is no epoch", e);
+      }
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  /** Replaces the file atomically and durably. */
+  void write(long epoch) {
+    Path next = file.resolveSibling(file.getFileName() + ".new");
+    try {
+      try (FileChannel channel =
+          FileChannel.open(
+              next,
+              StandardOpenOption.CREATE,
+              StandardOpenOption.TRUNCATE_EXISTING,
+              StandardOpenOption.WRITE)) {
+        ByteBuffer text = ByteBuffer.wrap((epoch + "\n").getBytes(StandardCharsets.US_ASCII));
+        while (text.hasRemaining()) {
+          int unused = channel.write(text);
+        }
+        channel.force(true);
+      }
+      Files.move(next, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+      syncDirectory();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  /** Windows cannot open a directory. */
+  private void syncDirectory() throws IOException {
+    Path directory = file.toAbsolutePath().getParent();
+    if (directory != null && !System.getProperty("os.name", "").startsWith("Windows")) {
+      try (FileChannel entries = FileChannel.open(directory)) {
+        entries.force(true);
+      }
+    }
+  }
+}

@@ -1,0 +1,131 @@
+package io.baton.fence.jdbc;
+
+import java.sql.SQLException;
+import java.util.Optional;
+
+/**
+ * The retry loop of one call: claims the epoch if the row is behind, and locks the fence for a
+ * transaction. Everything happens on the connection of the given {@link Steps}.
+ */
+final class Admission {
+  private final Token token;
+  private final Deadline deadline;
+  private final EpochMemory memory;
+  private final Eviction eviction;
+  private boolean firstAttempt = true;
+
+  Admission(Token token, Deadline deadline, EpochMemory memory) {
+    this.token = token;
+    this.deadline = deadline;
+    this.memory = memory;
+    this.eviction = new Eviction(token, deadline, memory);
+  }
+
+  /** Returns when the token's row is committed. The steps must be transactions of their own. */
+  void claim(Steps steps) throws SQLException {
+    while (true) {
+      Optional<FenceRow> row = read(steps);
+      if (row.isPresent() && (isClaimed(row.get()) || tryClaim(steps, row.get()))) {
+        memory.recordClaim(token);
+        return;
+      }
+      eviction.requireTimeLeft(steps.dialect());
+    }
+  }
+
+  /** Returns when the connection's transaction is fenced. */
+  void enter(Steps steps) throws SQLException {
+    Dialect dialect = steps.dialect();
+    // A lock on a row that is behind would be in the way of the claim, so read it first if in
+    // doubt.
+    boolean lockFirst = memory.wasClaimed(token) || dialect.isReadOnly(steps.connection());
+    if (!lockFirst) {
+      restart(steps);
+    }
+    FenceRow row = lockFirst ? token.row() : read(steps).orElse(token.row());
+    while (true) {
+      if (isClaimed(row)) {
+        Optional<Dialect.Observation> found = tryLock(steps);
+        if (found.isPresent()) {
+          row = found.get().row();
+          if (isClaimed(row)) {
+            memory.recordClaim(token);
+            return;
+          }
+          if (found.get().readOnly()) {
+            return;
+          }
+          restart(steps);
+        }
+        eviction.requireTimeLeft(dialect);
+      } else if (tryClaim(steps, row)) {
+        memory.recordClaim(token);
+        row = token.row();
+      } else {
+        eviction.requireTimeLeft(dialect);
+        row = memory.wasClaimed(token) ? token.row() : read(steps).orElse(token.row());
+      }
+    }
+  }
+
+  /** Returns false if the row is behind, and throws if it refuses the token. */
+  private boolean isClaimed(FenceRow row) {
+    if (token.isRefusedBy(row)) {
+      throw memory.refuse(token, row.epoch());
+    }
+    return row.equals(token.row());
+  }
+
+  private Optional<Dialect.Observation> tryLock(Steps steps) throws SQLException {
+    try {
+      Optional<Dialect.Observation> found =
+          steps.dialect().lock(steps.connection(), token, deadline);
+      if (found.isPresent()) {
+        return found;
+      }
+    } catch (SQLException e) {
+      boolean retryable = SqlErrors.isSerializationFailure(e) || SqlErrors.isTimeout(e);
+      if (!steps.ownTransactions() || !retryable) {
+        throw e;
+      }
+    }
+    restart(steps);
+    eviction.onBlocked(steps, token.row());
+    return Optional.empty();
+  }
+
+  private boolean tryClaim(Steps steps, FenceRow from) throws SQLException {
+    long waitMillis = deadline.claimWaitMillis(firstAttempt);
+    firstAttempt = false;
+    try {
+      return steps.write(
+          waitMillis, sql -> steps.dialect().claim(sql, token, from, steps.ownTransactions()));
+    } catch (SQLException e) {
+      boolean deadlock = steps.ownTransactions() && SqlErrors.isSerializationFailure(e);
+      if (!deadlock && !SqlErrors.isTimeout(e)) {
+        throw e;
+      }
+    }
+    eviction.onBlocked(steps, from);
+    return false;
+  }
+
+  private Optional<FenceRow> read(Steps steps) throws SQLException {
+    try {
+      return Optional.of(steps.read(token.resource()));
+    } catch (SQLException e) {
+      if (!SqlErrors.isTimeout(e)) {
+        throw e;
+      }
+    }
+    eviction.onBlocked(steps, FenceRow.MISSING);
+    return Optional.empty();
+  }
+
+  /** Drops the locks and the snapshot of a transaction that has only the fence's statements. */
+  private static void restart(Steps steps) throws SQLException {
+    if (steps.ownTransactions()) {
+      steps.connection().rollback();
+    }
+  }
+}

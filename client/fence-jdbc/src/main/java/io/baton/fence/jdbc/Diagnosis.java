@@ -1,0 +1,99 @@
+package io.baton.fence.jdbc;
+
+import io.baton.fence.FencedException;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import javax.sql.DataSource;
+
+/** Finds out whether a lost connection or a serialization failure was caused by a newer epoch. */
+final class Diagnosis {
+  private static final Duration LIMIT = Duration.ofSeconds(1);
+  private static final long POLL_MILLIS = 50;
+
+  private final DataSource database;
+  private final FenceTable table;
+  private final EpochMemory memory;
+
+  Diagnosis(DataSource database, FenceTable table, EpochMemory memory) {
+    this.database = database;
+    this.table = table;
+    this.memory = memory;
+  }
+
+  Optional<FencedException> explain(Throwable failure, Token token) {
+    boolean lost = SqlErrors.isCausedBy(failure, SqlErrors::isConnectionLost);
+    if (!lost && !SqlErrors.isCausedBy(failure, SqlErrors::isSerializationFailure)) {
+      return Optional.empty();
+    }
+    long newest = memory.newest(token);
+    if (newest == token.epoch()) {
+      newest = readNewest(token, lost);
+    }
+    if (newest == token.epoch()) {
+      return Optional.empty();
+    }
+    FencedException fenced = memory.refuse(token, newest);
+    fenced.initCause(failure);
+    return Optional.of(fenced);
+  }
+
+  /**
+   * Returns a newer epoch, or the token's own if none is found.
+   *
+   * @param poll a successor terminates a session shortly before it commits its claim
+   */
+  private long readNewest(Token token, boolean poll) {
+    Deadline deadline = new Deadline(Duration.ZERO, LIMIT);
+    // Broken connections are held until the end, or the pool would hand out the same one again.
+    List<Connection> broken = new ArrayList<>();
+    try {
+      do {
+        Optional<Connection> spare = SpareConnection.within(database, deadline.remainingMillis());
+        if (spare.isEmpty()) {
+          break;
+        }
+        Optional<FenceRow> row = read(spare.get(), token, broken);
+        if (row.isPresent() && (row.get().epoch() > token.epoch() || !poll)) {
+          return Math.max(row.get().epoch(), token.epoch());
+        }
+        Deadline.pause(POLL_MILLIS);
+      } while (deadline.remainingMillis() > 0);
+    } catch (SQLException unanswered) {
+      // The caller reports its original failure.
+    } finally {
+      broken.forEach(Diagnosis::close);
+    }
+    return token.epoch();
+  }
+
+  private Optional<FenceRow> read(Connection connection, Token token, List<Connection> broken)
+      throws SQLException {
+    try {
+      return Optional.of(
+          Transaction.withoutAutoCommit(
+              connection, c -> new Steps(c, table.dialect(c), true).read(token.resource())));
+    } catch (SQLException e) {
+      if (!SqlErrors.isConnectionLost(e)) {
+        throw e;
+      }
+      broken.add(connection);
+      return Optional.empty();
+    } finally {
+      if (!broken.contains(connection)) {
+        close(connection);
+      }
+    }
+  }
+
+  private static void close(Connection connection) {
+    try {
+      connection.close();
+    } catch (SQLException alreadyBroken) {
+      // Nothing more can be done with it.
+    }
+  }
+}

@@ -1,0 +1,116 @@
+package io.baton.fence.jdbc;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.SQLNonTransientException;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/** Creates and verifies the table {@code baton_fence}, and knows its dialect. Thread-safe. */
+final class FenceTable {
+  private static final int CREATE_ATTEMPTS = 5;
+  private static final long CREATE_PAUSE_MILLIS = 50;
+  private static final long STATEMENT_MILLIS = 10_000;
+
+  private volatile @Nullable Dialect dialect;
+
+  /** Detects the dialect on first use, and refuses a server that cannot be fenced. */
+  Dialect dialect(Connection connection) throws SQLException {
+    Dialect known = dialect;
+    if (known == null) {
+      known = Dialect.of(connection);
+      known.requireSafeServer(connection);
+      dialect = known;
+    }
+    return known;
+  }
+
+  /** {@code CREATE TABLE IF NOT EXISTS} can fail if another session runs it at the same time. */
+  void create(Connection connection) throws SQLException {
+    String statement = load(dialect(connection).schemaFile());
+    connection.commit();
+    for (int attempt = 1; ; attempt++) {
+      try {
+        run(connection, statement);
+        return;
+      } catch (SQLException e) {
+        if (SqlErrors.isDenied(e) || SqlErrors.isReadOnlyTransaction(e)) {
+          requireExisting(connection, e);
+          return;
+        }
+        if (attempt == CREATE_ATTEMPTS || SqlErrors.isTimeout(e)) {
+          throw e;
+        }
+      }
+      Deadline.pause(CREATE_PAUSE_MILLIS);
+    }
+  }
+
+  private void requireExisting(Connection connection, SQLException denied) throws SQLException {
+    try {
+      run(connection, "SELECT epoch FROM baton_fence WHERE 1 = 0");
+    } catch (SQLException e) {
+      denied.addSuppressed(e);
+      throw new SQLNonTransientException(
+          "the fence may neither create nor read the table baton_fence. Have an administrator run "
+              + "io/baton/fence/jdbc/"
+              + dialect(connection).schemaFile()
+              + " from the jar, and "
+              + grant(),
+          denied.getSQLState(),
+          denied.getErrorCode(),
+          denied);
+    }
+  }
+
+  /** Tries the server's configuration, the table and the privileges, without changing a row. */
+  void verify(Connection connection) throws SQLException {
+    dialect(connection).requireSafeServer(connection);
+    run(connection, "UPDATE baton_fence SET epoch = epoch, holder = holder WHERE 1 = 0");
+    run(
+        connection,
+        "INSERT INTO baton_fence (resource, epoch, holder)"
+            + " SELECT resource, epoch, holder FROM baton_fence WHERE 1 = 0");
+  }
+
+  private void run(Connection connection, String statement) throws SQLException {
+    Dialect known = dialect(connection);
+    Sql.Function<Sql, Boolean> body =
+        sql -> {
+          sql.execute(statement);
+          return true;
+        };
+    boolean unused = Transaction.run(connection, c -> known.bounded(c, STATEMENT_MILLIS, body));
+  }
+
+  /** Adds the remedy to an error of one of the fence's own statements, if it has one. */
+  static SQLException withRemedy(SQLException e) {
+    String message;
+    if (SqlErrors.isTableMissing(e)) {
+      message =
+          "the table baton_fence is not in the connection's schema. Call Fence.createTable(), or"
+              + " create it with the statement in the jar's io/baton/fence/jdbc directory";
+    } else if (SqlErrors.isDenied(e)) {
+      message = "this database user lacks a privilege that the fence needs. Run " + grant();
+    } else {
+      return e;
+    }
+    return new SQLNonTransientException(message, e.getSQLState(), e.getErrorCode(), e);
+  }
+
+  private static String grant() {
+    return "GRANT SELECT, INSERT, UPDATE, DELETE ON baton_fence TO <user>";
+  }
+
+  private static String load(String file) {
+    try (InputStream in = FenceTable.class.getResourceAsStream(file)) {
+      return new String(Objects.requireNonNull(in, file).readAllBytes(), StandardCharsets.UTF_8);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+}

@@ -1,0 +1,81 @@
+package io.baton.fence.jdbc;
+
+import java.sql.SQLException;
+import java.sql.Savepoint;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.OptionalLong;
+
+/** Finds the one session that holds a resource's row in H2. */
+final class H2Blockers {
+  /** Long enough that another session's probe of the same key is not taken for a marker. */
+  private static final long PROBE_MILLIS = 50;
+
+  /** A row lock counts as an uncommitted change. */
+  private static final String SESSIONS =
+      "SELECT session_id, CONCAT('user ', user_name, ', ', session_state)"
+          + " FROM information_schema.sessions"
+          + " WHERE session_id <> SESSION_ID() AND contains_uncommitted";
+
+  private record Session(long id, String details) {}
+
+  private H2Blockers() {}
+
+  static List<Blocker> find(Sql sql, Token token, boolean dirtyReads) throws SQLException {
+    String resource = token.resource();
+    List<Session> sessions = sessions(sql);
+    long latest = sql.row(resource, "").epoch();
+    for (long epoch : new LinkedHashSet<>(List.of(latest, token.epoch()))) {
+      for (Session session : sessions) {
+        String key = MarkerRows.key(resource, epoch, session.id());
+        if (isMarked(sql, key)) {
+          return List.of(new Blocker(session.id(), key, OptionalLong.of(epoch), session.details()));
+        }
+      }
+    }
+    // Release 0.2.0 leaves no marker. If the row is locked, the only candidate must be its holder.
+    if (dirtyReads
+        && sessions.size() == 1
+        && latest != FenceRow.MISSING.epoch()
+        && isRowLocked(sql, resource)
+        && sql.row(resource, "").epoch() == latest) {
+      Session only = sessions.get(0);
+      if (sessions(sql).stream().map(Session::id).toList().equals(List.of(only.id()))) {
+        return List.of(new Blocker(only.id(), "", OptionalLong.of(latest), only.details()));
+      }
+    }
+    return List.of();
+  }
+
+  private static List<Session> sessions(Sql sql) throws SQLException {
+    return sql.list(SESSIONS, row -> new Session(row.getLong(1), row.getString(2)));
+  }
+
+  private static boolean isRowLocked(Sql sql, String resource) throws SQLException {
+    Savepoint savepoint = sql.connection().setSavepoint();
+    boolean skipped = sql.row(resource, H2Dialect.TRY_LOCK).equals(FenceRow.MISSING);
+    sql.connection().rollback(savepoint);
+    return skipped;
+  }
+
+  /** Inserting a key times out while another transaction has it. */
+  private static boolean isMarked(Sql sql, String key) throws SQLException {
+    Savepoint savepoint = sql.connection().setSavepoint();
+    try {
+      return H2Dialect.withLockTimeout(
+          sql,
+          PROBE_MILLIS,
+          probe -> {
+            probe.execute(Sql.INSERT_ROW, key, -1, "");
+            return false;
+          });
+    } catch (SQLException e) {
+      if (SqlErrors.isTimeout(e)) {
+        return true;
+      }
+      throw e;
+    } finally {
+      sql.connection().rollback(savepoint);
+    }
+  }
+}

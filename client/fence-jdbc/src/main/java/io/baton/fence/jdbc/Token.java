@@ -1,0 +1,19 @@
+package io.baton.fence.jdbc;
+
+/** What a caller presents to the fence: an epoch of a resource, and the member that holds it. */
+record Token(String resource, long epoch, String holder) {
+  /** The resource's row once this epoch is claimed. */
+  FenceRow row() {
+    return new FenceRow(epoch, holder);
+  }
+
+  /** Whether the row has a newer epoch, or gives this epoch to another holder. */
+  boolean isRefusedBy(FenceRow row) {
+    return row.epoch() >= epoch && !row.equals(row());
+  }
+
+  @Override
+  public String toString() {
+    return "epoch " + epoch + " of \"" + resource + "\"";
+  }
+}

@@ -1,0 +1,12 @@
+package io.baton.fence.jdbc.conformance;
+
+import io.baton.fence.jdbc.servers.H2Server;
+import io.baton.fence.jdbc.servers.Server;
+
+/** The suite on embedded H2. */
+final class H2Test extends Conformance {
+  @Override
+  Server startServer() throws Exception {
+    return H2Server.embedded();
+  }
+}

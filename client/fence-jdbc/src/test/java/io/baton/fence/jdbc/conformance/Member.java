@@ -1,0 +1,108 @@
+package io.baton.fence.jdbc.conformance;
+
+import io.baton.fence.jdbc.Fence;
+import io.baton.fence.jdbc.FencedWork;
+import java.lang.reflect.InvocationTargetException;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.List;
+import javax.sql.DataSource;
+
+/** A member's fence, of this version or of release 0.2.0. */
+final class Member {
+  /** With {@code -Dfence.subject=0.2.0} the whole suite runs against that release. */
+  private static final boolean RELEASE_UNDER_TEST =
+      System.getProperty("fence.subject", "").equals("0.2.0");
+
+  private static final ClassLoader RELEASE = new ReleaseLoader();
+
+  private final Object fence;
+  private final DataSource database;
+
+  private Member(Object fence, DataSource database) {
+    this.fence = fence;
+    this.database = database;
+  }
+
+  static Member current(
+      DataSource database, String resource, String holder, Duration patience, Duration timeout) {
+    return RELEASE_UNDER_TEST
+        ? released(database, resource, holder, patience)
+        : new Member(new Fence(database, resource, holder, patience, timeout), database);
+  }
+
+  static Member released(DataSource database, String resource, String holder, Duration patience) {
+    try {
+      return new Member(
+          RELEASE
+              .loadClass(Fence.class.getName())
+              .getConstructor(DataSource.class, String.class, String.class, Duration.class)
+              .newInstance(database, resource, holder, patience),
+          database);
+    } catch (ReflectiveOperationException e) {
+      throw new LinkageError("cannot load the fence of release 0.2.0", e);
+    }
+  }
+
+  DataSource database() {
+    return database;
+  }
+
+  /** For the methods that release 0.2.0 lacks. */
+  Fence fence() {
+    return (Fence) fence;
+  }
+
+  void createTable() throws SQLException {
+    call("createTable", List.of());
+  }
+
+  void claim(long epoch) throws SQLException {
+    call("claim", List.of(long.class), epoch);
+  }
+
+  void check(Connection connection, long epoch) throws SQLException {
+    call("check", List.of(Connection.class, long.class), connection, epoch);
+  }
+
+  void inTransaction(long epoch, FencedWork<?, Exception> work) throws SQLException {
+    call("inTransaction", List.of(long.class, FencedWork.class), epoch, work);
+  }
+
+  /** Writes one row of the ledger with {@code inTransaction}. */
+  void write(long epoch) throws SQLException {
+    inTransaction(epoch, connection -> Fixture.append(connection, epoch));
+  }
+
+  /** Takes a connection, and turns auto-commit off. */
+  Connection begin() throws SQLException {
+    Connection connection = database.getConnection();
+    connection.setAutoCommit(false);
+    return connection;
+  }
+
+  /** Writes one row of the ledger with {@code check}, as a framework would. */
+  void checkAndWrite(long epoch) throws SQLException {
+    try (Connection connection = begin()) {
+      check(connection, epoch);
+      Fixture.append(connection, epoch);
+      connection.commit();
+    }
+  }
+
+  private void call(String name, List<Class<?>> types, Object... arguments) throws SQLException {
+    try {
+      fence.getClass().getMethod(name, types.toArray(Class<?>[]::new)).invoke(fence, arguments);
+    } catch (InvocationTargetException e) {
+      if (e.getCause() instanceof SQLException failure) {
+        throw failure;
+      }
+      throw e.getCause() instanceof RuntimeException failure
+          ? failure
+          : new IllegalStateException(e.getCause());
+    } catch (ReflectiveOperationException e) {
+      throw new LinkageError(name, e);
+    }
+  }
+}

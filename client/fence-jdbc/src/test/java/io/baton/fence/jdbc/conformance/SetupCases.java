@@ -1,0 +1,62 @@
+package io.baton.fence.jdbc.conformance;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.baton.fence.jdbc.servers.Account;
+import java.util.concurrent.CyclicBarrier;
+import org.junit.jupiter.api.Test;
+
+/** Creating the table, and missing privileges. */
+interface SetupCases extends Cases {
+  @Test
+  default void membersCreateTheTableAtTheSameTime() throws Exception {
+    Member member = db().member("a");
+    CyclicBarrier together = new CyclicBarrier(4);
+
+    for (int round = 0; round < 5; round++) {
+      Fixture.execute(db().owner, "DROP TABLE baton_fence");
+      db().inParallel(
+              4,
+              () -> {
+                together.await();
+                member.createTable();
+              });
+      member.write(round);
+    }
+
+    assertThat(db().query("SELECT COUNT(*) FROM ledger")).isEqualTo("5");
+  }
+
+  @Test
+  default void aMissingTableIsReportedWithTheRemedy() throws Exception {
+    Fixture.execute(db().owner, "DROP TABLE baton_fence");
+    Member member = db().member("a");
+
+    assertThatThrownBy(() -> member.write(17)).hasMessageContaining("Fence.createTable()");
+    assertThatThrownBy(member.fence()::verify).hasMessageContaining("Fence.createTable()");
+  }
+
+  @Test
+  default void aMissingPrivilegeIsReportedWithTheRemedy() throws Exception {
+    Account reader = db().server.newUser(db().owner, "SELECT");
+    Member member = db().member(db().pool(Fixture.settings(reader, 2)), "a");
+
+    assertThatThrownBy(() -> member.claim(17)).hasMessageContaining("GRANT SELECT, INSERT, UPDATE");
+    assertThatThrownBy(member.fence()::verify).hasMessageContaining("GRANT SELECT, INSERT, UPDATE");
+  }
+
+  @Test
+  default void thePrivilegesThatSufficedForRelease020StillDo() throws Exception {
+    Account user = db().server.newUser(db().owner, "SELECT, INSERT, UPDATE");
+    Member member = db().member(db().pool(Fixture.settings(user, 2)), "a");
+
+    member.createTable();
+    member.write(17);
+    member.fence().verify();
+    member.checkAndWrite(18);
+
+    assertThat(db().query("SELECT COUNT(*) FROM ledger")).isEqualTo("2");
+    assertThat(db().query("SELECT COUNT(*) FROM baton_fence")).isEqualTo("1");
+  }
+}

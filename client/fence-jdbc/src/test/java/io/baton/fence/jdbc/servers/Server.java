@@ -1,0 +1,77 @@
+package io.baton.fence.jdbc.servers;
+
+import com.zaxxer.hikari.HikariConfig;
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.concurrent.atomic.AtomicInteger;
+
+/** What the suite needs from a database server. */
+public abstract class Server implements AutoCloseable {
+  private static final AtomicInteger NAMES = new AtomicInteger();
+
+  /** Creates an empty schema in the server's one database, and the user who owns it. */
+  public abstract Account newSchema() throws SQLException;
+
+  /** Creates a user who has the given privileges on the fence's table, and may write the ledger. */
+  public abstract Account newUser(Account owner, String privileges) throws SQLException;
+
+  /** Applies the remedy that the fence names when it may not terminate a session. */
+  public abstract void allowTermination(Account account) throws SQLException;
+
+  /** A part of that remedy's text. */
+  public abstract String terminationRemedy();
+
+  /** A query for the settings and locks that a session keeps between transactions. */
+  public abstract String sessionStateQuery();
+
+  /** A query that returns a row while a session waits for a lock. */
+  abstract String waitingSessionQuery();
+
+  public final boolean hasWaitingSession() throws SQLException {
+    try (Connection connection = admin();
+        Statement statement = connection.createStatement();
+        ResultSet rows = statement.executeQuery(waitingSessionQuery())) {
+      return rows.next();
+    }
+  }
+
+  /** Whether several fenced transactions of one resource can be open at once. */
+  public boolean hasSharedLocks() {
+    return true;
+  }
+
+  /** Sets the isolation level, such as {@code READ COMMITTED}, for a pool that has not started. */
+  public void setIsolation(Account account, HikariConfig pool, String level) throws SQLException {
+    pool.setTransactionIsolation("TRANSACTION_" + level.replace(' ', '_'));
+  }
+
+  /** Opens a connection with administrative rights. */
+  public abstract Connection admin() throws SQLException;
+
+  /** Runs statements with administrative rights. */
+  public final void administer(String... statements) throws SQLException {
+    try (Connection connection = admin();
+        Statement statement = connection.createStatement()) {
+      for (String text : statements) {
+        statement.execute(text);
+      }
+    }
+  }
+
+  final boolean answers() {
+    try (Connection connection = admin()) {
+      return connection.isValid(1);
+    } catch (SQLException notYet) {
+      return false;
+    }
+  }
+
+  static String newName() {
+    return "u" + NAMES.incrementAndGet();
+  }
+
+  @Override
+  public abstract void close();
+}
