@@ -43,6 +43,7 @@
     <guava.version>33.6.0-jre</guava.version>
     <h2.version>2.5.252</h2.version>
     <hikari.version>7.1.0</hikari.version>
+    <jakarta.jms.version>3.1.0</jakarta.jms.version>
     <jakarta.servlet.version>6.1.0</jakarta.servlet.version>
     <jetcd.version>0.8.7</jetcd.version>
     <jmh.version>1.37</jmh.version>
@@ -66,10 +67,12 @@
     <snappy.version>1.1.10.12</snappy.version>
     <snakeyaml-engine.version>3.2</snakeyaml-engine.version>
     <spotbugs.version>4.9.8</spotbugs.version>
+    <spring-amqp-3.version>3.2.12</spring-amqp-3.version>
     <spring-boot-3.version>3.5.16</spring-boot-3.version>
     <spring-boot-4.version>4.2.0</spring-boot-4.version>
     <!-- The version that Spring Boot 3 uses. -->
     <spring-framework-6.version>6.2.19</spring-framework-6.version>
+    <spring-kafka-3.version>3.3.16</spring-kafka-3.version>
     <surefire.version>3.6.1</surefire.version>
     <zookeeper.version>3.9.6</zookeeper.version>
 
@@ -78,8 +81,8 @@
     <!-- A library that others build against says false. -->
     <maven.deploy.skip>true</maven.deploy.skip>
 
-    <!-- Surefire and Failsafe skip tests with this JUnit tag; see the profile of the same name. -->
-    <excludedGroups>long</excludedGroups>
+    <!-- Surefire and Failsafe skip tests with these JUnit tags; see the profile "long" and scripts/spring-listeners. -->
+    <excludedGroups>long,brokers</excludedGroups>
 
     <!-- Filled by jacoco under -Pcoverage; must exist for the @{argLine} below. -->
     <argLine />

@@ -70,6 +70,13 @@
         </exclusion>
       </exclusions>
     </dependency>
+    <!-- Micrometer's classes have annotations that the version from Spring lacks, and javac warns. -->
+    <dependency>
+      <groupId>io.micrometer</groupId>
+      <artifactId>micrometer-commons</artifactId>
+      <version>${micrometer.version}</version>
+      <scope>provided</scope>
+    </dependency>
     <!-- The fence uses these if the application has them. -->
     <dependency>
       <groupId>org.springframework</groupId>
@@ -94,6 +101,31 @@
           <artifactId>*</artifactId>
         </exclusion>
       </exclusions>
+    </dependency>
+    <!-- Message listeners are guarded for whichever of these the application has. -->
+    <dependency>
+      <groupId>org.springframework.kafka</groupId>
+      <artifactId>spring-kafka</artifactId>
+      <version>${spring-kafka-3.version}</version>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.springframework.amqp</groupId>
+      <artifactId>spring-rabbit</artifactId>
+      <version>${spring-amqp-3.version}</version>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.springframework</groupId>
+      <artifactId>spring-jms</artifactId>
+      <version>${spring-framework-6.version}</version>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
+      <groupId>jakarta.jms</groupId>
+      <artifactId>jakarta.jms-api</artifactId>
+      <version>${jakarta.jms.version}</version>
+      <scope>provided</scope>
     </dependency>
     <!-- For tests that declare a TestCluster or a FakeAgent bean. -->
     <dependency>

@@ -193,9 +193,9 @@ final class PauseTest {
           beans.registerBean(Hanging.class);
           beans.registerBean(
               "backlog",
-              ShiftTest.Listener.class,
+              LifecycleListenerTest.Listener.class,
               () ->
-                  new ShiftTest.Listener(
+                  new LifecycleListenerTest.Listener(
                       () -> CompletableFuture.runAsync(message).join(), () -> {}));
         },
         "baton.while-active.listeners=backlog");

@@ -64,7 +64,8 @@ public final class LeaseGuard {
     return agent.get().runIfActive(group, prepared.slot(), ifSameEpoch) && ran.get();
   }
 
-  private <E extends Exception> void runUnder(Lease lease, LeaseTask<E> task) throws E {
+  /** Runs the task under a lease whose handover the caller delays by other means. */
+  public <E extends Exception> void runUnder(Lease lease, LeaseTask<E> task) throws E {
     FencingToken token = FencingToken.of(lease);
     LeaseScope scope = LeaseScope.enter(lease);
     try (scope) {

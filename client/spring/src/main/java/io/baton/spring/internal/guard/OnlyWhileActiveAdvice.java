@@ -7,6 +7,7 @@ import io.baton.spring.internal.Groups;
 import io.baton.spring.internal.Invocations;
 import io.baton.spring.internal.LeaseGuard;
 import io.baton.spring.internal.LeaseScope;
+import io.baton.spring.internal.listeners.MessageDelivery;
 import java.lang.reflect.Method;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
@@ -40,6 +41,7 @@ final class OnlyWhileActiveAdvice implements MethodInterceptor {
         AnnotatedElementUtils.findMergedAnnotation(method, OnlyWhileActive.class);
     String group = groups.get().named(annotation == null ? "" : annotation.group(), method).group();
     boolean orThrow = annotation != null && annotation.orThrow();
+    boolean handlesMessage = MessageDelivery.onGuardedCall(group);
     if (orThrow) {
       LeaseScope.current(group).ifPresent(Lease::assertHeld);
     }
@@ -49,7 +51,8 @@ final class OnlyWhileActiveAdvice implements MethodInterceptor {
     }
     String name = method.getDeclaringClass().getSimpleName() + "." + method.getName();
     skippedCalls.get().record(new SkippedCalls.GuardedMethod(group, name));
-    if (annotation == null || (method.getReturnType() == void.class && !orThrow)) {
+    boolean skippable = annotation == null || (method.getReturnType() == void.class && !orThrow);
+    if (skippable && !handlesMessage) {
       return null;
     }
     throw new NotActiveException(group, 0, 0);

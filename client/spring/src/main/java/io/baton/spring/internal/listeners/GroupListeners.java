@@ -2,52 +2,100 @@ package io.baton.spring.internal.listeners;
 
 import io.baton.agent.Lease;
 import io.baton.spring.internal.Groups;
+import io.baton.spring.internal.LeaseGuard;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ExecutionException;
+import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
-import org.springframework.context.SmartLifecycle;
 
-/** The listeners that run only while the instance is active in one group. */
+/** The listeners that run only while the instance is active in one group. Thread-safe. */
 public final class GroupListeners {
-  private final PausedListeners listeners;
-  private final List<Shift> shifts = new CopyOnWriteArrayList<>();
+  private final LeaseGuard guard;
 
-  private GroupListeners(PausedListeners listeners) {
-    this.listeners = listeners;
+  // Guarded by this, which is never held while waiting for a listener.
+  private final Set<Listener> listeners = new LinkedHashSet<>();
+  private final Map<Listener, ListenerRunner> runners = new HashMap<>();
+  private @Nullable Lease lease;
+  private @Nullable Runnable keepJvmAlive;
+
+  GroupListeners(LeaseGuard guard) {
+    this.guard = guard;
   }
 
   /** Finds the group's listeners. Called before any lifecycle bean has started. */
   public static GroupListeners of(Groups.Membership group, ConfigurableListableBeanFactory beans) {
-    return new GroupListeners(
-        PausedListeners.named(group.settings().whileActive().listeners(), beans));
+    return beans.getBean(ListenerCatalog.class).listenersOf(group.group());
   }
 
   /** Whether the group has no listeners. */
-  public boolean isEmpty() {
+  public synchronized boolean isEmpty() {
     return listeners.isEmpty();
   }
 
+  /**
+   * Declares that the agent reports this group's role changes, so listeners may join later.
+   *
+   * @param keepAlive called if the first listener joins later. Once that listener is stopped, the
+   *     JVM may have no other non-daemon thread
+   */
+  public synchronized void allowLateListeners(Runnable keepAlive) {
+    keepJvmAlive = keepAlive;
+  }
+
+  synchronized boolean allowsLateListeners() {
+    return keepJvmAlive != null;
+  }
+
+  /** Adds a listener unless it is there, and starts it if the instance is active. */
+  synchronized void add(Listener listener) {
+    if (listeners.isEmpty() && keepJvmAlive != null) {
+      keepJvmAlive.run();
+    }
+    if (listeners.add(listener) && lease != null) {
+      runnerOf(listener, lease);
+    }
+  }
+
   /** Starts the listeners one after the other. */
-  public void start(Lease lease) throws InterruptedException, ExecutionException {
-    for (SmartLifecycle listener : listeners.all()) {
-      lease.assertHeld();
-      Shift shift = Shift.begin(lease, listener);
-      shifts.add(shift);
-      shift.awaitStart();
+  public void start(Lease granted) throws InterruptedException, ExecutionException {
+    List<Listener> all;
+    synchronized (this) {
+      lease = granted;
+      all = List.copyOf(listeners);
+    }
+    for (Listener listener : all) {
+      granted.assertHeld();
+      runnerOf(listener, granted).awaitStart();
     }
   }
 
-  /** Returns when all listeners have stopped. */
+  private synchronized ListenerRunner runnerOf(Listener listener, Lease granted) {
+    return runners.computeIfAbsent(listener, any -> ListenerRunner.start(granted, listener, guard));
+  }
+
+  /** Returns when all listeners have stopped, with the thread's interrupt status cleared. */
   public void stop() {
-    shifts.forEach(Shift::end);
-    shifts.clear();
+    List<ListenerRunner> all;
+    synchronized (this) {
+      lease = null;
+      all = List.copyOf(runners.values());
+      runners.clear();
+    }
+    all.forEach(ListenerRunner::requestStop);
+    all.forEach(ListenerRunner::awaitStop);
+    Thread.interrupted();
   }
 
-  /** A listener registry that is restarted starts all of its listeners, whatever the role. */
+  /** Stops the listeners that a restarted registry has started regardless of the role. */
   public void stopUnlessActive() {
-    if (shifts.isEmpty()) {
-      listeners.stop();
+    List<Listener> all;
+    synchronized (this) {
+      all = lease == null ? List.copyOf(listeners) : List.of();
     }
+    all.stream().map(Listener::stop).toList().forEach(ContainerRun::awaitStopped);
   }
 }

@@ -1,9 +1,27 @@
 package io.baton.spring.internal.listeners;
 
+import io.baton.spring.internal.Groups;
+import io.baton.spring.internal.LeaseGuard;
+import org.springframework.beans.factory.ListableBeanFactory;
+import org.springframework.beans.factory.config.BeanDefinition;
+import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Role;
 
-/** The beans that keep message listeners from running on a passive instance. */
+/** The beans that tie message listeners to the role. */
 @Configuration(proxyBeanMethods = false)
 public final class MessageListenersConfiguration {
   MessageListenersConfiguration() {}
+
+  @Bean
+  @Role(BeanDefinition.ROLE_INFRASTRUCTURE)
+  static GuardedListenerMethods batonGuardedListenerMethods() {
+    return new GuardedListenerMethods();
+  }
+
+  @Bean
+  ListenerCatalog batonListenerCatalog(
+      Groups groups, LeaseGuard guard, ListableBeanFactory beans, GuardedListenerMethods methods) {
+    return new ListenerCatalog(groups, guard, beans, methods);
+  }
 }

@@ -83,6 +83,9 @@ public final class ApplicationRoles implements SmartLifecycle, DisposableBean {
             "would never call @OnActive methods or start listeners",
             "Remove that bean, and declare an AgentStarter instead.");
       }
+      if (attached.contains(each.group())) {
+        participants.listeners().allowLateListeners(this::keepJvmAlive);
+      }
       anyParticipant |= !participants.isEmpty();
       role(each.group()).setParticipants(participants);
     }

@@ -1,43 +1,33 @@
 package io.baton.spring;
 
 import static io.baton.spring.Diary.PATIENCE;
-import static io.baton.spring.Instances.GROUP;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.baton.agent.Agent;
 import io.baton.agent.Cause;
 import io.baton.agent.Lease;
 import io.baton.agent.RoleListener;
 import java.time.Duration;
-import java.util.List;
-import io.baton.spring.internal.Groups;
-import io.baton.spring.internal.ExtendedProperties;
-import io.baton.spring.internal.TransactionFencing;
-import io.baton.spring.internal.role.ApplicationRoles;
-import org.springframework.boot.context.properties.bind.Binder;
-import org.springframework.boot.context.properties.source.MapConfigurationPropertySource;
 import java.util.Map;
+import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.springframework.context.SmartLifecycle;
 import org.springframework.context.support.GenericApplicationContext;
 import org.springframework.core.annotation.Order;
 
-/** When listeners start and stop, where the application is slow or fails. */
-final class ShiftTest {
+/** When lifecycle beans start and stop, if the application is slow or fails. */
+final class LifecycleListenerTest {
   private final Instances instances = new Instances();
   private final Diary diary = new Diary();
   private final CompletableFuture<Boolean> mayGoOn = new CompletableFuture<>();
-  private final GenericApplicationContext context = new GenericApplicationContext();
-  private final CompletableFuture<Agent> agent = new CompletableFuture<>();
+  private Consumer<GenericApplicationContext> moreBeans = beans -> {};
 
   @AfterEach
   void stop() {
     mayGoOn.complete(true);
-    agent.thenAccept(Agent::close).join();
-    context.close();
     instances.close();
   }
 
@@ -78,7 +68,7 @@ final class ShiftTest {
     return () -> diary.add(line);
   }
 
-  /** No interrupt ends it. */
+  /** Ignores interrupts. */
   private Runnable hangs(String line) {
     return () -> {
       diary.add(line);
@@ -88,44 +78,39 @@ final class ShiftTest {
 
   /** The agent's onActive ends with {@code last}. */
   private void start(Map<String, Listener> listeners, Runnable last) {
-    listeners.forEach(context.getBeanFactory()::registerSingleton);
-    List<String> names = listeners.keySet().stream().sorted().toList();
-    Binder binder =
-        new Binder(
-            new MapConfigurationPropertySource(
-                Map.of("baton.group", GROUP, "baton.while-active.listeners", String.join(",", names))));
-    Groups groups =
-        new Groups(
-            binder.bindOrCreate("baton", BatonProperties.class),
-            binder.bindOrCreate("baton", ExtendedProperties.class));
-    ApplicationRoles roles = new ApplicationRoles(groups, context, () -> TransactionFencing.DISABLED);
-    RoleListener application = roles.attach(GROUP);
-    context.registerBean(ApplicationRoles.class, () -> roles);
-    context.refresh();
-    Agent started =
-        instances
-            .cluster
-            .agent(GROUP, "a")
-            .emergencyHook(any -> diary.add("emergency"))
-            .listener(
-                new RoleListener() {
-                  @Override
-                  public void onActive(Lease lease) throws Exception {
-                    try {
-                      application.onActive(lease);
-                    } finally {
-                      last.run();
-                    }
-                  }
+    AgentStarter starter =
+        (builder, application) ->
+            builder
+                .emergencyHook(any -> diary.add("emergency"))
+                .listener(recording(application, last))
+                .start();
+    instances.start(
+        "a",
+        beans -> {
+          listeners.forEach(beans.getBeanFactory()::registerSingleton);
+          beans.registerBean(AgentStarter.class, () -> starter);
+          moreBeans.accept(beans);
+        },
+        "baton.while-active.listeners=" + String.join(",", new TreeSet<>(listeners.keySet())));
+  }
 
-                  @Override
-                  public void onPassive(Cause cause) throws Exception {
-                    application.onPassive(cause);
-                    diary.add("passive: " + cause);
-                  }
-                })
-            .start();
-    agent.complete(started);
+  private RoleListener recording(RoleListener application, Runnable last) {
+    return new RoleListener() {
+      @Override
+      public void onActive(Lease lease) throws Exception {
+        try {
+          application.onActive(lease);
+        } finally {
+          last.run();
+        }
+      }
+
+      @Override
+      public void onPassive(Cause cause) throws Exception {
+        application.onPassive(cause);
+        diary.add("passive: " + cause);
+      }
+    };
   }
 
   private void cutOff() {
@@ -200,7 +185,9 @@ final class ShiftTest {
 
   @Test
   void nothingBeginsAfterAMethodThatOutlastedTheLease() {
-    context.registerBean(Loading.class, () -> new Loading(hangs("loads"), says("serves")));
+    moreBeans =
+        beans ->
+            beans.registerBean(Loading.class, () -> new Loading(hangs("loads"), says("serves")));
     start(Map.of("one", new Listener(says("listens"), () -> {})), says("returned"));
     diary.awaitLine("loads");
 

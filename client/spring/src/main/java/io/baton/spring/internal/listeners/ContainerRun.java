@@ -1,0 +1,153 @@
+package io.baton.spring.internal.listeners;
+
+import io.baton.agent.Lease;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One period from a container's start to its stop, and the deliveries that are in progress during
+ * it. A run without a lease admits no delivery. Thread-safe.
+ */
+final class ContainerRun {
+  private static final long POLL_MILLIS = 5;
+
+  private final ListenerContainer container;
+  private final @Nullable Lease lease;
+  private final CountDownLatch stopRequested = new CountDownLatch(1);
+  private final AtomicBoolean stopClaimed = new AtomicBoolean();
+
+  /** The threads that are in the listener, and whether each was interrupted. Guarded by this. */
+  private final Map<Thread, Boolean> deliveries = new HashMap<>();
+
+  private volatile @Nullable BooleanSupplier hasStopped;
+  private volatile boolean processedAny;
+
+  ContainerRun(ListenerContainer container, @Nullable Lease lease) {
+    this.container = container;
+    this.lease = lease;
+  }
+
+  /** Begins a delivery on this thread, and returns its lease; or null if it is not admitted. */
+  synchronized @Nullable Lease enter() {
+    if (!isLeaseHeld() || (isStopRequested() && !container.acceptsWhileStopping())) {
+      return null;
+    }
+    deliveries.put(Thread.currentThread(), false);
+    return lease;
+  }
+
+  /**
+   * Ends this thread's delivery, and clears an interrupt that was meant for it.
+   *
+   * @return whether the lease covered the delivery to its end
+   */
+  synchronized boolean exit() {
+    if (Boolean.TRUE.equals(deliveries.remove(Thread.currentThread()))) {
+      Thread.interrupted();
+      return false;
+    }
+    return isLeaseHeld();
+  }
+
+  void markProcessed() {
+    processedAny = true;
+  }
+
+  boolean hasProcessedAny() {
+    return processedAny;
+  }
+
+  /** Whether the container should take no further message. */
+  boolean isEnding() {
+    return isStopRequested() || lease == null || !lease.isHeld() || lease.isReleaseRequested();
+  }
+
+  /** Whether a failure may be a consequence of a role change. */
+  boolean isInDoubt() {
+    return isEnding() || lease == null || !lease.isActive();
+  }
+
+  boolean isStopRequested() {
+    return stopRequested.getCount() == 0;
+  }
+
+  /** Whether other code, such as a restarted registry, started the container after this run. */
+  boolean wasRestarted() {
+    return hasStopped != null && container.lifecycle().isRunning();
+  }
+
+  /** Returns when the container has been told to stop, by this thread or another. */
+  void stop() {
+    stopRequested.countDown();
+    if (container.interruptsOnStop()) {
+      waitKeepingInterrupt(() -> isIdle() || !isLeaseHeld());
+    }
+    if (stopClaimed.compareAndSet(false, true)) {
+      BooleanSupplier result = () -> true;
+      try {
+        result = container.stop();
+      } finally {
+        hasStopped = result;
+      }
+    } else {
+      // The other thread's stop may be waiting for this listener thread to return.
+      waitKeepingInterrupt(() -> hasStopped != null || !container.lifecycle().isRunning());
+    }
+  }
+
+  /**
+   * Waits until the container has stopped and no delivery is in progress. An interrupt does not end
+   * the wait, because the agent would take that for the end of the work. It is passed on to the
+   * deliveries instead.
+   */
+  void awaitStopped() {
+    while (!isStopRequested()) {
+      try {
+        stopRequested.await();
+      } catch (InterruptedException e) {
+        interruptDeliveries();
+      }
+    }
+    waitUntil(
+        () -> {
+          BooleanSupplier stopped = hasStopped;
+          return stopped != null && stopped.getAsBoolean() && isIdle();
+        },
+        this::interruptDeliveries);
+  }
+
+  synchronized void interruptDeliveries() {
+    deliveries.replaceAll((thread, wasInterrupted) -> true);
+    deliveries.keySet().forEach(Thread::interrupt);
+  }
+
+  private synchronized boolean isIdle() {
+    return deliveries.isEmpty();
+  }
+
+  private boolean isLeaseHeld() {
+    return lease != null && lease.isHeld();
+  }
+
+  private static void waitKeepingInterrupt(BooleanSupplier condition) {
+    AtomicBoolean interrupted = new AtomicBoolean();
+    waitUntil(condition, () -> interrupted.set(true));
+    if (interrupted.get()) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  private static void waitUntil(BooleanSupplier condition, Runnable onInterrupt) {
+    while (!condition.getAsBoolean()) {
+      try {
+        Thread.sleep(POLL_MILLIS);
+      } catch (InterruptedException e) {
+        onInterrupt.run();
+      }
+    }
+  }
+}

@@ -1,0 +1,101 @@
+package io.baton.spring.internal.listeners;
+
+import io.baton.spring.OnlyWhileActive;
+import io.baton.spring.internal.ConfigurationException;
+import java.lang.reflect.Method;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
+import org.springframework.aop.framework.AopProxyUtils;
+import org.springframework.beans.factory.config.BeanPostProcessor;
+import org.springframework.core.MethodIntrospector;
+import org.springframework.core.annotation.AnnotatedElementUtils;
+import org.springframework.core.annotation.AnnotationUtils;
+import org.springframework.core.annotation.MergedAnnotations;
+import org.springframework.core.annotation.MergedAnnotations.SearchStrategy;
+import org.springframework.util.ReflectionUtils;
+
+/**
+ * Rejects an {@code @OnlyWhileActive} listener method whose container Baton does not control. That
+ * container would run on a passive instance, and acknowledge the messages of skipped calls.
+ */
+final class GuardedListenerMethods implements BeanPostProcessor {
+  private static final List<String> LISTENER_ANNOTATIONS =
+      List.of(
+          "org.springframework.kafka.annotation.KafkaListener",
+          "org.springframework.kafka.annotation.KafkaHandler",
+          "org.springframework.amqp.rabbit.annotation.RabbitListener",
+          "org.springframework.amqp.rabbit.annotation.RabbitHandler",
+          "org.springframework.jms.annotation.JmsListener",
+          "org.springframework.pulsar.annotation.PulsarListener");
+
+  private final Set<Method> methods = ConcurrentHashMap.newKeySet();
+  private volatile boolean verified;
+
+  @Override
+  public Object postProcessBeforeInitialization(Object bean, String name) {
+    Class<?> type = AopProxyUtils.ultimateTargetClass(bean);
+    if (!AnnotationUtils.isCandidateClass(type, OnlyWhileActive.class)) {
+      return bean;
+    }
+    ReflectionUtils.MethodFilter filter = GuardedListenerMethods::isGuardedListener;
+    for (Method method : MethodIntrospector.selectMethods(type, filter)) {
+      if (verified) {
+        throw new ConfigurationException(
+            "Listener method " + describe(method),
+            "its bean \"" + name + "\" is created after the application has started",
+            "Make the bean an eager singleton, for example with @Lazy(false).");
+      }
+      methods.add(method);
+    }
+    return bean;
+  }
+
+  private static boolean isGuardedListener(Method method) {
+    if (!AnnotatedElementUtils.hasAnnotation(method, OnlyWhileActive.class)) {
+      return false;
+    }
+    MergedAnnotations annotations = MergedAnnotations.from(method, SearchStrategy.TYPE_HIERARCHY);
+    return LISTENER_ANNOTATIONS.stream().anyMatch(annotations::isPresent);
+  }
+
+  /**
+   * Checks the methods against the registries' containers. A method without any container is fine.
+   * So is one that cannot be skipped, if its unsupported container at least stops with the role.
+   */
+  void verify(List<Listener> containers) {
+    verified = true;
+    containers.forEach(each -> each.container().handlerMethods().forEach(methods::remove));
+    List<Listener> unsupported =
+        containers.stream().filter(GuardedListenerMethods::isOpaque).toList();
+    boolean followsRole = unsupported.stream().anyMatch(each -> each.group() != null);
+    for (Method method : methods) {
+      if (!unsupported.isEmpty() && (!followsRole || isSkippable(method))) {
+        throw new ConfigurationException(
+            "Listener method " + describe(method),
+            "Baton cannot guard the deliveries of its kind of container",
+            "Use a standard Kafka, RabbitMQ or JMS container. Otherwise name the listener in"
+                + " baton.while-active.listeners and use @OnlyWhileActive(orThrow = true). It is"
+                + " one of "
+                + unsupported.stream().map(Listener::id).toList()
+                + ".");
+      }
+    }
+  }
+
+  private static boolean isOpaque(Listener listener) {
+    return listener.container().handlerMethods().isEmpty();
+  }
+
+  private static boolean isSkippable(Method method) {
+    return method.getReturnType() == void.class
+        && Stream.ofNullable(
+                AnnotatedElementUtils.findMergedAnnotation(method, OnlyWhileActive.class))
+            .noneMatch(OnlyWhileActive::orThrow);
+  }
+
+  private static String describe(Method method) {
+    return method.getDeclaringClass().getSimpleName() + "." + method.getName();
+  }
+}

@@ -1,0 +1,99 @@
+package io.baton.spring.internal.listeners;
+
+import io.baton.spring.internal.listeners.ListenerContainer.Hazard;
+import jakarta.jms.ConnectionFactory;
+import jakarta.jms.Session;
+import jakarta.jms.Topic;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import org.springframework.jms.connection.JmsTransactionManager;
+import org.springframework.jms.listener.AbstractMessageListenerContainer;
+import org.springframework.jms.listener.DefaultMessageListenerContainer;
+import org.springframework.transaction.support.ResourceTransactionManager;
+
+/** Checks whether the settings of a JMS container could lose messages at a handover. */
+final class JmsSettings {
+  private static final int ARTEMIS_PRE_ACKNOWLEDGE = 100;
+
+  private final AbstractMessageListenerContainer container;
+
+  JmsSettings(AbstractMessageListenerContainer container) {
+    this.container = container;
+  }
+
+  Optional<Hazard> hazard() {
+    if (isTopic() && !container.isSubscriptionDurable()) {
+      return Hazard.of(
+          "its topic subscription is not durable, so messages sent during a handover would be lost",
+          "Use a queue, or a durable subscription that all instances share.");
+    }
+    if (!(container instanceof DefaultMessageListenerContainer)
+        && Fields.find(container, "taskExecutor").isPresent()) {
+      return Hazard.of(
+          "its container acknowledges a message when it passes it to the task executor",
+          "Use a DefaultJmsListenerContainerFactory.");
+    }
+    if (isPreAcknowledged(container.getConnectionFactory())) {
+      return Hazard.of(
+          "its connection factory has preAcknowledge set, so the broker discards messages before"
+              + " they are processed",
+          "Remove preAcknowledge from the broker URL or the connection factory.");
+    }
+    if (!isTransacted() && acknowledgesEarly(container.getSessionAcknowledgeMode())) {
+      return Hazard.of(
+          "its sessions are not transacted, and their acknowledge mode ("
+              + container.getSessionAcknowledgeMode()
+              + ") acknowledges messages that were not processed",
+          "Set spring.jms.listener.session.transacted=true, or use the acknowledge mode CLIENT.");
+    }
+    return Optional.empty();
+  }
+
+  /** Other providers use the number of Artemis's PRE_ACKNOWLEDGE for modes that are safe. */
+  private boolean acknowledgesEarly(int mode) {
+    return mode == Session.AUTO_ACKNOWLEDGE
+        || mode == Session.DUPS_OK_ACKNOWLEDGE
+        || (mode == ARTEMIS_PRE_ACKNOWLEDGE
+            && artemisLocator(container.getConnectionFactory()).isPresent());
+  }
+
+  private static boolean isPreAcknowledged(@Nullable ConnectionFactory factory) {
+    return artemisLocator(factory)
+        .map(locator -> Fields.find(locator, "config").orElse(locator))
+        .flatMap(config -> Fields.find(config, "preAcknowledge"))
+        .filter(Boolean.TRUE::equals)
+        .isPresent();
+  }
+
+  /** Looks through Spring's connection factory wrappers and pooled-jms. */
+  private static Optional<Object> artemisLocator(@Nullable Object factory) {
+    if (factory == null) {
+      return Optional.empty();
+    }
+    return Fields.find(factory, "serverLocator")
+        .or(
+            () ->
+                Fields.find(factory, "targetConnectionFactory")
+                    .or(() -> Fields.find(factory, "connectionFactory"))
+                    .flatMap(JmsSettings::artemisLocator));
+  }
+
+  /** A transaction manager for another single resource, such as a database, does not count. */
+  boolean isTransacted() {
+    return container.isSessionTransacted()
+        || Fields.find(container, "transactionManager")
+            .filter(
+                manager ->
+                    manager instanceof JmsTransactionManager
+                        || !(manager instanceof ResourceTransactionManager))
+            .isPresent();
+  }
+
+  boolean isBroadcast() {
+    return isTopic() && !container.isSubscriptionDurable() && !container.isSubscriptionShared();
+  }
+
+  private boolean isTopic() {
+    return container.isPubSubDomain() || container.getDestination() instanceof Topic;
+  }
+}

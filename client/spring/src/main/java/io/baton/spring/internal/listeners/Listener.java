@@ -1,0 +1,106 @@
+package io.baton.spring.internal.listeners;
+
+import io.baton.agent.Lease;
+import java.lang.reflect.Method;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Future;
+import java.util.concurrent.atomic.AtomicReference;
+import org.jspecify.annotations.Nullable;
+import org.springframework.core.KotlinDetector;
+import org.springframework.core.ReactiveAdapterRegistry;
+import org.springframework.core.annotation.AnnotatedElementUtils;
+import org.springframework.scheduling.annotation.Async;
+
+/**
+ * A listener container or lifecycle bean, its group and its latest run. Until it is assigned to a
+ * group it runs on every instance. Thread-safe.
+ */
+final class Listener {
+  private final String id;
+  private final ListenerContainer container;
+  private final AtomicReference<ContainerRun> run;
+  private volatile @Nullable GroupListeners group;
+
+  Listener(String id, ListenerContainer container) {
+    this.id = id;
+    this.container = container;
+    this.run = new AtomicReference<>(new ContainerRun(container, null));
+  }
+
+  String id() {
+    return id;
+  }
+
+  ListenerContainer container() {
+    return container;
+  }
+
+  /** Whether Baton sees the individual deliveries. */
+  boolean isIntercepted() {
+    return !(container instanceof ListenerContainer.Plain);
+  }
+
+  /** The group that the listener runs for, or null if it runs on every instance. */
+  @Nullable GroupListeners group() {
+    return group;
+  }
+
+  /** Makes the listener follow a group's role, unless it has a group already. */
+  synchronized void assign(GroupListeners newGroup) {
+    if (group == null) {
+      container.prepareForHandovers();
+      group = newGroup;
+    }
+  }
+
+  /** The first reason why a message could be lost at a handover. */
+  Optional<ListenerContainer.Hazard> hazard() {
+    return container.handlerMethods().stream()
+        .filter(Listener::isAsynchronous)
+        .findFirst()
+        .map(
+            method ->
+                new ListenerContainer.Hazard(
+                    "its method "
+                        + method.getName()
+                        + " is asynchronous, so a handover could not wait for the message",
+                    "Finish the work before the method returns: remove @Async, suspend, or the"
+                        + " Future or reactive return type."))
+        .or(container::hazard);
+  }
+
+  static boolean isAsynchronous(Method method) {
+    Class<?> result = method.getReturnType();
+    return Future.class.isAssignableFrom(result)
+        || CompletionStage.class.isAssignableFrom(result)
+        || ReactiveAdapterRegistry.getSharedInstance().getAdapter(result) != null
+        || KotlinDetector.isSuspendingFunction(method)
+        || AnnotatedElementUtils.hasAnnotation(method, Async.class)
+        || AnnotatedElementUtils.hasAnnotation(method.getDeclaringClass(), Async.class);
+  }
+
+  ContainerRun currentRun() {
+    return Objects.requireNonNull(run.get());
+  }
+
+  /** Waits for the previous run to end, and admits deliveries under the lease from then on. */
+  ContainerRun beginRun(Lease lease) {
+    ContainerRun next = new ContainerRun(container, lease);
+    ContainerRun previous;
+    do {
+      previous = stop();
+      previous.awaitStopped();
+    } while (!run.compareAndSet(previous, next));
+    return next;
+  }
+
+  /** Tells the container to stop, whoever has started it. Returns the run to wait for. */
+  ContainerRun stop() {
+    ContainerRun current =
+        run.updateAndGet(last -> last.wasRestarted() ? new ContainerRun(container, null) : last);
+    current.stop();
+    return current;
+  }
+}

@@ -1,0 +1,150 @@
+package io.baton.spring.internal.listeners;
+
+import io.baton.spring.OnlyWhileActive;
+import io.baton.spring.internal.ConfigurationException;
+import io.baton.spring.internal.Groups;
+import io.baton.spring.internal.LeaseGuard;
+import java.lang.reflect.Method;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import org.springframework.beans.BeanWrapper;
+import org.springframework.beans.PropertyAccessorFactory;
+import org.springframework.beans.factory.ListableBeanFactory;
+import org.springframework.context.SmartLifecycle;
+import org.springframework.core.annotation.AnnotatedElementUtils;
+
+/**
+ * Assigns the application's listeners to groups, by annotation and by property, and checks that
+ * they are safe to hand over. This happens once, before any lifecycle bean starts.
+ */
+final class ListenerCatalog {
+  private static final String AUTO_STARTUP = "autoStartup";
+
+  private final Groups groups;
+  private final LeaseGuard guard;
+  private final ListableBeanFactory beans;
+  private final GuardedListenerMethods guardedMethods;
+  private final Map<String, GroupListeners> byGroup = new LinkedHashMap<>();
+  private boolean assigned;
+
+  ListenerCatalog(
+      Groups groups,
+      LeaseGuard guard,
+      ListableBeanFactory beans,
+      GuardedListenerMethods guardedMethods) {
+    this.groups = groups;
+    this.guard = guard;
+    this.beans = beans;
+    this.guardedMethods = guardedMethods;
+    groups.all().forEach(each -> byGroup.put(each.group(), new GroupListeners(guard)));
+  }
+
+  synchronized GroupListeners listenersOf(String group) {
+    if (!assigned) {
+      assigned = true;
+      assignAll();
+    }
+    return group(group);
+  }
+
+  private GroupListeners group(String name) {
+    return Objects.requireNonNull(byGroup.get(name), name);
+  }
+
+  private void assignAll() {
+    ListenerDiscovery discovery = new ListenerDiscovery(beans);
+    Map<Listener, String> groupOf = new LinkedHashMap<>();
+    for (Listener listener : discovery.all()) {
+      for (Method method : listener.container().handlerMethods()) {
+        annotatedGroup(method).ifPresent(group -> claim(groupOf, listener, group));
+      }
+    }
+    Map<Listener, String> named = named(discovery, groupOf);
+    Set<Listener> inStartOrder = new LinkedHashSet<>(named.keySet());
+    inStartOrder.addAll(groupOf.keySet());
+    for (Listener listener : inStartOrder) {
+      String group = groupOf.getOrDefault(listener, named.get(listener));
+      // A listener that is only annotated keeps its autoStartup=false until other code starts it.
+      boolean starts =
+          named.containsKey(listener) || listener.container().lifecycle().isAutoStartup();
+      manage(listener, group(Objects.requireNonNull(group)), starts);
+    }
+    for (Listener listener : discovery.all()) {
+      ListenerContainer container = listener.container();
+      if (listener.isIntercepted()
+          && !container.lifecycle().isRunning()
+          && (listener.group() != null || !container.isBroadcast())) {
+        container.intercept(new DeliveryGate(listener, guard, this::group));
+      }
+    }
+    guardedMethods.verify(discovery.registered());
+  }
+
+  private Optional<String> annotatedGroup(Method method) {
+    return Optional.ofNullable(
+            AnnotatedElementUtils.findMergedAnnotation(method, OnlyWhileActive.class))
+        .map(annotation -> groups.named(annotation.group(), method).group());
+  }
+
+  /** The listeners of the properties, in their order. A wildcard yields to an explicit group. */
+  private Map<Listener, String> named(ListenerDiscovery discovery, Map<Listener, String> explicit) {
+    Map<Listener, String> named = new LinkedHashMap<>();
+    for (Groups.Membership each : groups.all()) {
+      for (String name : each.settings().whileActive().listeners()) {
+        for (Listener listener : discovery.named(name, each.prefix() + ".while-active.listeners")) {
+          named.putIfAbsent(listener, each.group());
+          if (!name.equals(ListenerDiscovery.ALL)) {
+            claim(explicit, listener, each.group());
+          }
+        }
+      }
+    }
+    return named;
+  }
+
+  private static void claim(Map<Listener, String> groupOf, Listener listener, String group) {
+    String other = groupOf.putIfAbsent(listener, group);
+    if (other != null && !other.equals(group)) {
+      throw mistake(
+          listener,
+          "it is assigned to two groups, " + other + " and " + group,
+          "Use the same group in its @OnlyWhileActive annotations and in the properties.");
+    }
+  }
+
+  private static void manage(Listener listener, GroupListeners group, boolean starts) {
+    SmartLifecycle lifecycle = listener.container().lifecycle();
+    BeanWrapper properties = PropertyAccessorFactory.forBeanPropertyAccess(lifecycle);
+    if (properties.isWritableProperty(AUTO_STARTUP)) {
+      properties.setPropertyValue(AUTO_STARTUP, false);
+    }
+    if (lifecycle.isAutoStartup() || lifecycle.isRunning()) {
+      throw mistake(
+          listener,
+          "it starts by itself, so it would also run on a passive instance",
+          "Make its isAutoStartup() return false, and do not start it during initialization.");
+    }
+    listener.assign(group);
+    Optional<ListenerContainer.Hazard> hazard = listener.hazard();
+    if (hazard.isPresent()) {
+      throw mistake(listener, hazard.get().problem(), hazard.get().fix());
+    }
+    if (starts) {
+      group.add(listener);
+    }
+  }
+
+  /** Also names the method, because generated ids say little. */
+  private static ConfigurationException mistake(Listener listener, String problem, String fix) {
+    String method =
+        listener.container().handlerMethods().stream()
+            .findFirst()
+            .map(it -> " (" + it.getDeclaringClass().getSimpleName() + "." + it.getName() + ")")
+            .orElse("");
+    return new ConfigurationException("Listener \"" + listener.id() + "\"" + method, problem, fix);
+  }
+}

@@ -1,0 +1,134 @@
+package io.baton.spring.internal.listeners;
+
+import io.baton.agent.Lease;
+import io.baton.spring.internal.LeaseGuard;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Keeps one listener running while a lease is held and not being released. Each runner has its own
+ * thread, so a listener that is slow to start or stop does not delay the others.
+ *
+ * <p>The runner polls the lease. The agent's onPassive would be too late to stop the listener,
+ * because onPassive waits for guarded methods, and one of them may hang.
+ */
+final class ListenerRunner {
+  private static final Logger LOG = LoggerFactory.getLogger(ListenerRunner.class);
+  private static final long POLL_MILLIS = 20;
+  private static final long FIRST_RESTART_MILLIS = 1_000;
+  private static final long MAX_RESTART_MILLIS = 60_000;
+
+  private final Lease lease;
+  private final Listener listener;
+  private final LeaseGuard guard;
+  private final CompletableFuture<Boolean> started = new CompletableFuture<>();
+  private final CountDownLatch stopRequested = new CountDownLatch(1);
+  private final CountDownLatch finished = new CountDownLatch(1);
+
+  private ListenerRunner(Lease lease, Listener listener, LeaseGuard guard) {
+    this.lease = lease;
+    this.listener = listener;
+    this.guard = guard;
+  }
+
+  static ListenerRunner start(Lease lease, Listener listener, LeaseGuard guard) {
+    ListenerRunner runner = new ListenerRunner(lease, listener, guard);
+    startThread("baton-listener-" + listener.id(), runner::followLease);
+    return runner;
+  }
+
+  private static void startThread(String name, Runnable task) {
+    Thread thread = new Thread(task, name);
+    thread.setDaemon(true);
+    thread.start();
+  }
+
+  /** Waits for the first attempt to start the listener, and throws its failure. */
+  void awaitStart() throws InterruptedException, ExecutionException {
+    started.get();
+  }
+
+  void requestStop() {
+    stopRequested.countDown();
+  }
+
+  /** Waits until the listener has stopped. An interrupt is passed on to its deliveries. */
+  void awaitStop() {
+    while (finished.getCount() > 0) {
+      try {
+        finished.await();
+      } catch (InterruptedException e) {
+        listener.currentRun().interruptDeliveries();
+      }
+    }
+  }
+
+  /** Starts the listener again after an aborted handover, a confirmed lease or a refusal. */
+  private void followLease() {
+    try {
+      long restartMillis = FIRST_RESTART_MILLIS;
+      long pauseMillis = 0;
+      while (!stopRequested.await(pauseMillis, TimeUnit.MILLISECONDS)) {
+        pauseMillis = POLL_MILLIS;
+        if (isLeaseUsable()) {
+          ContainerRun run = listener.beginRun(lease);
+          if (!runUntilLeaseChanges(run)) {
+            restartMillis = run.hasProcessedAny() ? FIRST_RESTART_MILLIS : restartMillis;
+            pauseMillis = restartMillis;
+            restartMillis = Math.min(2 * restartMillis, MAX_RESTART_MILLIS);
+          }
+        }
+        started.complete(false);
+      }
+      listener.stop().awaitStopped();
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    } finally {
+      started.complete(false);
+      finished.countDown();
+    }
+  }
+
+  /** Returns false if the run ended early: the start failed, or a delivery was refused. */
+  private boolean runUntilLeaseChanges(ContainerRun run) throws InterruptedException {
+    try {
+      if (listener.isIntercepted()) {
+        delayHandoverUntilStopped(run);
+      }
+      listener.container().start();
+      started.complete(true);
+      boolean over = false;
+      while (!over && !run.isEnding()) {
+        over = stopRequested.await(POLL_MILLIS, TimeUnit.MILLISECONDS);
+      }
+      return !isLeaseUsable();
+    } catch (RuntimeException | Error e) {
+      if (!started.completeExceptionally(e)) {
+        LOG.error("Listener \"{}\" failed to start; trying again", listener.id(), e);
+      }
+      return false;
+    } finally {
+      run.stop();
+      run.awaitStopped();
+    }
+  }
+
+  /**
+   * Makes the whole run one guarded task. The lease then stays valid until the container has
+   * acknowledged its last message, which happens after the listener method has returned. Nothing
+   * waits for this thread, because a fake agent blocks it during role changes.
+   */
+  private void delayHandoverUntilStopped(ContainerRun run) {
+    startThread(
+        "baton-listener-lease-" + listener.id(),
+        () -> guard.runIfActive(lease.group(), current -> run.awaitStopped()));
+  }
+
+  private boolean isLeaseUsable() {
+    return lease.isHeld() && !lease.isReleaseRequested();
+  }
+}

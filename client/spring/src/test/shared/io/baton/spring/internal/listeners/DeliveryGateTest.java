@@ -1,0 +1,170 @@
+package io.baton.spring.internal.listeners;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import io.baton.agent.Cause;
+import io.baton.agent.NotActiveException;
+import io.baton.fence.FencedException;
+import io.baton.spring.CurrentLease;
+import io.baton.spring.internal.LeaseGuard;
+import io.baton.spring.internal.TransactionFencing;
+import io.baton.testkit.FakeAgent;
+import io.baton.testkit.FakeLease;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.springframework.context.SmartLifecycle;
+
+/** Which deliveries go back to the broker. The test's thread plays the container's consumer. */
+final class DeliveryGateTest {
+  private static final String GROUP = "reports";
+
+  private final FakeAgent agent = new FakeAgent(GROUP, "a");
+  private final LeaseGuard guard =
+      new LeaseGuard(() -> agent, any -> Optional.empty(), () -> TransactionFencing.DISABLED);
+  private final GroupListeners group = new GroupListeners(guard);
+  private final Container container = new Container();
+  private final Listener listener = new Listener("orders", container);
+  private final DeliveryGate gate = new DeliveryGate(listener, guard, any -> group);
+
+  private static final class Container implements ListenerContainer {
+    private volatile boolean running;
+    private @Nullable Hazard hazard;
+
+    @Override
+    public SmartLifecycle lifecycle() {
+      return new SmartLifecycle() {
+        @Override
+        public void start() {
+          running = true;
+        }
+
+        @Override
+        public void stop() {
+          running = false;
+        }
+
+        @Override
+        public boolean isRunning() {
+          return running;
+        }
+      };
+    }
+
+    @Override
+    public Optional<Hazard> hazard() {
+      return Optional.ofNullable(hazard);
+    }
+  }
+
+  @AfterEach
+  void stop() {
+    agent.passivate(Cause.RESIGNED);
+    group.stop();
+  }
+
+  private FakeLease activate() throws Exception {
+    listener.assign(group);
+    group.add(listener);
+    FakeLease lease = agent.activate();
+    group.start(lease);
+    return lease;
+  }
+
+  private void assertRefused(DeliveryGate.Invocation invocation) {
+    assertThatThrownBy(() -> gate.deliver(invocation)).isInstanceOf(DeliveryRefusedException.class);
+    assertThat(container.running).isFalse();
+  }
+
+  private static void callRefusingMethod() {
+    assertThat(MessageDelivery.onGuardedCall(GROUP)).isTrue();
+    throw new NotActiveException(GROUP, 0, 0);
+  }
+
+  @Test
+  void theMessageInHandIsAcknowledgedAndTheContainerTakesNoOther() throws Throwable {
+    FakeLease lease = activate();
+
+    gate.deliver(
+        () -> {
+          agent.requestRelease();
+          assertThat(CurrentLease.get()).isSameAs(lease);
+        });
+
+    assertThat(container.running).isFalse();
+    assertThat(MessageDelivery.onGuardedCall(GROUP)).isFalse();
+  }
+
+  @Test
+  void anOrdinaryFailureIsLeftToTheContainer() throws Exception {
+    activate();
+    IllegalStateException failure = new IllegalStateException("a bad message");
+
+    assertThatThrownBy(
+            () ->
+                gate.deliver(
+                    () -> {
+                      throw failure;
+                    }))
+        .isSameAs(failure);
+
+    assertThat(container.running).isTrue();
+  }
+
+  @Test
+  void anyFailureUnderAnUnconfirmedLeaseIsARefusal() throws Exception {
+    activate().confirmed(false);
+
+    assertRefused(
+        () -> {
+          throw new IllegalStateException("the session was terminated");
+        });
+  }
+
+  @Test
+  void aMessageThatOutlivesTheLeaseIsRefused() throws Exception {
+    assertRefused(activate()::end);
+  }
+
+  @Test
+  void aFencedMessageStopsTheContainerForAWhile() throws Exception {
+    activate();
+
+    assertRefused(
+        () -> {
+          throw new IllegalStateException(new FencedException(GROUP, 1, 2));
+        });
+
+    await().atMost(Duration.ofSeconds(30)).until(() -> container.running);
+  }
+
+  @Test
+  void aListenerWithoutAGroupJoinsTheGroupThatRefusedItsMessage() throws Exception {
+    AtomicBoolean keptAlive = new AtomicBoolean();
+    group.allowLateListeners(() -> keptAlive.set(true));
+    container.running = true;
+
+    assertRefused(DeliveryGateTest::callRefusingMethod);
+
+    assertThat(keptAlive).isTrue();
+    group.start(agent.activate());
+    assertThat(container.running).isTrue();
+  }
+
+  @Test
+  void aListenerThatCannotReturnItsMessageGetsTheException() {
+    group.allowLateListeners(() -> {});
+    container.hazard = new ListenerContainer.Hazard("it acknowledges early", "Do not.");
+    container.running = true;
+
+    assertThatThrownBy(() -> gate.deliver(DeliveryGateTest::callRefusingMethod))
+        .isInstanceOf(NotActiveException.class);
+
+    assertThat(container.running).isTrue();
+  }
+}
