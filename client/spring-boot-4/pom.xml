@@ -14,6 +14,8 @@
 
   <properties>
     <maven.deploy.skip>false</maven.deploy.skip>
+    <!-- The test support of Spring Framework 7 needs JUnit 6. -->
+    <junit.version>6.1.3</junit.version>
   </properties>
 
   <dependencyManagement>
@@ -120,6 +122,11 @@
     <dependency>
       <groupId>org.springframework</groupId>
       <artifactId>spring-test</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.slf4j</groupId>
+      <artifactId>slf4j-simple</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>

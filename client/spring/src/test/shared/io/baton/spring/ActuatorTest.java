@@ -4,6 +4,7 @@ import static io.baton.spring.Instances.GROUP;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import static org.awaitility.Awaitility.await;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Duration;
 import java.util.List;
@@ -42,6 +43,27 @@ final class ActuatorTest {
     assertThat(endpoint.baton()).containsEntry("role", "PASSIVE").doesNotContainKey("epoch");
     assertThat(a.getBean(ApplicationHealth.class).status("baton")).contains("UP");
     instances.cluster.heal("a");
+  }
+
+  @Test
+  void aMarginThatIsTooLongForTheGroupIsReported() {
+    AgentReport report =
+        instances.start("a", beans -> {}, "baton.margin=1h").getBean(AgentReport.class);
+
+    await()
+        .atMost(Diary.PATIENCE)
+        .until(() -> String.valueOf(report.details().get("problem")).contains("margin"));
+    assertThat(report.details()).containsEntry("role", "PASSIVE");
+  }
+
+  @Test
+  void aMissingGroupIsReportedWithTheCommandThatCreatesIt() {
+    AgentReport report =
+        instances.start("a", beans -> {}, "baton.groups.mail.enabled=true").getBean(AgentReport.class);
+
+    await()
+        .atMost(Diary.PATIENCE)
+        .until(() -> report.details().toString().contains("baton group create mail"));
   }
 
   @Test

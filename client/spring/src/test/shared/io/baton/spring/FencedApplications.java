@@ -41,7 +41,6 @@ final class FencedApplications implements AutoCloseable {
 
   FencedApplications() {
     unfenced().execute("CREATE SCHEMA " + schema);
-    observer.getHikariPoolMXBean().softEvictConnections();
     unfenced().execute("CREATE TABLE payment (id VARCHAR(40) PRIMARY KEY)");
   }
 

@@ -55,7 +55,7 @@ final class StartupDiagnosticsTest {
           baton.group=                            | baton.group: is not set         | Set it to
           baton.endpoints=                        | baton.endpoints: is not set     | baton.local=true
           baton.weight=-5                         | baton.weight:                   | Correct baton.weight
-          baton.margin=1h                         | baton.margin:                   | Correct baton.margin
+          baton.margin=1ms                         | baton.margin:                   | Correct baton.margin
           baton.http=nonsense:port                | baton.http:                     | Correct baton.http
           baton.credentials=no/such/directory     | baton.credentials:              | ca.crt
           baton.state-directory=pom.xml/baton     | baton.state-directory:          | remove the property
