@@ -18,11 +18,13 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** What docs/logs.md says, of a real coordinator. */
 @Timeout(300)
+@Tag("long")
 final class LogsAndHooksIT {
   private static final Duration LONG = Duration.ofMinutes(1);
 

@@ -31,11 +31,13 @@ import java.time.Duration;
 import java.util.List;
 import org.awaitility.core.ThrowingRunnable;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** The cluster's roles count at the HTTP ports, and where members ask each other. */
 @Timeout(300)
+@Tag("long")
 final class SecuredPortsIT {
   private final LocalCluster cluster = LocalCluster.prepared(ClusterPlan.of(1));
   private final Console admin = Console.at(cluster, 0).with(Credentials.VARIABLE, "coordinator-n1");

@@ -25,11 +25,13 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** One coordinator under TLS, by the commands of the manual, through the damage of its disk. */
 @Timeout(300)
+@Tag("long")
 final class SecuredRecoveryIT {
   @AfterEach
   void forgetCredentials() {

@@ -18,6 +18,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -27,6 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
  * agents of this process, of which one runs commands of the spec.
  */
 @Timeout(180)
+@Tag("long")
 final class SpecChecksIT {
   private static final Duration PATIENCE = Duration.ofSeconds(60);
 

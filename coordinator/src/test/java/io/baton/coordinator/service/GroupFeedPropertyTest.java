@@ -15,9 +15,11 @@ import java.util.List;
 import java.util.UUID;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
+import net.jqwik.api.Tag;
 import net.jqwik.api.constraints.Size;
 
 /** A picture that is said to be whole is the group's, whatever happens to it and to its reader. */
+@Tag("long")
 final class GroupFeedPropertyTest {
   /** What may happen next. */
   enum Happening {
