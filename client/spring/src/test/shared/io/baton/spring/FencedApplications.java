@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.support.GenericApplicationContext;
 import org.springframework.jdbc.core.JdbcTemplate;
@@ -75,7 +76,7 @@ final class FencedApplications implements AutoCloseable {
     return a;
   }
 
-  ConfigurableApplicationContext start(String member, Consumer<GenericApplicationContext> beans) {
+  ConfigurableApplicationContext start(String member, Consumer<GenericApplicationContext> beans, String... properties) {
     return instances.start(
         member,
         context -> {
@@ -84,7 +85,7 @@ final class FencedApplications implements AutoCloseable {
           context.registerBean(Guarded.class);
           beans.accept(context);
         },
-        "baton.fence.enabled=true");
+        Stream.concat(Stream.of("baton.fence.enabled=true"), Stream.of(properties)).toArray(String[]::new));
   }
 
   /** Lets "b" take over while "a" still believes that its lease is valid, as after a long pause. */

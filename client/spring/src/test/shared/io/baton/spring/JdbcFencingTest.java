@@ -10,6 +10,7 @@ import io.baton.agent.lock.Locks;
 import io.baton.fence.FencedException;
 import io.baton.shedlock.BatonLockProvider;
 import io.baton.spring.FencedApplications.Guarded;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import javax.sql.DataSource;
 import net.javacrumbs.shedlock.core.LockProvider;
@@ -87,6 +88,7 @@ final class JdbcFencingTest {
     ApplicationContext a = applications.start(JdbcFencingTest::addJdbc);
     Guarded guarded = a.getBean(Guarded.class);
     TransactionTemplate outer = new TransactionTemplate(a.getBean(JdbcTransactionManager.class));
+    AtomicBoolean rejected = new AtomicBoolean();
     Consumer<TransactionStatus> job =
         transaction -> {
           Object savepoint = transaction.createSavepoint();
@@ -95,13 +97,44 @@ final class JdbcFencingTest {
                 pay(a, "undone");
                 transaction.rollbackToSavepoint(savepoint);
                 applications.supersede();
-                pay(a, "late");
+                assertThatThrownBy(() -> pay(a, "late")).isInstanceOf(RuntimeException.class);
+                rejected.set(true);
               });
         };
 
     assertThatThrownBy(() -> outer.executeWithoutResult(job));
 
+    assertThat(rejected).isTrue();
     assertThat(applications.payments()).isEmpty();
+  }
+
+  @Test
+  void aNestedTransactionCanRollBack() {
+    ApplicationContext a = applications.start("a", JdbcFencingTest::addJdbc);
+    applications.instances.cluster.awaitActive(Instances.GROUP, "a");
+    TransactionTemplate nested = new TransactionTemplate(a.getBean(JdbcTransactionManager.class));
+    nested.setPropagationBehavior(TransactionTemplate.PROPAGATION_NESTED);
+
+    a.getBean(Guarded.class)
+        .runInTransaction(
+            () -> {
+              nested.executeWithoutResult(
+                  transaction -> {
+                    pay(a, "undone");
+                    transaction.setRollbackOnly();
+                  });
+              pay(a, "kept");
+            });
+
+    assertThat(applications.payments()).containsExactly("kept");
+  }
+
+  @Test
+  void aMissingTableStopsTheStart() {
+    assertThatThrownBy(
+            () -> applications.start("a", beans -> {}, "baton.fence.create-table=false"))
+        .hasStackTraceContaining("baton.fence.enabled: the database cannot be fenced")
+        .hasStackTraceContaining("baton_fence");
   }
 
   @Test

@@ -60,6 +60,12 @@ final class FencedConnection implements InvocationHandler {
           beforeCommit();
         }
       }
+      case "setSavepoint" -> {
+        // Checked first, so that a rollback to this savepoint keeps the fence's lock.
+        if (!target.getAutoCommit()) {
+          check(FenceScope.tokens());
+        }
+      }
       case "rollback" -> {
         // A rollback to a savepoint releases the locks that were taken after it.
         checked.clear();

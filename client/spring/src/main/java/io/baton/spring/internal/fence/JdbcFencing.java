@@ -39,8 +39,8 @@ final class JdbcFencing implements TransactionFencing, SmartLifecycle {
         throw new ConfigurationException(
             "baton.fence.enabled",
             "the database cannot be fenced: " + e.getMessage(),
-            "Correct the database's setup. If a migration creates the table baton_fence, set"
-                + " baton.fence.create-table=false.",
+            "Correct the database's setup. The application creates the table baton_fence itself"
+                + " unless baton.fence.create-table is false.",
             e);
       }
       LOG.warn(
@@ -63,6 +63,7 @@ final class JdbcFencing implements TransactionFencing, SmartLifecycle {
       if (createTable) {
         database.any().createTable();
       }
+      database.any().verify();
       LOG.info("Fencing the transactions of guarded methods on {}", database.beanName());
     }
     prepared = true;
