@@ -55,7 +55,7 @@ record EpochFile(Path file) {
   /** Windows cannot open a directory. */
   private void syncDirectory() throws IOException {
     Path directory = file.toAbsolutePath().getParent();
-    if (directory != null && !System.getProperty("os.name", "").startsWith("Windows")) {
+    if (directory != null && !file.getFileSystem().getSeparator().equals("\\")) {
       try (FileChannel entries = FileChannel.open(directory)) {
         entries.force(true);
       }

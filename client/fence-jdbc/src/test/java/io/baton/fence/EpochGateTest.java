@@ -3,7 +3,10 @@ package io.baton.fence;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
+import com.google.common.jimfs.Configuration;
+import com.google.common.jimfs.Jimfs;
 import java.io.UncheckedIOException;
+import java.nio.file.FileSystem;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -109,6 +112,18 @@ final class EpochGateTest {
 
     assertThat(gate.run(23, () -> true)).isTrue();
     assertThat(EpochGate.inFile("valve", file).newest()).isEqualTo(23);
+  }
+
+  /** Like Windows, Jimfs cannot open a directory. */
+  @Test
+  void theEpochIsStoredOnWindows() throws Exception {
+    try (FileSystem windows = Jimfs.newFileSystem(Configuration.windows())) {
+      Path file = windows.getPath("C:\\epoch");
+
+      assertThat(EpochGate.inFile("valve", file).run(23, () -> true)).isTrue();
+
+      assertThat(EpochGate.inFile("valve", file).newest()).isEqualTo(23);
+    }
   }
 
   private static long unchecked(EpochGate gate, long epoch, Callable<Long> work) {

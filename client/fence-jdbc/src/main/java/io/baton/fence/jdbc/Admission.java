@@ -60,6 +60,10 @@ final class Admission {
         eviction.requireTimeLeft(dialect);
       } else if (tryClaim(steps, row)) {
         memory.recordClaim(token);
+        if (!steps.ownTransactions()) {
+          // The claim's exclusive locks fence the transaction that it is part of.
+          return;
+        }
         row = token.row();
       } else {
         eviction.requireTimeLeft(dialect);

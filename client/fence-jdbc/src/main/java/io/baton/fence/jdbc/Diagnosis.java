@@ -72,18 +72,21 @@ final class Diagnosis {
 
   private Optional<FenceRow> read(Connection connection, Token token, List<Connection> broken)
       throws SQLException {
+    boolean lost = false;
     try {
       return Optional.of(
           Transaction.withoutAutoCommit(
               connection, c -> new Steps(c, table.dialect(c), true).read(token.resource())));
     } catch (SQLException e) {
-      if (!SqlErrors.isConnectionLost(e)) {
+      lost = SqlErrors.isConnectionLost(e);
+      if (!lost) {
         throw e;
       }
-      broken.add(connection);
       return Optional.empty();
     } finally {
-      if (!broken.contains(connection)) {
+      if (lost) {
+        broken.add(connection);
+      } else {
         close(connection);
       }
     }

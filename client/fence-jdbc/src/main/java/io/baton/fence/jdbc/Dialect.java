@@ -42,6 +42,15 @@ interface Dialect {
   /** Whether the transaction can be restarted without losing anything that the caller did. */
   boolean isTransactionEmpty(Connection connection) throws SQLException;
 
+  /**
+   * Whether every check should ask {@link #isTransactionEmpty}, in case the claim was lost. If not,
+   * only the first check of an epoch asks, and a lost claim is restored in the caller's
+   * transaction.
+   */
+  default boolean isEmptinessCheap() {
+    return true;
+  }
+
   /** Whether the database rejects all writes of the current transaction. */
   boolean isReadOnly(Connection connection) throws SQLException;
 

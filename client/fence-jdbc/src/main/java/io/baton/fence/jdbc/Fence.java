@@ -89,7 +89,7 @@ public final class Fence {
    * table exists, no privilege to create one is needed.
    */
   public void createTable() throws SQLException {
-    withConnection(table::create);
+    Transaction.use(database.getConnection(), table::create);
   }
 
   /**
@@ -100,7 +100,7 @@ public final class Fence {
    */
   public void verify() throws SQLException {
     try {
-      withConnection(table::verify);
+      Transaction.use(database.getConnection(), table::verify);
     } catch (SQLException e) {
       throw FenceTable.withRemedy(e);
     }
@@ -120,7 +120,7 @@ public final class Fence {
     Admission admission = new Admission(token, deadline, memory);
     while (true) {
       try {
-        withConnection(connection -> claimOn(connection, admission));
+        Transaction.use(database.getConnection(), connection -> claimOn(connection, admission));
         return;
       } catch (SQLException e) {
         // A claim of release 0.2.0 terminates whoever is in its way, including newer claims.
@@ -175,9 +175,13 @@ public final class Fence {
     Admission admission = new Admission(token, new Deadline(patience, timeout), memory);
     try {
       Dialect dialect = table.dialect(connection);
-      boolean empty = dialect.isTransactionEmpty(connection) && canRestart(connection);
+      boolean claimDue = !memory.wasClaimed(token);
+      boolean empty =
+          (claimDue || dialect.isEmptinessCheap())
+              && dialect.isTransactionEmpty(connection)
+              && canRestart(connection);
       if (!empty
-          && !memory.wasClaimed(token)
+          && claimDue
           && !dialect.isReadOnly(connection)
           && dialect.seesConcurrentClaims(connection)) {
         claimOnSpareConnection(admission);
@@ -252,9 +256,7 @@ public final class Fence {
   private void claimOnSpareConnection(Admission admission) throws SQLException {
     Optional<Connection> spare = SpareConnection.within(database, SPARE_CONNECTION_MILLIS);
     if (spare.isPresent()) {
-      try (Connection connection = spare.get()) {
-        withoutAutoCommit(connection, c -> claimOn(c, admission));
-      }
+      Transaction.use(spare.get(), connection -> claimOn(connection, admission));
     }
   }
 
@@ -273,26 +275,5 @@ public final class Fence {
     if (fenced.isPresent()) {
       throw fenced.get();
     }
-  }
-
-  private void withConnection(Action action) throws SQLException {
-    try (Connection connection = database.getConnection()) {
-      withoutAutoCommit(connection, action);
-    }
-  }
-
-  private static void withoutAutoCommit(Connection connection, Action action) throws SQLException {
-    boolean unused =
-        Transaction.withoutAutoCommit(
-            connection,
-            c -> {
-              action.run(c);
-              return true;
-            });
-  }
-
-  @FunctionalInterface
-  private interface Action {
-    void run(Connection connection) throws SQLException;
   }
 }

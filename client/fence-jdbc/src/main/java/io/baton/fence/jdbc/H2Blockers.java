@@ -5,11 +5,16 @@ import java.sql.Savepoint;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.OptionalLong;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
 
 /** Finds the one session that holds a resource's row in H2. */
 final class H2Blockers {
   /** Long enough that another session's probe of the same key is not taken for a marker. */
   private static final long PROBE_MILLIS = 50;
+
+  private static final String PROBE = Sql.INSERT_ROW + ", (?, -1, '')";
+  private static final Lock PROBING = new ReentrantLock();
 
   /** A row lock counts as an uncommitted change. */
   private static final String SESSIONS =
@@ -58,24 +63,22 @@ final class H2Blockers {
     return skipped;
   }
 
-  /** Inserting a key times out while another transaction has it. */
+  /**
+   * Inserting a key times out while another transaction has it. The probe inserts the key twice, so
+   * that it fails and is undone within one statement, and probes of one process take turns.
+   */
   private static boolean isMarked(Sql sql, String key) throws SQLException {
-    Savepoint savepoint = sql.connection().setSavepoint();
+    PROBING.lock();
     try {
       return H2Dialect.withLockTimeout(
-          sql,
-          PROBE_MILLIS,
-          probe -> {
-            probe.execute(Sql.INSERT_ROW, key, -1, "");
-            return false;
-          });
+          sql, PROBE_MILLIS, probe -> probe.update(PROBE, key, -1, "", key));
     } catch (SQLException e) {
-      if (SqlErrors.isTimeout(e)) {
-        return true;
+      if (SqlErrors.isTimeout(e) || SqlErrors.isDuplicateKey(e)) {
+        return SqlErrors.isTimeout(e);
       }
       throw e;
     } finally {
-      sql.connection().rollback(savepoint);
+      PROBING.unlock();
     }
   }
 }

@@ -41,6 +41,11 @@ final class H2Dialect implements Dialect {
                     + " WHERE session_id = SESSION_ID()");
   }
 
+  @Override
+  public boolean isEmptinessCheap() {
+    return false;
+  }
+
   /** H2 ignores JDBC's read-only flag. */
   @Override
   public boolean isReadOnly(Connection connection) {

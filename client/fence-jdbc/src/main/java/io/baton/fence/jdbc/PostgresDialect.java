@@ -128,6 +128,10 @@ final class PostgresDialect implements Dialect {
 
   @Override
   public boolean claim(Sql sql, Token token, FenceRow from, boolean brief) throws SQLException {
+    if (!brief && !from.equals(FenceRow.MISSING)) {
+      // With an outdated snapshot the claim would fail anyway, after holding up everybody else.
+      requireUnchangedSinceSnapshot(sql, token);
+    }
     PostgresLocks.lockExclusively(sql, token);
     if (from.equals(FenceRow.MISSING)) {
       return insert(sql, token);

@@ -6,6 +6,12 @@ import javax.sql.DataSource;
 
 /** Transaction boundaries that leave a connection as they found it. */
 final class Transaction {
+  /** Work without a result. */
+  @FunctionalInterface
+  interface Action {
+    void run(Connection connection) throws SQLException;
+  }
+
   private Transaction() {}
 
   /** Commits the work, or rolls it back if it fails. Auto-commit must be off. */
@@ -36,6 +42,19 @@ final class Transaction {
     }
   }
 
+  /** As {@link #withoutAutoCommit}, and closes the connection. */
+  static void use(Connection borrowed, Action action) throws SQLException {
+    try (borrowed) {
+      boolean unused =
+          withoutAutoCommit(
+              borrowed,
+              connection -> {
+                action.run(connection);
+                return true;
+              });
+    }
+  }
+
   /** As {@link #borrow}, with a connection that was just taken from a pool. */
   static <T, E extends Exception> T withoutAutoCommit(Connection connection, FencedWork<T, E> work)
       throws SQLException, E {
@@ -59,7 +78,14 @@ final class Transaction {
       }
       throw e;
     }
-    connection.setAutoCommit(true);
+    try {
+      connection.setAutoCommit(true);
+    } catch (SQLException e) {
+      // The work has committed, and must not be reported as failed because the session ended since.
+      if (!SqlErrors.isConnectionLost(e)) {
+        throw e;
+      }
+    }
     return result;
   }
 }

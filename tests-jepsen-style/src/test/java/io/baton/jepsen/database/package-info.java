@@ -1,4 +1,0 @@
-@NullMarked
-package io.baton.jepsen.database;
-
-import org.jspecify.annotations.NullMarked;
