@@ -47,7 +47,7 @@ public final class PrivateFile {
       }
       inherit(draft, file);
       Files.move(draft, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
-      DirectorySync.sync(directory);
+      Directories.sync(directory);
     } finally {
       Files.deleteIfExists(draft);
     }

@@ -37,7 +37,7 @@ final class WindowsFileSystemTest {
   @Test
   void onOtherSystemsAFailedDirectorySyncIsNotIgnored() throws IOException {
     try (FileSystem unix = Jimfs.newFileSystem(Configuration.unix())) {
-      assertThatIOException().isThrownBy(() -> DirectorySync.sync(unix.getPath("/")));
+      assertThatIOException().isThrownBy(() -> Directories.sync(unix.getPath("/")));
     }
   }
 }

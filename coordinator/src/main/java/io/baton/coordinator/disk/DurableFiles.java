@@ -5,7 +5,7 @@ import static java.nio.file.StandardOpenOption.CREATE;
 import static java.nio.file.StandardOpenOption.TRUNCATE_EXISTING;
 import static java.nio.file.StandardOpenOption.WRITE;
 
-import io.baton.tls.DirectorySync;
+import io.baton.tls.Directories;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
@@ -47,7 +47,7 @@ public final class DurableFiles {
   /** Makes a file's content, or a directory's names, durable. */
   public static void sync(Path path) throws IOException {
     if (Files.isDirectory(path)) {
-      DirectorySync.sync(path);
+      Directories.sync(path);
       return;
     }
     try (FileChannel channel = FileChannel.open(path, WRITE)) {

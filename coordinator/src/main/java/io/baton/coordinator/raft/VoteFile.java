@@ -3,6 +3,7 @@ package io.baton.coordinator.raft;
 import io.baton.coordinator.disk.DataDirectory;
 import io.baton.coordinator.disk.DurableFiles;
 import io.baton.coordinator.disk.RefusedDirectoryException;
+import io.baton.tls.Directories;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -41,8 +42,14 @@ final class VoteFile {
     this.self = config.self();
   }
 
-  /** Copies the original where it has changed. One thread. */
+  /**
+   * Copies the original if it has changed. One thread. Does nothing on Windows, where Ratis could
+   * not replace the file while it is being read, and would then stop holding elections.
+   */
   void copy() throws IOException {
+    if (Directories.isOnWindows(original)) {
+      return;
+    }
     if (!Files.exists(original)) {
       return; // Ratis is replacing it
     }
