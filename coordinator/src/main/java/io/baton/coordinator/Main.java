@@ -144,7 +144,10 @@ public final class Main {
     Path directory = temporaryDirectory();
     flags.put(DATA_DIR, directory.toString());
     try {
-      serve(load("--dev", configuration, flags), ServerMode.DEV_TEMPORARY, () -> DevMode.delete(directory));
+      serve(
+          load("--dev", configuration, flags),
+          ServerMode.DEV_TEMPORARY,
+          () -> DevMode.delete(directory));
     } catch (InvalidSettingsException | IOException | InterruptedException | RuntimeException e) {
       DevMode.delete(directory);
       throw e;

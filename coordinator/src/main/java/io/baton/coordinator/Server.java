@@ -77,7 +77,12 @@ final class Server {
   private volatile Runnable handover = () -> {};
   private volatile int foundersLevel = FeatureLevel.FIRST;
 
-  Server(ServerConfig config, ServerMode mode, String version, FaultHandler faults, LevelSwitch levels) {
+  Server(
+      ServerConfig config,
+      ServerMode mode,
+      String version,
+      FaultHandler faults,
+      LevelSwitch levels) {
     this.config = config;
     this.mode = mode;
     this.levels = levels;
@@ -160,7 +165,12 @@ final class Server {
         MetricsPage.PATH,
         viewers.restrict(resources.add(metrics.page(node, core, store, trust.credentials()))));
     Identity identity =
-        new Identity(config.cluster(), config.node().id(), version, settings.safeTtlMillis(), mode.isTemporary());
+        new Identity(
+            config.cluster(),
+            config.node().id(),
+            version,
+            settings.safeTtlMillis(),
+            mode.isTemporary());
 
     DoctorEndpoint doctor =
         new DoctorEndpoint(

@@ -120,7 +120,14 @@ record ServerArguments(
         throw new UsageException("--api goes with --dev; otherwise the file says where to listen");
       }
       return new ServerArguments(
-          help, version, check, dev, config, api == null ? DevMode.DEFAULT_API : api, api != null, flags);
+          help,
+          version,
+          check,
+          dev,
+          config,
+          api == null ? DevMode.DEFAULT_API : api,
+          api != null,
+          flags);
     }
   }
 }

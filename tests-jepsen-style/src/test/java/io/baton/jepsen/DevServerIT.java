@@ -5,9 +5,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.baton.agent.Agent;
 import io.baton.agent.AgentBuilder;
+import io.baton.agent.Cause;
 import io.baton.agent.Lease;
 import io.baton.agent.Readiness;
 import io.baton.agent.Role;
+import io.baton.agent.ShardListener;
 import io.baton.agent.lock.HeldLock;
 import io.baton.agent.lock.LocksUnavailableException;
 import io.baton.jepsen.cluster.Await;
@@ -39,6 +41,15 @@ final class DevServerIT {
       "-Dio.grpc.netty.shaded.io.netty.transport.noNative=true"
           + " -Dorg.apache.ratis.thirdparty.io.netty.transport.noNative=true";
 
+  private static final ShardListener IDLE =
+      new ShardListener() {
+        @Override
+        public void onAssigned(List<Lease> leases) {}
+
+        @Override
+        public void onRevoked(List<Lease> leases, Cause cause) {}
+      };
+
   private final int port = Ports.neighbours(3);
   private final String endpoint = "127.0.0.1:" + port;
   private final List<ChildProcess> processes = new ArrayList<>();
@@ -69,6 +80,15 @@ final class DevServerIT {
   }
 
   @Test
+  void aShardListenerGetsAShardedGroup() throws Exception {
+    devServer();
+    try (Agent agent = member("orders", "a").shards(IDLE).start()) {
+      Await.until("all slots", PATIENCE, () -> agent.leases().size() == 16);
+      assertThat(run(0, "group describe orders -e " + endpoint)).contains("mode: sharded");
+    }
+  }
+
+  @Test
   void anAgentNeverMovesBetweenARealClusterAndADevelopmentServer() throws Exception {
     ChildProcess real = realServer("first");
     try (Agent ofReal = member("jobs", "a").start()) {
@@ -95,8 +115,8 @@ final class DevServerIT {
       String mode = options.split(" ", -1)[0];
       assertThat(run(0, "group create " + mode + " --mode " + options + " -e " + endpoint))
           .contains("mode: " + mode);
-      try (Agent ready = member(mode, "a").start();
-          Agent passive = member(mode, "b").readiness(Readiness.SYNCING).start();
+      try (Agent ready = member(mode, "a").shards(IDLE).start();
+          Agent passive = member(mode, "b").shards(IDLE).readiness(Readiness.SYNCING).start();
           HeldLock lock = passive.locks().tryLock("report").orElseThrow()) {
         assertThat(passive.role()).isEqualTo(Role.PASSIVE);
         assertThat(lock.isHeld()).isTrue();
@@ -188,7 +208,8 @@ final class DevServerIT {
         new ProcessBuilder(line).redirectErrorStream(true).redirectOutput(output.toFile());
     command
         .environment()
-        .put("BATON_JAVA_OPTS", NO_NATIVE_TRANSPORT + " -Xshare:auto -Djava.io.tmpdir=" + directory);
+        .put(
+            "BATON_JAVA_OPTS", NO_NATIVE_TRANSPORT + " -Xshare:auto -Djava.io.tmpdir=" + directory);
     ChildProcess process = ChildProcess.start("baton", command);
     processes.add(process);
     return process;

@@ -58,8 +58,9 @@ public final class AgentBuilder {
 
   /**
    * Whether to run without coordinators, for development and tests. Off by default. The member
-   * becomes active in each group as soon as it is READY, and holds the group's only slot. Listeners,
-   * guarded work, {@link Agent#resign}, locks, metrics and close work as they do with a cluster.
+   * becomes active in each group as soon as it is READY, and holds the group's only slot.
+   * Listeners, guarded work, {@link Agent#resign}, locks, metrics and close work as they do with a
+   * cluster.
    *
    * <p><b>Nothing is coordinated with any other agent or process:</b> each local agent is active,
    * and its locks exclude only the threads that use that agent. Epochs start at 1 with each agent,

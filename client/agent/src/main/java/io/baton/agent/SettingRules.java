@@ -120,7 +120,8 @@ final class SettingRules {
 
   /** Zero selects the default margin. */
   static void margin(Duration margin) {
-    if (!margin.isZero() && (margin.compareTo(MIN_MARGIN) < 0 || margin.compareTo(MAX_MARGIN) > 0)) {
+    if (!margin.isZero()
+        && (margin.compareTo(MIN_MARGIN) < 0 || margin.compareTo(MAX_MARGIN) > 0)) {
       throw new InvalidSettingException(
           "margin",
           margin

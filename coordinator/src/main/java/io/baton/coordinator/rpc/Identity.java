@@ -7,7 +7,11 @@ package io.baton.coordinator.rpc;
  * @param devCluster whether the cluster ends with this process, so that agents may follow a restart
  */
 public record Identity(
-    String clusterName, String coordinatorId, String version, long safeTtlMillis, boolean devCluster) {
+    String clusterName,
+    String coordinatorId,
+    String version,
+    long safeTtlMillis,
+    boolean devCluster) {
   /** The identity of a coordinator of a real cluster. */
   public Identity(String clusterName, String coordinatorId, String version, long safeTtlMillis) {
     this(clusterName, coordinatorId, version, safeTtlMillis, false);

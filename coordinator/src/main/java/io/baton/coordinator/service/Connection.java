@@ -11,6 +11,7 @@ import io.baton.coordinator.state.DutyCommand;
 import io.baton.coordinator.state.GroupCommand;
 import io.baton.coordinator.state.GroupSpec;
 import io.baton.coordinator.state.LockCommand;
+import io.baton.coordinator.state.Mode;
 import io.baton.coordinator.state.Outcome;
 import io.baton.coordinator.state.Progress;
 import io.baton.coordinator.state.Renewal;
@@ -39,6 +40,9 @@ final class Connection implements Api.AgentConnection {
    * message asks for waits here.
    */
   static final int MAX_QUEUED = Rounds.MAX_OPERATIONS;
+
+  /** The slots of a group that is created for a member with a shard listener. */
+  private static final int DEFAULT_SHARDS = 16;
 
   private static final Outcome.Rejected NO_LOCKS_YET =
       new Outcome.Rejected(
@@ -244,8 +248,9 @@ final class Connection implements Api.AgentConnection {
     }
     if (createsGroup(command)) {
       Actor creator = new Actor(command.member(), "first join of a development server");
-      Command create = new GroupCommand.CreateGroup(command.group(), GroupSpec.DEFAULT);
-      requests.add(new Request(null, creator, create));
+      GroupSpec spec =
+          command.sharesOut() ? GroupSpec.of(Mode.SHARDED, DEFAULT_SHARDS) : GroupSpec.DEFAULT;
+      requests.add(new Request(null, creator, new GroupCommand.CreateGroup(command.group(), spec)));
       replies.add(reply(outcome -> {}));
     }
     Actor actor = new Actor(command.member(), "");

@@ -21,8 +21,8 @@ public interface Locks {
    * Asks for a lock. It is not reentrant: who asks again is somebody else.
    *
    * @return empty: it was taken for all of the request's patience, or this member is drained
-   * @throws LocksUnavailableException the agent is closed, or no coordinator has answered within the
-   *     request's patience. A shorter patience is extended to five seconds, which outlasts an
+   * @throws LocksUnavailableException the agent is closed, or no coordinator has answered within
+   *     the request's patience. A shorter patience is extended to five seconds, which outlasts an
    *     election, but not past the fifth second of an outage: from then on the call fails at once
    * @throws InterruptedException the caller does not hold it
    */

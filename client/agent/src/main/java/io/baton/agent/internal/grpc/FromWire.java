@@ -231,7 +231,9 @@ public final class FromWire {
   /** The agent adds the remedy, so that it is also there with older coordinators. */
   private static String withRemedy(String group, Reason reason, ErrorDetail error) {
     if (reason == Reason.NOT_FOUND && error.getField().endsWith("group")) {
-      return error.getMessage() + "; check the name, or create it with: baton group create " + group;
+      return error.getMessage()
+          + "; check the name, or create it with: baton group create "
+          + group;
     }
     if (reason == Reason.ALREADY_EXISTS && error.getField().endsWith("member")) {
       return error.getMessage()
@@ -275,8 +277,13 @@ public final class FromWire {
     }
     return switch (detail.getCode()) {
       case ERROR_CODE_NOT_LEADER -> new StreamEnd.NotLeader(hint(detail.getLeader()));
-      case ERROR_CODE_WRONG_CLUSTER, ERROR_CODE_INVALID ->
-          new StreamEnd.Refused(describe(detail), detail.getDevClusterId());
+      case ERROR_CODE_WRONG_CLUSTER ->
+          new StreamEnd.Refused(
+              "the coordinator belongs to another cluster than before ("
+                  + detail.getMessage()
+                  + "). If the cluster was replaced on purpose, restart this process",
+              detail.getDevClusterId());
+      case ERROR_CODE_INVALID -> new StreamEnd.Refused(describe(detail));
       case ERROR_CODE_OVERLOADED, ERROR_CODE_LIMIT, ERROR_CODE_DENIED, ERROR_CODE_UNAUTHENTICATED ->
           new StreamEnd.Overloaded(describe(detail));
       default -> new StreamEnd.Broken(describe(detail));

@@ -11,7 +11,9 @@ import java.util.function.Predicate;
 
 /** What the service sees of a claim. One thread at a time waits for it. */
 final class LockGrant implements HeldLock {
-  /** How long a caller waits for a response, and an outage is waited out: longer than an election. */
+  /**
+   * How long a caller waits for a response, and an outage is waited out: longer than an election.
+   */
   private static final long ANSWER_NANOS = TimeUnit.SECONDS.toNanos(5);
 
   private final AgentEngine engine;

@@ -46,8 +46,8 @@ final class PeerServer implements AutoCloseable {
     Credentials credentials = guard.credentials();
     if (credentials.isSecure() && !credentials.canServe()) {
       throw new InvalidSettingException(
-          "peers", "other members speak TLS, so this one needs a certificate for "
-              + settings.address());
+          "peers",
+          "other members speak TLS, so this one needs a certificate for " + settings.address());
     }
     if (!credentials.isSecure()) {
       settings.requirePlaintextAllowed();
