@@ -39,9 +39,9 @@ final class DevMode {
     return airPlay ? FALLBACK_API : DEFAULT_API;
   }
 
-  /** Whether a server can listen on that port of 127.0.0.1. */
+  /** Whether a server can listen on that port of the loopback address. */
   static boolean isFree(int port) {
-    try (ServerSocket socket = new ServerSocket(port, 1, InetAddress.getByName("127.0.0.1"))) {
+    try (ServerSocket socket = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
       return socket.isBound();
     } catch (IOException e) {
       return false;

@@ -26,7 +26,7 @@ final class DevModeTest {
   @Test
   void anOccupiedPortIsDetected() throws IOException {
     int port;
-    try (ServerSocket occupant = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"))) {
+    try (ServerSocket occupant = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
       port = occupant.getLocalPort();
       assertThat(DevMode.isFree(port)).isFalse();
     }
