@@ -55,6 +55,9 @@ abstract class BrokerFixture {
     return 1;
   }
 
+  /** The number of messages that wait when a handover begins. */
+  abstract int backlog();
+
   /** Whether Spring Boot's executor runs the listener. */
   boolean usesBootsThreads() {
     return true;

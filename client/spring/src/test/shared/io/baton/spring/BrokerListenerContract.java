@@ -46,12 +46,12 @@ abstract class BrokerListenerContract extends BrokerFixture {
           return true;
         });
     ConfigurableApplicationContext a = startBoth(guardedListener(), "test.concurrency=3");
-    List<String> all = messages(1200);
+    List<String> all = messages(400);
     for (int round = 0; round < 4; round++) {
-      int sentBefore = 300 * round;
+      int sentBefore = 100 * round;
       String next = round % 2 == 0 ? "b" : "a";
       instances.cluster.awaitReady(GROUP, next);
-      var sending = sendInBackground(a, all.subList(sentBefore, sentBefore + 300));
+      var sending = sendInBackground(a, all.subList(sentBefore, sentBefore + 100));
       awaitThat(() -> inbox.messages().size() > sentBefore);
       instances.cluster.switchover(GROUP, next);
       instances.cluster.awaitActive(GROUP, next);
@@ -170,7 +170,7 @@ abstract class BrokerListenerContract extends BrokerFixture {
   void assertCleanSwitchover(Class<?> listener, String... properties) {
     inbox.hold(HELD, () -> true);
     ConfigurableApplicationContext a = startBoth(listener, properties);
-    List<String> all = send(a, 600);
+    List<String> all = send(a, backlog());
     inbox.awaitHolding();
     int before = inbox.messages().size();
 

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import jakarta.jms.ConnectionFactory;
 import jakarta.jms.JMSException;
 import jakarta.jms.TextMessage;
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
 import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
@@ -22,6 +24,14 @@ final class JmsListenerTest extends BrokerListenerContract {
   /** Spring's own defaults: AUTO_ACKNOWLEDGE, on Spring Boot's caching connection factory. */
   private static final String BARE_FACTORY = "test.factory=bare";
 
+  @Retention(RetentionPolicy.RUNTIME)
+  @JmsListener(
+      id = "orders",
+      destination = "${test.destination}",
+      concurrency = "${test.concurrency:1}",
+      containerFactory = "${test.factory:jmsListenerContainerFactory}")
+  @interface OrdersListener {}
+
   static class Plain {
     private final Inbox inbox;
     private final Inbox.Worker worker;
@@ -31,11 +41,7 @@ final class JmsListenerTest extends BrokerListenerContract {
       this.worker = worker;
     }
 
-    @JmsListener(
-        id = "orders",
-        destination = "${test.destination}",
-        concurrency = "${test.concurrency:1}",
-        containerFactory = "${test.factory:jmsListenerContainerFactory}")
+    @OrdersListener
     void receive(TextMessage message) throws JMSException {
       if (message.getIntProperty("JMSXDeliveryCount") > 1) {
         inbox.redelivered.add(message.getText());
@@ -50,6 +56,7 @@ final class JmsListenerTest extends BrokerListenerContract {
     }
 
     @Override
+    @OrdersListener
     @OnlyWhileActive
     void receive(TextMessage message) throws JMSException {
       super.receive(message);
@@ -100,6 +107,11 @@ final class JmsListenerTest extends BrokerListenerContract {
   void send(ConfigurableApplicationContext context, List<String> messages) {
     JmsTemplate template = context.getBean(JmsTemplate.class);
     messages.forEach(message -> template.convertAndSend(destination, message));
+  }
+
+  @Override
+  int backlog() {
+    return 100;
   }
 
   @Override

@@ -61,6 +61,11 @@ abstract class KafkaListenerContract extends BrokerListenerContract {
   }
 
   @Override
+  int backlog() {
+    return 600;
+  }
+
+  @Override
   Lifecycle container(ConfigurableApplicationContext context) {
     return Objects.requireNonNull(
         context.getBean(KafkaListenerEndpointRegistry.class).getListenerContainer("orders"));

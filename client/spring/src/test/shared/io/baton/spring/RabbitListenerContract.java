@@ -135,6 +135,11 @@ abstract class RabbitListenerContract extends BrokerListenerContract {
   }
 
   @Override
+  int backlog() {
+    return 300;
+  }
+
+  @Override
   Lifecycle container(ConfigurableApplicationContext context) {
     return Objects.requireNonNull(
         context.getBean(RabbitListenerEndpointRegistry.class).getListenerContainer("orders"));

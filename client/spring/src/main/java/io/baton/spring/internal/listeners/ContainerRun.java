@@ -93,6 +93,8 @@ final class ContainerRun {
       } finally {
         hasStopped = result;
       }
+    } else if (container.interruptsOnStop()) {
+      waitKeepingInterrupt(() -> hasStopped != null);
     } else {
       // The other thread's stop may be waiting for this listener thread to return.
       waitKeepingInterrupt(() -> hasStopped != null || !container.lifecycle().isRunning());

@@ -96,8 +96,9 @@ final class RabbitContainer implements ListenerContainer {
     AtomicBoolean stopNow =
         (AtomicBoolean) Objects.requireNonNull(Fields.get(container, "stopNow"));
     long timeoutMillis = (Long) Objects.requireNonNull(Fields.get(container, "shutdownTimeout"));
-    stopNow.set(true);
     BooleanSupplier stopped = ListenerContainer.super.stop();
+    // Not earlier: cancelling a consumer whose channel is closed would open the channel again.
+    stopNow.set(true);
     long begun = System.nanoTime();
     return () -> {
       // A direct container whose consumers have not started never reports that it has stopped.
