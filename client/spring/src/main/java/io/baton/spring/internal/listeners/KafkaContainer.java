@@ -1,6 +1,7 @@
 package io.baton.spring.internal.listeners;
 
 import io.baton.spring.internal.Invocations;
+import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Method;
 import java.util.ArrayList;
 import java.util.List;
@@ -9,8 +10,10 @@ import java.util.Optional;
 import java.util.Properties;
 import java.util.stream.Stream;
 import org.aopalliance.intercept.MethodInterceptor;
+import org.aopalliance.intercept.MethodInvocation;
 import org.apache.kafka.clients.consumer.ConsumerConfig;
 import org.jspecify.annotations.Nullable;
+import org.springframework.aop.ProxyMethodInvocation;
 import org.springframework.context.SmartLifecycle;
 import org.springframework.kafka.core.ConsumerFactory;
 import org.springframework.kafka.listener.AbstractMessageListenerContainer;
@@ -111,9 +114,19 @@ final class KafkaContainer implements ListenerContainer {
                 gate.deliver(() -> Invocations.proceed(call));
                 yield null;
               }
-              default -> call.proceed();
+              default -> forward(call, listener);
             };
     return ListenerAdapters.proxy(listener, interceptor, types);
+  }
+
+  /** Spring Kafka 4 adds default methods to DelegatingMessageListener, which the listener lacks. */
+  private static @Nullable Object forward(MethodInvocation call, Object listener) throws Throwable {
+    Method method = call.getMethod();
+    if (method.getDeclaringClass().isInstance(listener)) {
+      return call.proceed();
+    }
+    Object proxy = ((ProxyMethodInvocation) call).getProxy();
+    return InvocationHandler.invokeDefault(proxy, method, call.getArguments());
   }
 
   /**
