@@ -14,6 +14,8 @@
 
   <properties>
     <maven.deploy.skip>false</maven.deploy.skip>
+    <!-- Otherwise an incremental build shades the previous shaded jar again, and keeps its old classes. -->
+    <maven.jar.forceCreation>true</maven.jar.forceCreation>
   </properties>
 
   <dependencies>
