@@ -112,6 +112,13 @@
           <groupId>io.baton</groupId>
           <artifactId>baton-spring-boot-starter</artifactId>
           <version>${project.version}</version>
+          <!-- Do not copy: the published starter does not have this dependency. -->
+          <exclusions>
+            <exclusion>
+              <groupId>io.baton</groupId>
+              <artifactId>baton-agent-unshaded</artifactId>
+            </exclusion>
+          </exclusions>
         </dependency>
         <dependency>
           <groupId>org.springframework.boot</groupId>
@@ -146,6 +153,13 @@
           <groupId>io.baton</groupId>
           <artifactId>baton-spring-boot-4-starter</artifactId>
           <version>${project.version}</version>
+          <!-- Do not copy: the published starter does not have this dependency. -->
+          <exclusions>
+            <exclusion>
+              <groupId>io.baton</groupId>
+              <artifactId>baton-agent-unshaded</artifactId>
+            </exclusion>
+          </exclusions>
         </dependency>
         <dependency>
           <groupId>org.springframework.boot</groupId>

@@ -10,8 +10,10 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/** One instance of the example, run from its packaged jar. It listens to all three brokers. */
+/** One instance of the example, run from its unpacked jar. It listens to all three brokers. */
 final class Instance implements AutoCloseable {
+  private static final String MAIN_CLASS = "io.baton.example.billing.BillingApplication";
+
   private final String name;
   private final int port = Ports.free(1).get(0);
   private final ProcessBuilder command;
@@ -20,19 +22,19 @@ final class Instance implements AutoCloseable {
   /** Starts the process. Its output is appended to {@code VARIANT-NAME.log}. */
   Instance(Variant variant, String name, List<String> endpoints, BillingDatabase database) {
     this.name = name;
-    Path target = Settings.path("example").resolve(variant.boot == 4 ? "target/boot-4" : "target");
+    Path unpacked = Settings.path("work").resolve("boot-" + variant.boot).resolve("BOOT-INF");
+    String classPath = unpacked + "/classes:" + unpacked + "/lib/*";
     List<String> words = new ArrayList<>();
     words.add(Settings.path(variant.virtualThreads ? "java21" : "java").toString());
-    words.addAll(List.of("-Xmx384m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1"));
+    words.addAll(List.of("-Xms192m", "-Xmx384m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1"));
     if (variant.isGuarded()) {
-      words.addAll(List.of("-jar", target.resolve("billing.jar").toString()));
+      words.addAll(List.of("-cp", classPath, MAIN_CLASS));
     } else {
       words.addAll(
           List.of(
               "-cp",
-              target.resolve("billing.jar").toString(),
-              "-Dloader.path=" + Settings.path("classes"),
-              "org.springframework.boot.loader.launch.PropertiesLauncher",
+              classPath + ":" + Settings.path("classes"),
+              MAIN_CLASS,
               "--spring.main.sources=io.baton.jepsen.spring.UnguardedLeaderCheck",
               "--baton.enabled=false",
               "--baton.fence.enabled=false"));

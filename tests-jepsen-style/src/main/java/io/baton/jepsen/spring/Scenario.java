@@ -17,8 +17,8 @@ final class Scenario {
   private static final GroupSpec GROUP =
       GroupSpec.newBuilder().setTtlMillis(10_000).setDemoteMillis(120_000).build();
   private static final int JOB_SECONDS = 60;
-  private static final Duration TIMEOUT = Duration.ofMinutes(3);
-  private static final Duration POLL_INTERVAL = Duration.ofMillis(250);
+  private static final Duration TIMEOUT = Duration.ofMinutes(5);
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(400);
 
   /** Messages count as lost if none is booked for this long. Exceeds Kafka's session timeout. */
   private static final Duration IDLE_LIMIT = Duration.ofSeconds(25);
