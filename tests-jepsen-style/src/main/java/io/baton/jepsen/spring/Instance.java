@@ -49,6 +49,7 @@ final class Instance implements AutoCloseable {
             "--server.address=127.0.0.1",
             "--server.port=" + port,
             "--spring.datasource.url=" + database.urlFor(name),
+            "--spring.datasource.hikari.minimum-idle=2",
             "--spring.kafka.consumer.group-id=" + variant.label(),
             "--spring.profiles.active=kafka,rabbitmq,jms",
             "--spring.rabbitmq.host=127.0.0.1",
