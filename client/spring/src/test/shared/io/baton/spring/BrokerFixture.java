@@ -58,8 +58,8 @@ abstract class BrokerFixture {
   /** The number of messages that wait when a handover begins. */
   abstract int backlog();
 
-  /** Whether Spring Boot's executor runs the listener. */
-  boolean usesBootsThreads() {
+  /** Whether the listener runs on the container's executor, which can have virtual threads. */
+  boolean usesTaskExecutor() {
     return true;
   }
 
@@ -142,7 +142,7 @@ abstract class BrokerFixture {
 
   /** Makes sure that a run for virtual threads really has them. */
   void assertThreadsMatchTheConfiguration() {
-    boolean virtual = Boolean.getBoolean("spring.threads.virtual.enabled") && usesBootsThreads();
+    boolean virtual = Boolean.getBoolean("spring.threads.virtual.enabled") && usesTaskExecutor();
     assertThat(inbox.processed())
         .extracting(each -> each.thread().getClass().getSimpleName().equals("VirtualThread"))
         .containsOnly(virtual);

@@ -8,7 +8,7 @@ final class RabbitDirectListenerTest extends RabbitListenerContract {
   }
 
   @Override
-  boolean usesBootsThreads() {
+  boolean usesTaskExecutor() {
     return false;
   }
 }
