@@ -84,7 +84,7 @@ final class DevServerIT {
     devServer();
     try (Agent agent = member("orders", "a").shards(IDLE).start()) {
       Await.until("all slots", PATIENCE, () -> agent.leases().size() == 16);
-      assertThat(run(0, "group describe orders -e " + endpoint)).contains("mode: sharded");
+      assertThat(command("group describe orders")).contains("mode: sharded");
     }
   }
 
@@ -113,8 +113,7 @@ final class DevServerIT {
     for (String options :
         List.of("active-passive", "all-active", "n-active --slots 2", "sharded --slots 8")) {
       String mode = options.split(" ", -1)[0];
-      assertThat(run(0, "group create " + mode + " --mode " + options + " -e " + endpoint))
-          .contains("mode: " + mode);
+      assertThat(command("group create " + mode + " --mode " + options)).contains("mode: " + mode);
       try (Agent ready = member(mode, "a").shards(IDLE).start();
           Agent passive = member(mode, "b").shards(IDLE).readiness(Readiness.SYNCING).start();
           HeldLock lock = passive.locks().tryLock("report").orElseThrow()) {
@@ -191,6 +190,10 @@ final class DevServerIT {
     ChildProcess server = start(output, arguments);
     Await.until("the server's start", PATIENCE, () -> read(output).contains("serving: "));
     return server;
+  }
+
+  private String command(String line) throws IOException, InterruptedException {
+    return run(0, line + " --timeout " + PATIENCE.toSeconds() + "s -e " + endpoint);
   }
 
   private String run(int exitCode, String line) throws IOException, InterruptedException {
