@@ -55,6 +55,7 @@ final class Admission {
           if (found.get().readOnly()) {
             return;
           }
+          memory.recordLostClaim();
           restart(steps);
         }
         eviction.requireTimeLeft(dialect);

@@ -11,7 +11,8 @@ import javax.sql.DataSource;
 
 /** Finds out whether a lost connection or a serialization failure was caused by a newer epoch. */
 final class Diagnosis {
-  private static final Duration LIMIT = Duration.ofSeconds(1);
+  private static final Duration LIMIT = Duration.ofSeconds(2);
+  private static final long POLL_LIMIT_MILLIS = 1_000;
   private static final long POLL_MILLIS = 50;
 
   private final DataSource database;
@@ -57,7 +58,8 @@ final class Diagnosis {
           break;
         }
         Optional<FenceRow> row = read(spare.get(), token, broken);
-        if (row.isPresent() && (row.get().epoch() > token.epoch() || !poll)) {
+        boolean again = poll && deadline.elapsedMillis() < POLL_LIMIT_MILLIS;
+        if (row.isPresent() && (row.get().epoch() > token.epoch() || !again)) {
           return Math.max(row.get().epoch(), token.epoch());
         }
         Deadline.pause(POLL_MILLIS);
@@ -76,7 +78,7 @@ final class Diagnosis {
     try {
       return Optional.of(
           Transaction.withoutAutoCommit(
-              connection, c -> new Steps(c, table.dialect(c), true).read(token.resource())));
+              connection, c -> new Steps(c, table.detect(c), true).read(token.resource())));
     } catch (SQLException e) {
       lost = SqlErrors.isConnectionLost(e);
       if (!lost) {

@@ -39,16 +39,19 @@ interface Dialect {
   /** Throws if the server's configuration would let a superseded epoch commit. */
   default void requireSafeServer(Connection connection) throws SQLException {}
 
-  /** Whether the transaction can be restarted without losing anything that the caller did. */
-  boolean isTransactionEmpty(Connection connection) throws SQLException;
+  /** Whether the caller has provably done nothing at all in the current transaction. */
+  default boolean isUntouched(Connection connection) {
+    return false;
+  }
 
   /**
-   * Whether every check should ask {@link #isTransactionEmpty}, in case the claim was lost. If not,
-   * only the first check of an epoch asks, and a lost claim is restored in the caller's
-   * transaction.
+   * Whether a restart of the current transaction would lose neither writes, locks nor a snapshot.
+   * Unless it {@link #isUntouched}, a restart may lose a savepoint, so it is the last resort.
+   *
+   * @param claimDue if false, a dialect may answer false to save the cost of finding out
    */
-  default boolean isEmptinessCheap() {
-    return true;
+  default boolean isRestartable(Connection connection, boolean claimDue) throws SQLException {
+    return isUntouched(connection);
   }
 
   /** Whether the database rejects all writes of the current transaction. */

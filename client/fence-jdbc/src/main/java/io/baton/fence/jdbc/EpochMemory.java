@@ -10,16 +10,23 @@ import io.baton.fence.FencedException;
  */
 final class EpochMemory {
   private long claimed = Long.MIN_VALUE;
+  private boolean claimLost;
   private long superseded = Long.MIN_VALUE;
   private long supersededBy = Long.MIN_VALUE;
 
   /** Whether the row is probably at this epoch. A hint for choosing the first statement. */
   synchronized boolean wasClaimed(Token token) {
-    return claimed == token.epoch();
+    return claimed == token.epoch() && !claimLost;
   }
 
   synchronized void recordClaim(Token token) {
     claimed = Math.max(claimed, token.epoch());
+    claimLost = false;
+  }
+
+  /** Records that the row was found behind an epoch that had been claimed. */
+  synchronized void recordLostClaim() {
+    claimLost = true;
   }
 
   /** Records that the database has shown {@code newest}, and returns the exception to throw. */

@@ -156,10 +156,10 @@ public final class Fence {
    * Fences the transaction on this connection, for callers whose framework commits and rolls back.
    * It needs no other connection. A read-only transaction is checked, but neither claims nor locks.
    *
-   * <p>Call it before the transaction's first statement if possible. If the epoch is not claimed
-   * yet, the claim is then committed separately. A later call protects the whole transaction too,
-   * but may have to make the claim part of it; other transactions of the epoch then wait until this
-   * one ends.
+   * <p>It protects the whole transaction, also if that has already run statements. An epoch that is
+   * not claimed yet is claimed in a separate transaction if possible. Otherwise the claim becomes
+   * part of this transaction, and other transactions of the epoch wait until this one ends. Call it
+   * again after a rollback to a savepoint that was set before the check.
    *
    * @throws FencedException if the epoch is superseded; the caller must roll back
    * @throws SQLException the caller must roll back. SQLSTATE 40001 means that the transaction
@@ -174,19 +174,17 @@ public final class Fence {
     Token token = token(epoch);
     Admission admission = new Admission(token, new Deadline(patience, timeout), memory);
     try {
-      Dialect dialect = table.dialect(connection);
-      boolean claimDue = !memory.wasClaimed(token);
-      boolean empty =
-          (claimDue || dialect.isEmptinessCheap())
-              && dialect.isTransactionEmpty(connection)
-              && canRestart(connection);
-      if (!empty
-          && claimDue
+      Dialect dialect = table.detect(connection);
+      if (!memory.wasClaimed(token)
+          && !dialect.isUntouched(connection)
           && !dialect.isReadOnly(connection)
           && dialect.seesConcurrentClaims(connection)) {
         claimOnSpareConnection(admission);
       }
-      admission.enter(new Steps(connection, dialect, empty));
+      boolean claimDue = !memory.wasClaimed(token);
+      boolean restartable =
+          dialect.isRestartable(connection, claimDue) && (!claimDue || canRestart(connection));
+      admission.enter(new Steps(connection, table.dialect(connection), restartable));
     } catch (SQLException e) {
       if (SqlErrors.isSerializationFailure(e)) {
         throwIfSuperseded(e, epoch);
@@ -201,7 +199,7 @@ public final class Fence {
    * itself; callers of {@link #check} call it after they have closed the failed connection.
    *
    * <p>Only lost connections and serialization failures, at any depth of the chain of causes, are
-   * investigated. That takes a connection from the data source, and about one second at most.
+   * investigated. That takes a connection from the data source, and two seconds at most.
    *
    * @return the exception to throw instead, with the failure as its cause; empty if the epoch is
    *     current or the database does not answer

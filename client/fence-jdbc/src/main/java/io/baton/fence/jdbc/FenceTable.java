@@ -17,14 +17,24 @@ final class FenceTable {
   private static final long STATEMENT_MILLIS = 10_000;
 
   private volatile @Nullable Dialect dialect;
+  private volatile boolean safe;
 
-  /** Detects the dialect on first use, and refuses a server that cannot be fenced. */
-  Dialect dialect(Connection connection) throws SQLException {
+  /** Detects the dialect on first use. This begins no transaction. */
+  Dialect detect(Connection connection) throws SQLException {
     Dialect known = dialect;
     if (known == null) {
       known = Dialect.of(connection);
-      known.requireSafeServer(connection);
       dialect = known;
+    }
+    return known;
+  }
+
+  /** As {@link #detect}, and on first use refuses a server that cannot be fenced. */
+  Dialect dialect(Connection connection) throws SQLException {
+    Dialect known = detect(connection);
+    if (!safe) {
+      known.requireSafeServer(connection);
+      safe = true;
     }
     return known;
   }

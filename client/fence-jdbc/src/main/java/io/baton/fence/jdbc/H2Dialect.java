@@ -31,21 +31,6 @@ final class H2Dialect implements Dialect {
     return "h2.sql";
   }
 
-  /** Above READ COMMITTED a transaction that has only read still has a snapshot to lose. */
-  @Override
-  public boolean isTransactionEmpty(Connection connection) throws SQLException {
-    return connection.getTransactionIsolation() <= Connection.TRANSACTION_READ_COMMITTED
-        && new Sql(connection)
-            .test(
-                "SELECT NOT contains_uncommitted FROM information_schema.sessions"
-                    + " WHERE session_id = SESSION_ID()");
-  }
-
-  @Override
-  public boolean isEmptinessCheap() {
-    return false;
-  }
-
   /** H2 ignores JDBC's read-only flag. */
   @Override
   public boolean isReadOnly(Connection connection) {

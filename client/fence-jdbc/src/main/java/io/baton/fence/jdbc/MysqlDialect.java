@@ -13,6 +13,7 @@ import java.util.Optional;
  */
 final class MysqlDialect implements Dialect {
   private static final int LOCK_WAIT_TIMEOUT = 1205;
+  private static final int TRANSACTION_IN_PROGRESS = 1568;
 
   private final boolean mariadb;
   private final MarkerRows markers = new MarkerRows("CONNECTION_ID()", " LOCK IN SHARE MODE");
@@ -66,10 +67,26 @@ final class MysqlDialect implements Dialect {
         "55000");
   }
 
-  /** MySQL has no such variable. */
+  /** MySQL has no variable for this, but rejects SET TRANSACTION once a transaction has begun. */
   @Override
-  public boolean isTransactionEmpty(Connection connection) throws SQLException {
-    return mariadb && !new Sql(connection).test("SELECT @@in_transaction");
+  public boolean isRestartable(Connection connection, boolean claimDue) throws SQLException {
+    Sql sql = new Sql(connection);
+    if (mariadb) {
+      return !sql.test("SELECT @@in_transaction");
+    }
+    if (!claimDue) {
+      return false;
+    }
+    try {
+      sql.execute("SET TRANSACTION READ ONLY");
+    } catch (SQLException e) {
+      if (e.getErrorCode() == TRANSACTION_IN_PROGRESS) {
+        return false;
+      }
+      throw e;
+    }
+    sql.execute("ROLLBACK");
+    return true;
   }
 
   @Override

@@ -39,7 +39,7 @@ final class PostgresDialect implements Dialect {
   }
 
   @Override
-  public boolean isTransactionEmpty(Connection connection) {
+  public boolean isUntouched(Connection connection) {
     return PostgresDriver.isIdle(connection);
   }
 

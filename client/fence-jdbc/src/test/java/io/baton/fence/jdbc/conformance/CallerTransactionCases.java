@@ -9,6 +9,7 @@ import io.baton.fence.FencedException;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.SQLTimeoutException;
+import java.sql.Savepoint;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -74,6 +75,23 @@ interface CallerTransactionCases extends Cases {
     successor.checkAndWrite(23);
 
     assertThatThrownBy(() -> db().member("a").write(17)).isInstanceOf(FencedException.class);
+  }
+
+  @Test
+  default void aSavepointFromBeforeTheCheckSurvives() throws Exception {
+    Member active = db().member("a");
+    active.claim(17);
+    Connection connection = db().closeLater(active.begin());
+    Savepoint savepoint = connection.setSavepoint();
+    active.check(connection, 17);
+    Fixture.append(connection, 17);
+
+    connection.rollback(savepoint);
+    active.check(connection, 17);
+    Fixture.append(connection, 17);
+    connection.commit();
+
+    assertThat(db().rows(17)).isEqualTo(1);
   }
 
   @Test
