@@ -73,11 +73,11 @@ interface TerminationCases extends Cases {
 
   @Test
   default void aFailoverInOneSchemaLeavesAnotherSchemaAlone() throws Exception {
+    db().server.allowTermination(db().owner);
     Account production = db().newSchema();
     Member valid = db().member(db().pool(Fixture.settings(production, 2)), "a");
     Connection open = db().openTransaction(valid, 17);
     Connection frozen = db().openTransaction(db().member("a"), 17);
-    db().server.allowTermination(db().owner);
 
     db().member("b").claim(23);
 
