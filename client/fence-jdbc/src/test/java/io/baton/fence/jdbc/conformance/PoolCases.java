@@ -60,6 +60,18 @@ interface PoolCases extends Cases {
   }
 
   @Test
+  default void aClaimWorksWhenThePoolsTestQueryHasBegunATransaction() throws Exception {
+    HikariConfig settings = Fixture.settings(db().owner, 1);
+    settings.setMinimumIdle(1);
+    settings.setAutoCommit(false);
+    settings.setConnectionTestQuery("SELECT 1");
+
+    db().member(db().pool(settings), "a").claim(17);
+
+    assertThat(db().query("SELECT epoch FROM baton_fence")).isEqualTo("17");
+  }
+
+  @Test
   default void callersThatHoldEveryConnectionGetPastAFrozenPredecessor() throws Exception {
     db().openTransaction(db().member("a"), 17);
     Member successor = db().member(db().pool(POOL_SIZE), "b");
