@@ -11,8 +11,8 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 /**
  * The basic properties under {@code baton}. The manual's Spring page lists all properties.
  *
- * @param enabled Whether to start an agent. Without one, every guarded method runs, and there are no
- *     leases, locks or role callbacks.
+ * @param enabled Whether to start an agent. Without one, every guarded method runs, and there are
+ *     no leases, locks or role callbacks.
  * @param endpoints The coordinators' API addresses, as host:port.
  * @param group The group that this instance is a member of.
  * @param member This instance's id in the group. Two running instances must not share one. If not

@@ -2,17 +2,14 @@ package io.baton.spring;
 
 import static io.baton.spring.Instances.GROUP;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
-
 import static org.awaitility.Awaitility.await;
+
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.springframework.beans.factory.ObjectProvider;
-import org.springframework.beans.factory.support.DefaultListableBeanFactory;
 import org.springframework.context.ConfigurableApplicationContext;
 
 /** What the application says of the agent, and the agent of the application. */
@@ -59,7 +56,9 @@ final class ActuatorTest {
   @Test
   void aMissingGroupIsReportedWithTheCommandThatCreatesIt() {
     AgentReport report =
-        instances.start("a", beans -> {}, "baton.groups.mail.enabled=true").getBean(AgentReport.class);
+        instances
+            .start("a", beans -> {}, "baton.groups.mail.enabled=true")
+            .getBean(AgentReport.class);
 
     await()
         .atMost(Diary.PATIENCE)

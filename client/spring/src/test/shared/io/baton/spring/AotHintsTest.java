@@ -37,6 +37,7 @@ final class AotHintsTest {
       BeanUtils.instantiateClass(registrar).registerHints(hints, null);
     }
 
-    assertThat(RuntimeHintsPredicates.proxies().forInterfaces(PreparedStatement.class)).accepts(hints);
+    assertThat(RuntimeHintsPredicates.proxies().forInterfaces(PreparedStatement.class))
+        .accepts(hints);
   }
 }

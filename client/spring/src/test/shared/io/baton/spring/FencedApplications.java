@@ -76,7 +76,8 @@ final class FencedApplications implements AutoCloseable {
     return a;
   }
 
-  ConfigurableApplicationContext start(String member, Consumer<GenericApplicationContext> beans, String... properties) {
+  ConfigurableApplicationContext start(
+      String member, Consumer<GenericApplicationContext> beans, String... properties) {
     return instances.start(
         member,
         context -> {
@@ -85,7 +86,8 @@ final class FencedApplications implements AutoCloseable {
           context.registerBean(Guarded.class);
           beans.accept(context);
         },
-        Stream.concat(Stream.of("baton.fence.enabled=true"), Stream.of(properties)).toArray(String[]::new));
+        Stream.concat(Stream.of("baton.fence.enabled=true"), Stream.of(properties))
+            .toArray(String[]::new));
   }
 
   /** Lets "b" take over while "a" still believes that its lease is valid, as after a long pause. */

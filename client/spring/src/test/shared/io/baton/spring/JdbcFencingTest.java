@@ -131,8 +131,7 @@ final class JdbcFencingTest {
 
   @Test
   void aMissingTableStopsTheStart() {
-    assertThatThrownBy(
-            () -> applications.start("a", beans -> {}, "baton.fence.create-table=false"))
+    assertThatThrownBy(() -> applications.start("a", beans -> {}, "baton.fence.create-table=false"))
         .hasStackTraceContaining("baton.fence.enabled: the database cannot be fenced")
         .hasStackTraceContaining("baton_fence");
   }
@@ -165,7 +164,8 @@ final class JdbcFencingTest {
   @Test
   void onPassiveCannotWriteOnceTheSuccessorIsActive() {
     Diary failed = new Diary();
-    applications.start(beans -> beans.registerBean(Flusher.class, () -> new Flusher(beans, failed)));
+    applications.start(
+        beans -> beans.registerBean(Flusher.class, () -> new Flusher(beans, failed)));
     applications.supersede();
 
     applications.instances.cluster.heal("a");

@@ -73,7 +73,8 @@ final class StartupDiagnosticsTest {
 
   @Test
   void aDisabledStarterPointsToLocalMode(CapturedOutput output) {
-    assertThat(report(output, NeedsLocks.class, "baton.enabled=false")).contains("baton.local=true");
+    assertThat(report(output, NeedsLocks.class, "baton.enabled=false"))
+        .contains("baton.local=true");
     assertThatThrownBy(CurrentLease::get).hasMessageContaining("baton.local=true");
   }
 

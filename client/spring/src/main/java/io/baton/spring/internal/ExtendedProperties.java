@@ -23,7 +23,8 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  *     it off if child processes can outlive the application.
  * @param checksWhileActive Whether health checks count only while this instance is active.
  * @param allowSpecCommands Whether commands in the group's spec may run here as health checks.
- * @param progress Loops that call Agent.progress, each with the longest allowed pause between calls.
+ * @param progress Loops that call Agent.progress, each with the longest allowed pause between
+ *     calls.
  * @param callbackThreads The maximum number of threads that run role callbacks.
  * @param peers How other members reach this one, for the policy hold-if-peers-agree.
  * @param fence Fencing of database transactions.

@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.Objects;
 
 /**
- * Marks the current thread's database work as belonging to an epoch, until it is closed. Scopes
- * can overlap in any order, because one can outlive its method to cover an enclosing transaction.
+ * Marks the current thread's database work as belonging to an epoch, until it is closed. Scopes can
+ * overlap in any order, because one can outlive its method to cover an enclosing transaction.
  */
 public final class FenceScope implements AutoCloseable {
   private static final ThreadLocal<List<FenceScope>> OPEN = new ThreadLocal<>();

@@ -32,11 +32,13 @@ public final class Groups {
         properties.member().isEmpty()
             ? Agent.generateMemberId(properties.stateDirectory())
             : properties.member();
-    defaultGroup = new Membership(properties.group(), "baton", member, settingsOf(properties, extended));
+    defaultGroup =
+        new Membership(properties.group(), "baton", member, settingsOf(properties, extended));
     extended.groups().forEach(this::add);
   }
 
-  private static ExtendedProperties.Group settingsOf(BatonProperties properties, ExtendedProperties extended) {
+  private static ExtendedProperties.Group settingsOf(
+      BatonProperties properties, ExtendedProperties extended) {
     return new ExtendedProperties.Group(
         true,
         properties.member(),

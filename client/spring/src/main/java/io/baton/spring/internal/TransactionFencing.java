@@ -24,8 +24,8 @@ public interface TransactionFencing {
   void claim(FencingToken token) throws SQLException;
 
   /**
-   * If the caller is inside a transaction, fences that transaction's commit. JPA may defer a guarded
-   * method's writes until then.
+   * If the caller is inside a transaction, fences that transaction's commit. JPA may defer a
+   * guarded method's writes until then.
    */
   void coverEnclosingTransaction(FencingToken token);
 

@@ -4,11 +4,11 @@ import io.baton.agent.Agent;
 import io.baton.agent.lock.Locks;
 import io.baton.spring.internal.ConfigurationException;
 import org.jspecify.annotations.Nullable;
-import org.springframework.core.annotation.Order;
 import org.springframework.beans.factory.NoSuchBeanDefinitionException;
 import org.springframework.boot.diagnostics.FailureAnalysis;
 import org.springframework.boot.diagnostics.FailureAnalyzer;
 import org.springframework.core.Ordered;
+import org.springframework.core.annotation.Order;
 import org.springframework.core.env.Environment;
 
 /** Reports a configuration mistake as a description and an action, without a stack trace. */

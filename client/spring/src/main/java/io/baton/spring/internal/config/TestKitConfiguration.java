@@ -56,7 +56,9 @@ public final class TestKitConfiguration {
       throw new ConfigurationException(
           "baton.group",
           "the FakeAgent bean is a member of " + agent.groups() + " only",
-          "Create the FakeAgent for \"" + group + "\". For several groups, use a TestCluster bean.");
+          "Create the FakeAgent for \""
+              + group
+              + "\". For several groups, use a TestCluster bean.");
     }
     return () -> agent.listener(roles.attach(group));
   }

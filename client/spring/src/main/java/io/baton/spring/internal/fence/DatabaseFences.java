@@ -30,7 +30,8 @@ final class DatabaseFences {
   Fence of(FencingToken token) {
     return fences.computeIfAbsent(
         token.resource(),
-        resource -> new Fence(database, resource, groups.get().named(token.group(), token).member()));
+        resource ->
+            new Fence(database, resource, groups.get().named(token.group(), token).member()));
   }
 
   /** A fence for the operations that concern the whole table. */

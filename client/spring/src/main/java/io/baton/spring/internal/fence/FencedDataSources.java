@@ -70,7 +70,9 @@ final class FencedDataSources implements BeanPostProcessor, PriorityOrdered {
     for (String name : selected()) {
       if (!beans.containsBean(name) || !(beans.getBean(name) instanceof DataSource)) {
         throw new ConfigurationException(
-            PROPERTY, "there is no DataSource bean \"" + name + "\"", "Choose from " + names() + ".");
+            PROPERTY,
+            "there is no DataSource bean \"" + name + "\"",
+            "Choose from " + names() + ".");
       }
       DatabaseFences fences = wrapped.get(name);
       if (fences == null) {

@@ -42,7 +42,8 @@ final class JdbcProxies implements RuntimeHintsRegistrar {
 
   @Override
   public void registerHints(RuntimeHints hints, @Nullable ClassLoader classLoader) {
-    List.<Class<?>>of(Connection.class, Statement.class, PreparedStatement.class, CallableStatement.class)
+    List.<Class<?>>of(
+            Connection.class, Statement.class, PreparedStatement.class, CallableStatement.class)
         .forEach(type -> hints.proxies().registerJdkProxy(type));
   }
 }

@@ -12,8 +12,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Counts the calls of guarded methods that did not run because the instance was passive. Each method
- * logs its first skipped call, and then at most one line every ten minutes. Thread-safe.
+ * Counts the calls of guarded methods that did not run because the instance was passive. Each
+ * method logs its first skipped call, and then at most one line every ten minutes. Thread-safe.
  */
 public final class SkippedCalls {
   private static final Logger LOG = LoggerFactory.getLogger(SkippedCalls.class);

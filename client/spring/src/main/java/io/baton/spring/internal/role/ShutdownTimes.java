@@ -17,7 +17,9 @@ record ShutdownTimes(Duration interrupt, Duration proceed) {
   private static final Duration TIME_TO_REACT = Duration.ofSeconds(2);
   private static final Duration SPRING_DEFAULT = Duration.ofSeconds(30);
 
-  /** Uses {@code baton.close-timeout}, or else the longest time that any setting allows the work. */
+  /**
+   * Uses {@code baton.close-timeout}, or else the longest time that any setting allows the work.
+   */
   static ShutdownTimes of(Environment environment, Duration demoteDeadline) {
     Binder binder = Binder.get(environment);
     BindResult<Duration> explicit = binder.bind("baton.close-timeout", Duration.class);
