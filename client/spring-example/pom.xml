@@ -63,6 +63,12 @@
       <artifactId>spring-boot-starter-test</artifactId>
       <scope>test</scope>
     </dependency>
+    <!-- Do not copy: keeps a dependency that exists only inside Baton's own build out of the jar. -->
+    <dependency>
+      <groupId>io.baton</groupId>
+      <artifactId>baton-agent-unshaded</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 
   <build>
@@ -112,13 +118,6 @@
           <groupId>io.baton</groupId>
           <artifactId>baton-spring-boot-starter</artifactId>
           <version>${project.version}</version>
-          <!-- Do not copy: the published starter does not have this dependency. -->
-          <exclusions>
-            <exclusion>
-              <groupId>io.baton</groupId>
-              <artifactId>baton-agent-unshaded</artifactId>
-            </exclusion>
-          </exclusions>
         </dependency>
         <dependency>
           <groupId>org.springframework.boot</groupId>
@@ -153,13 +152,6 @@
           <groupId>io.baton</groupId>
           <artifactId>baton-spring-boot-4-starter</artifactId>
           <version>${project.version}</version>
-          <!-- Do not copy: the published starter does not have this dependency. -->
-          <exclusions>
-            <exclusion>
-              <groupId>io.baton</groupId>
-              <artifactId>baton-agent-unshaded</artifactId>
-            </exclusion>
-          </exclusions>
         </dependency>
         <dependency>
           <groupId>org.springframework.boot</groupId>
