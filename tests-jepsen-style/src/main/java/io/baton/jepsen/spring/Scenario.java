@@ -17,7 +17,10 @@ final class Scenario {
   private static final GroupSpec GROUP =
       GroupSpec.newBuilder().setTtlMillis(10_000).setDemoteMillis(120_000).build();
   private static final int JOB_SECONDS = 60;
-  private static final Duration TIMEOUT = Duration.ofMinutes(5);
+
+  /** Generous, because the trial judges no times: a start takes minutes on a busy machine. */
+  private static final Duration TIMEOUT = Duration.ofMinutes(20);
+
   private static final Duration POLL_INTERVAL = Duration.ofMillis(400);
 
   /** Messages count as lost if none is booked for this long. Exceeds Kafka's session timeout. */
