@@ -16,6 +16,7 @@ import io.baton.spring.internal.config.TestKitConfiguration;
 import io.baton.spring.internal.config.UnknownProperties;
 import io.baton.spring.internal.fence.FenceConfiguration;
 import io.baton.spring.internal.guard.OnlyWhileActiveProcessor;
+import io.baton.spring.internal.guard.SchedulerLockSkips;
 import io.baton.spring.internal.guard.SkippedCalls;
 import io.baton.spring.internal.listeners.MessageListenersConfiguration;
 import io.baton.spring.internal.role.AgentLifecycle;
@@ -51,7 +52,12 @@ import org.springframework.util.function.SingletonSupplier;
 @AutoConfiguration
 @ConditionalOnProperty(name = "baton.enabled", matchIfMissing = true)
 @EnableConfigurationProperties({BatonProperties.class, ExtendedProperties.class})
-@Import({FenceConfiguration.class, MessageListenersConfiguration.class, TestKitConfiguration.class})
+@Import({
+  FenceConfiguration.class,
+  SchedulerLockSkips.class,
+  MessageListenersConfiguration.class,
+  TestKitConfiguration.class
+})
 public final class BatonAutoConfiguration {
   BatonAutoConfiguration() {}
 
@@ -190,7 +196,7 @@ public final class BatonAutoConfiguration {
           calls.observe(
               (method, count) ->
                   FunctionCounter.builder("baton.calls.skipped", count, AtomicLong::get)
-                      .description("Calls of a guarded method while the instance was not active")
+                      .description("Calls of a guarded method that did not run on this instance")
                       .tags("group", method.group(), "method", method.name())
                       .register(registry));
     }

@@ -49,8 +49,9 @@ final class OnlyWhileActiveAdvice implements MethodInterceptor {
     if (guard.get().runIfActive(group, lease -> result.set(Invocations.proceed(invocation)))) {
       return result.get();
     }
-    String name = method.getDeclaringClass().getSimpleName() + "." + method.getName();
-    skippedCalls.get().record(new SkippedCalls.GuardedMethod(group, name));
+    skippedCalls
+        .get()
+        .record(SkippedCalls.GuardedMethod.of(group, method), "this instance is not active");
     boolean skippable = annotation == null || (method.getReturnType() == void.class && !orThrow);
     if (skippable && !handlesMessage) {
       return null;

@@ -1,5 +1,6 @@
 package io.baton.spring.internal.guard;
 
+import java.lang.reflect.Method;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -12,15 +13,20 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Counts the calls of guarded methods that did not run because the instance was passive. Each
- * method logs its first skipped call, and then at most one line every ten minutes. Thread-safe.
+ * Counts the calls of guarded methods that did not run. Each method logs its first skipped call,
+ * and then at most one line every ten minutes. Thread-safe.
  */
 public final class SkippedCalls {
   private static final Logger LOG = LoggerFactory.getLogger(SkippedCalls.class);
   private static final long LOG_INTERVAL_NANOS = Duration.ofMinutes(10).toNanos();
 
   /** A guarded method, by {@code Class.method}. */
-  public record GuardedMethod(String group, String name) {}
+  public record GuardedMethod(String group, String name) {
+    static GuardedMethod of(String group, Method method) {
+      return new GuardedMethod(
+          group, method.getDeclaringClass().getSimpleName() + "." + method.getName());
+    }
+  }
 
   private static final class Tally {
     final AtomicLong count = new AtomicLong();
@@ -41,7 +47,7 @@ public final class SkippedCalls {
   }
 
   /** Counts a call, and returns whether it was logged. */
-  public boolean record(GuardedMethod method) {
+  public boolean record(GuardedMethod method, String reason) {
     long now = nanoClock.getAsLong();
     Tally known = tallies.get(method);
     Tally tally = known != null ? known : add(method, now);
@@ -51,9 +57,10 @@ public final class SkippedCalls {
       return false;
     }
     LOG.info(
-        "Skipped {} because this instance is not active in group {} (skipped calls so far: {})",
+        "Skipped {} in group {}: {} (skipped calls so far: {})",
         method.name(),
         method.group(),
+        reason,
         count);
     return true;
   }

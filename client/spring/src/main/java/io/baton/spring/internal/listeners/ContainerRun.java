@@ -107,6 +107,23 @@ final class ContainerRun {
    * deliveries instead.
    */
   void awaitStopped() {
+    awaitStoppedOr(() -> false);
+  }
+
+  /** As {@link #awaitStopped}, but returns early once the run {@linkplain #isCutOff is cut off}. */
+  void awaitStoppedOrCutOff() {
+    awaitStoppedOr(this::isCutOff);
+  }
+
+  /**
+   * Whether the lease has expired and no delivery is in progress. None can be admitted any more, so
+   * the agent need not wait for a container that is slow to stop, and must not take it for stuck.
+   */
+  synchronized boolean isCutOff() {
+    return lease != null && !lease.isHeld() && lease.remainingToStop().isZero() && isIdle();
+  }
+
+  private void awaitStoppedOr(BooleanSupplier alternative) {
     while (!isStopRequested()) {
       try {
         stopRequested.await();
@@ -117,7 +134,8 @@ final class ContainerRun {
     waitUntil(
         () -> {
           BooleanSupplier stopped = hasStopped;
-          return stopped != null && stopped.getAsBoolean() && isIdle();
+          return (stopped != null && stopped.getAsBoolean() && isIdle())
+              || alternative.getAsBoolean();
         },
         this::interruptDeliveries);
   }

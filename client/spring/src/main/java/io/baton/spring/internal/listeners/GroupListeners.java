@@ -19,6 +19,7 @@ public final class GroupListeners {
   // Guarded by this, which is never held while waiting for a listener.
   private final Set<Listener> listeners = new LinkedHashSet<>();
   private final Map<Listener, ListenerRunner> runners = new HashMap<>();
+  private final Map<Listener, ListenerRunner> earlierRunners = new HashMap<>();
   private @Nullable Lease lease;
   private @Nullable Runnable keepJvmAlive;
 
@@ -74,15 +75,21 @@ public final class GroupListeners {
   }
 
   private synchronized ListenerRunner runnerOf(Listener listener, Lease granted) {
-    return runners.computeIfAbsent(listener, any -> ListenerRunner.start(granted, listener, guard));
+    return runners.computeIfAbsent(
+        listener,
+        any -> ListenerRunner.start(granted, listener, guard, earlierRunners.remove(listener)));
   }
 
-  /** Returns when all listeners have stopped, with the thread's interrupt status cleared. */
+  /**
+   * Returns when no listener can process a message any more, with the thread's interrupt status
+   * cleared.
+   */
   public void stop() {
     List<ListenerRunner> all;
     synchronized (this) {
       lease = null;
       all = List.copyOf(runners.values());
+      earlierRunners.putAll(runners);
       runners.clear();
     }
     all.forEach(ListenerRunner::requestStop);

@@ -6,6 +6,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -35,9 +36,14 @@ final class ListenerRunner {
     this.guard = guard;
   }
 
-  static ListenerRunner start(Lease lease, Listener listener, LeaseGuard guard) {
+  /**
+   * {@code previous} is the listener's runner under an earlier lease, which may still be stopping.
+   */
+  static ListenerRunner start(
+      Lease lease, Listener listener, LeaseGuard guard, @Nullable ListenerRunner previous) {
     ListenerRunner runner = new ListenerRunner(lease, listener, guard);
-    startThread("baton-listener-" + listener.id(), runner::followLease);
+    CountDownLatch mayBegin = previous == null ? new CountDownLatch(0) : previous.finished;
+    startThread("baton-listener-" + listener.id(), () -> runner.followLease(mayBegin));
     return runner;
   }
 
@@ -56,11 +62,15 @@ final class ListenerRunner {
     stopRequested.countDown();
   }
 
-  /** Waits until the listener has stopped. An interrupt is passed on to its deliveries. */
+  /**
+   * Waits until the listener has stopped, or can no longer process a message. An interrupt is
+   * passed on to its deliveries.
+   */
   void awaitStop() {
-    while (finished.getCount() > 0) {
+    boolean over = false;
+    while (!over && !(listener.isIntercepted() && listener.currentRun().isCutOff())) {
       try {
-        finished.await();
+        over = finished.await(POLL_MILLIS, TimeUnit.MILLISECONDS);
       } catch (InterruptedException e) {
         listener.currentRun().interruptDeliveries();
       }
@@ -68,8 +78,9 @@ final class ListenerRunner {
   }
 
   /** Starts the listener again after an aborted handover, a confirmed lease or a refusal. */
-  private void followLease() {
+  private void followLease(CountDownLatch mayBegin) {
     try {
+      mayBegin.await();
       long restartMillis = FIRST_RESTART_MILLIS;
       long pauseMillis = 0;
       while (!stopRequested.await(pauseMillis, TimeUnit.MILLISECONDS)) {
@@ -125,7 +136,7 @@ final class ListenerRunner {
   private void delayHandoverUntilStopped(ContainerRun run) {
     startThread(
         "baton-listener-lease-" + listener.id(),
-        () -> guard.runIfActive(lease.group(), current -> run.awaitStopped()));
+        () -> guard.runIfActive(lease.group(), current -> run.awaitStoppedOrCutOff()));
   }
 
   private boolean isLeaseUsable() {

@@ -18,11 +18,12 @@ final class SkippedCallsTest {
 
     for (int second = 0; second < 3600; second++) {
       clock.set(TimeUnit.SECONDS.toNanos(second));
-      logged += calls.record(send) ? 1 : 0;
+      logged += calls.record(send, "passive") ? 1 : 0;
     }
 
     assertThat(logged).isEqualTo(6);
-    assertThat(calls.record(new SkippedCalls.GuardedMethod("reports", "Mail.send"))).isTrue();
+    assertThat(calls.record(new SkippedCalls.GuardedMethod("reports", "Mail.send"), "passive"))
+        .isTrue();
     Map<String, Long> counts = new HashMap<>();
     calls.observe((method, count) -> counts.put(method.name(), count.get()));
     assertThat(counts).isEqualTo(Map.of("Reports.send", 3600L, "Mail.send", 1L));

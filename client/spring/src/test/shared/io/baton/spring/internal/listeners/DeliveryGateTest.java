@@ -14,7 +14,9 @@ import io.baton.testkit.FakeAgent;
 import io.baton.testkit.FakeLease;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -34,6 +36,7 @@ final class DeliveryGateTest {
 
   private static final class Container implements ListenerContainer {
     private volatile boolean running;
+    private volatile boolean slowToStop;
     private @Nullable Hazard hazard;
 
     @Override
@@ -54,6 +57,12 @@ final class DeliveryGateTest {
           return running;
         }
       };
+    }
+
+    @Override
+    public BooleanSupplier stop() {
+      running = false;
+      return () -> !slowToStop;
     }
 
     @Override
@@ -98,6 +107,23 @@ final class DeliveryGateTest {
 
     assertThat(container.running).isFalse();
     assertThat(MessageDelivery.onGuardedCall(GROUP)).isFalse();
+  }
+
+  @Test
+  void anIdleContainerThatIsSlowToStopDoesNotDelayTheEndOfAnExpiredLease() throws Exception {
+    activate();
+    container.slowToStop = true;
+    agent.passivate(Cause.DEADLINE);
+
+    try {
+      assertThat(CompletableFuture.runAsync(group::stop)).succeedsWithin(Duration.ofSeconds(30));
+      assertRefused(() -> {});
+    } finally {
+      container.slowToStop = false;
+    }
+
+    activate();
+    assertThat(container.running).isTrue();
   }
 
   @Test

@@ -1,0 +1,108 @@
+package io.baton.spring.internal.guard;
+
+import io.baton.agent.lock.LocksUnavailableException;
+import io.baton.shedlock.BatonLockProvider;
+import io.baton.spring.internal.Groups;
+import java.lang.reflect.Method;
+import java.util.concurrent.atomic.AtomicBoolean;
+import net.javacrumbs.shedlock.spring.annotation.SchedulerLock;
+import org.aopalliance.intercept.MethodInterceptor;
+import org.jspecify.annotations.Nullable;
+import org.springframework.aop.ProxyMethodInvocation;
+import org.springframework.aop.framework.autoproxy.AbstractBeanFactoryAwareAdvisingPostProcessor;
+import org.springframework.aop.support.DefaultPointcutAdvisor;
+import org.springframework.aop.support.annotation.AnnotationMatchingPointcut;
+import org.springframework.beans.factory.BeanFactory;
+import org.springframework.beans.factory.config.BeanDefinition;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Role;
+import org.springframework.core.annotation.AnnotatedElementUtils;
+import org.springframework.scheduling.annotation.Scheduled;
+import org.springframework.scheduling.annotation.Schedules;
+
+/**
+ * Counts the {@code @SchedulerLock} calls that do not get their lock. During an outage or a
+ * shutdown the lock provider throws, and Spring would log a stack trace at every tick. For a {@code
+ * Scheduled} method that exception becomes a skipped call; any other caller still receives it.
+ *
+ * <p>One advice runs outside ShedLock's and one inside it, so the outer one knows whether the
+ * method itself has begun.
+ */
+@Configuration(proxyBeanMethods = false)
+@ConditionalOnClass({BatonLockProvider.class, SchedulerLock.class})
+public final class SchedulerLockSkips {
+  private static final String BEGUN = SchedulerLockSkips.class.getName() + ".begun";
+
+  SchedulerLockSkips() {}
+
+  @Bean
+  @Role(BeanDefinition.ROLE_INFRASTRUCTURE)
+  static Advising batonAroundSchedulerLock(BeanFactory beans) {
+    return new Advising(true, call -> countIfSkipped((ProxyMethodInvocation) call, beans));
+  }
+
+  @Bean
+  @Role(BeanDefinition.ROLE_INFRASTRUCTURE)
+  static Advising batonInsideSchedulerLock() {
+    return new Advising(
+        false,
+        call -> {
+          if (((ProxyMethodInvocation) call).getUserAttribute(BEGUN)
+              instanceof AtomicBoolean begun) {
+            begun.set(true);
+          }
+          return call.proceed();
+        });
+  }
+
+  private static @Nullable Object countIfSkipped(ProxyMethodInvocation call, BeanFactory beans)
+      throws Throwable {
+    AtomicBoolean begun = new AtomicBoolean();
+    call.setUserAttribute(BEGUN, begun);
+    String reason = "it did not get its lock";
+    try {
+      return call.proceed();
+    } catch (LocksUnavailableException e) {
+      reason = String.valueOf(e.getMessage());
+      if (begun.get() || !isScheduled(call.getMethod())) {
+        throw e;
+      }
+      return null;
+    } finally {
+      if (!begun.get()) {
+        String group = beans.getBean(Groups.class).defaultGroup().group();
+        beans
+            .getBean(SkippedCalls.class)
+            .record(SkippedCalls.GuardedMethod.of(group, call.getMethod()), reason);
+      }
+    }
+  }
+
+  private static boolean isScheduled(Method method) {
+    return method.getReturnType() == void.class
+        && (AnnotatedElementUtils.hasAnnotation(method, Scheduled.class)
+            || AnnotatedElementUtils.hasAnnotation(method, Schedules.class));
+  }
+
+  /**
+   * Runs before the post-processors of the role guard and {@code @Async}, so it is inside those.
+   */
+  static final class Advising extends AbstractBeanFactoryAwareAdvisingPostProcessor {
+    Advising(boolean outside, MethodInterceptor advice) {
+      advisor =
+          new DefaultPointcutAdvisor(
+              new AnnotationMatchingPointcut(null, SchedulerLock.class, true), advice);
+      setBeforeExistingAdvisors(outside);
+      setProxyTargetClass(true);
+      setOrder(LOWEST_PRECEDENCE - 3);
+    }
+
+    /** A bean that ShedLock has not proxied is left alone. */
+    @Override
+    protected boolean isEligible(Object bean, String beanName) {
+      return false;
+    }
+  }
+}
