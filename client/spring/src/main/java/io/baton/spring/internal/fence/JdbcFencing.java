@@ -73,7 +73,18 @@ final class JdbcFencing implements TransactionFencing, SmartLifecycle {
   public void claim(FencingToken token) throws SQLException {
     prepare();
     for (DatabaseFences database : databases) {
-      database.of(token).claim(token.epoch());
+      try {
+        database.of(token).claim(token.epoch());
+      } catch (FencedException e) {
+        LOG.warn(
+            "Cannot claim the fence on {}: {}. If this repeats, another cluster (such as a"
+                + " development server) has used this database. Once none of that cluster's members"
+                + " is running, delete the row '{}' from baton_fence and restart this application",
+            database.beanName(),
+            e.getMessage(),
+            token.resource());
+        throw e;
+      }
     }
   }
 
