@@ -32,7 +32,7 @@ final class Diagnosis {
     }
     long newest = memory.newest(token);
     if (newest == token.epoch()) {
-      newest = readNewest(token, lost);
+      newest = readNewestDespiteInterrupt(token, lost);
     }
     if (newest == token.epoch()) {
       return Optional.empty();
@@ -40,6 +40,23 @@ final class Diagnosis {
     FencedException fenced = memory.refuse(token, newest);
     fenced.initCause(failure);
     return Optional.of(fenced);
+  }
+
+  /** The agent interrupts work whose lease has expired, which is exactly when this is needed. */
+  private long readNewestDespiteInterrupt(Token token, boolean poll) {
+    boolean interrupted = Thread.interrupted();
+    try {
+      long newest = readNewest(token, poll);
+      if (newest == token.epoch() && Thread.interrupted()) {
+        interrupted = true;
+        newest = readNewest(token, poll);
+      }
+      return newest;
+    } finally {
+      if (interrupted) {
+        Thread.currentThread().interrupt();
+      }
+    }
   }
 
   /**

@@ -43,6 +43,18 @@ interface TerminationCases extends Cases {
   }
 
   @Test
+  default void explainWorksOnAThreadThatWasInterruptedAndKeepsItsStatus() throws Exception {
+    Fence former = db().member("a").fence();
+    db().member("b").claim(23);
+
+    Thread.currentThread().interrupt();
+    boolean explained = former.explain(new SQLException("reset", "08006"), 17).isPresent();
+
+    assertThat(Thread.interrupted()).isTrue();
+    assertThat(explained).isTrue();
+  }
+
+  @Test
   default void explainRecognizesATerminatedSessionAndNothingElse() throws Exception {
     Member former = db().member(db().pool(1), "a");
     Connection frozen = db().openTransaction(former, 17);
