@@ -156,6 +156,21 @@
           </java>
         </configuration>
       </plugin>
+      <plugin>
+        <groupId>com.github.siom79.japicmp</groupId>
+        <artifactId>japicmp-maven-plugin</artifactId>
+        <configuration>
+          <parameter>
+            <excludes>
+              <exclude>io.baton.spring.internal</exclude>
+              <!-- These elements have defaults, but japicmp takes them for new abstract methods. -->
+              <exclude>io.baton.spring.OnActive#group()</exclude>
+              <exclude>io.baton.spring.OnPassive#group()</exclude>
+              <exclude>io.baton.spring.OnlyWhileActive#group()</exclude>
+            </excludes>
+          </parameter>
+        </configuration>
+      </plugin>
       <!-- What editors know of the properties. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
