@@ -26,6 +26,7 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -34,6 +35,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Random writes and reads, beside snapshots that are taken on another thread, against lists in
  * memory; then a restart from the last snapshot.
  */
+@Tag("long")
 class HistoryModelTest {
   private static final FaultHandler FAULTS = IllegalStateException::new;
   private static final HardLinks NO_LINKS =
