@@ -63,6 +63,11 @@ final class Ledger implements AutoCloseable {
     refused.add(what);
   }
 
+  /** Whether every client has had enough changes acknowledged to be past its cold start. */
+  synchronized boolean isWarm() {
+    return acknowledged.values().stream().filter(each -> each.size() >= 30).count() == CLIENTS;
+  }
+
   /** By group: the revision of each change that was acknowledged, in order. */
   synchronized Map<String, List<Long>> acknowledged() {
     Map<String, List<Long>> copy = new TreeMap<>();

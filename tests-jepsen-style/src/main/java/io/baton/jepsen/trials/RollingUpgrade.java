@@ -84,6 +84,8 @@ final class RollingUpgrade {
     List<String> members = stage.members().stream().map(StageMember::id).toList();
     Ledger ledger = Ledger.start(stage.cluster().endpoints());
     try (ledger) {
+      // The first handover is timed, and must not compete with the start of these clients.
+      Await.until("the ledger's clients to warm up", Stage.PATIENCE, ledger::isWarm);
       // Agents and coordinators may come in any order: one agent is the first of all.
       String first = stage.active().id();
       replaceMember(first, today);
