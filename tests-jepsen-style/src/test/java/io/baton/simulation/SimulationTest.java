@@ -11,6 +11,7 @@ import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 import net.jqwik.api.ShrinkingMode;
+import net.jqwik.api.Tag;
 import net.jqwik.api.constraints.LongRange;
 import org.junit.jupiter.api.Test;
 
@@ -18,6 +19,8 @@ import org.junit.jupiter.api.Test;
  * Plays the same seeds and schedules in each build; a violation names the command that plays it
  * again, with as few faults as it takes.
  */
+@Tag("long")
+@org.junit.jupiter.api.Tag("long") // Each test engine reads its own annotation.
 final class SimulationTest {
   /** For seeds that were found before feature level 3: they then draw the same releases. */
   private static final Scenario STANDARD_AT_LEVEL_2 = Scenario.STANDARD.withLevel(2);

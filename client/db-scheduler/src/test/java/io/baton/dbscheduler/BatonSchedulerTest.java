@@ -28,11 +28,13 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.h2.jdbcx.JdbcDataSource;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Heartbeats are as db-scheduler has them: by these a node is dead after half an hour. */
 @ExtendWith(BatonExtension.class)
+@Tag("long")
 final class BatonSchedulerTest {
   private static final Duration PATIENCE = Duration.ofSeconds(30);
   private static final String GONE = "jdbc:h2:mem:gone;IFEXISTS=TRUE";

@@ -26,12 +26,14 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Real agents and a real coordinator, with stops that take several times the TTL. */
 @Timeout(120)
+@Tag("long")
 final class SlowHandoverTest {
   private static final String GROUP = "reports";
   private static final Duration TTL = Duration.ofSeconds(30);

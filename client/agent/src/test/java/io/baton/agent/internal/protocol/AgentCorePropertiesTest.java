@@ -21,6 +21,7 @@ import java.util.stream.Stream;
 import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
+import net.jqwik.api.Tag;
 import net.jqwik.api.constraints.Size;
 import org.jspecify.annotations.Nullable;
 
@@ -30,6 +31,7 @@ import org.jspecify.annotations.Nullable;
  * streams, passing time and suspensions. After each step the promises are checked against a model
  * kept on the side. Long, since the model stands beside what it is compared with.
  */
+@Tag("long")
 class AgentCorePropertiesTest {
   @Property(tries = 2_000)
   void thePromisesHoldInEveryHistory(@ForAll long seed, @ForAll @Size(max = 120) List<Byte> steps) {
