@@ -36,6 +36,7 @@ class SwitchoverTest {
       cluster.awaitReady("billing", "other");
 
       cluster.switchover("billing", "other");
+      cluster.awaitActive("billing", "other");
       accounts.save(new Account("alice", 900, LocalDate.now(ZoneOffset.UTC)));
       job.chargeDueAccounts();
       assertThat(balanceOfAlice()).isZero();
