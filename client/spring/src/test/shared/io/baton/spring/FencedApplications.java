@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import javax.sql.DataSource;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.support.GenericApplicationContext;
 import org.springframework.jdbc.core.JdbcTemplate;
@@ -57,6 +58,10 @@ final class FencedApplications implements AutoCloseable {
 
   boolean isPostgres() {
     return url.startsWith("jdbc:postgresql:");
+  }
+
+  DataSource database() {
+    return observer;
   }
 
   JdbcTemplate unfenced() {
