@@ -17,8 +17,11 @@
 
   <modules>
     <module>proto</module>
+    <module>common</module>
     <module>coordinator</module>
     <module>client</module>
+    <module>deploy</module>
+    <module>examples</module>
     <module>tests-jepsen-style</module>
   </modules>
 
@@ -78,6 +81,11 @@
 
     <error-prone.argument>-Xplugin:ErrorProne -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true</error-prone.argument>
 
+    <!-- The newest release; scripts/record-release sets it. -->
+    <released.version>0.2.0</released.version>
+    <!-- The jar that is compared with that release. -->
+    <released.compared>${project.build.directory}/${project.build.finalName}.jar</released.compared>
+
     <!-- A library that others build against says false. -->
     <maven.deploy.skip>true</maven.deploy.skip>
 
@@ -103,11 +111,6 @@
       <dependency>
         <groupId>io.baton</groupId>
         <artifactId>baton-http</artifactId>
-        <version>${project.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>io.baton</groupId>
-        <artifactId>baton-metrics</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
@@ -669,6 +672,63 @@
   </build>
 
   <profiles>
+    <!-- Fails the build if code written for a release no longer compiles or links with this library. -->
+    <profile>
+      <id>released-api</id>
+      <activation>
+        <file>
+          <exists>${basedir}/src/released</exists>
+        </file>
+      </activation>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>com.github.siom79.japicmp</groupId>
+            <artifactId>japicmp-maven-plugin</artifactId>
+            <configuration>
+              <newVersion>
+                <file>
+                  <path>${released.compared}</path>
+                </file>
+              </newVersion>
+              <parameter>
+                <accessModifier>protected</accessModifier>
+                <ignoreMissingClasses>true</ignoreMissingClasses>
+                <onlyModified>true</onlyModified>
+                <breakBuildOnBinaryIncompatibleModifications>true</breakBuildOnBinaryIncompatibleModifications>
+                <breakBuildOnSourceIncompatibleModifications>true</breakBuildOnSourceIncompatibleModifications>
+                <overrideCompatibilityChangeParameters>
+                  <overrideCompatibilityChangeParameter>
+                    <compatibilityChange>METHOD_ABSTRACT_NOW_DEFAULT</compatibilityChange>
+                    <binaryCompatible>true</binaryCompatible>
+                    <sourceCompatible>true</sourceCompatible>
+                  </overrideCompatibilityChangeParameter>
+                </overrideCompatibilityChangeParameters>
+                <skipHtmlReport>true</skipHtmlReport>
+                <skipMarkdownReport>true</skipMarkdownReport>
+                <skipXmlReport>true</skipXmlReport>
+              </parameter>
+            </configuration>
+            <executions>
+              <execution>
+                <id>released-api</id>
+                <phase>verify</phase>
+                <goals>
+                  <goal>cmp</goal>
+                </goals>
+                <configuration>
+                  <oldVersion>
+                    <file>
+                      <path>${project.basedir}/src/released/api-${released.version}.jar</path>
+                    </file>
+                  </oldVersion>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
     <!-- A report in target/site/jacoco; no threshold. -->
     <profile>
       <id>coverage</id>

@@ -27,10 +27,6 @@
     </dependency>
     <dependency>
       <groupId>io.baton</groupId>
-      <artifactId>baton-metrics</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.baton</groupId>
       <artifactId>baton-files</artifactId>
     </dependency>
     <dependency>

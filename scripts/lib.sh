@@ -6,8 +6,8 @@
 # its command line names that directory, so a pid that was given to somebody else is never touched.
 
 root=$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd -P)
-baton=$root/client/cli/target/baton/bin/baton
-example=$root/client/example/target
+baton=$root/deploy/target/baton/bin/baton
+example=$root/examples/scheduler/target
 dir=${dir:-}
 
 # ------------------------------------------------------------------ words
@@ -105,7 +105,7 @@ is_newer() {
 
 is_built() {
   [[ -x $baton && -e $example/built ]] &&
-    ! is_newer "$example/built" "$root/pom.xml" "$root/proto" "$root/coordinator" "$root/client"
+    ! is_newer "$example/built" "$root/pom.xml" "$root/proto" "$root"/{common,coordinator,client,deploy,examples}
 }
 
 # package MODULES STAMP...: builds these. The stamps are as old as the build's begin, so that what was edited
@@ -130,7 +130,7 @@ build_if_needed() {
   is_built && return
   check_build_tools
   echo "Building Baton (the first time Maven downloads what it needs: a few minutes) ..."
-  package client/cli,client/example "$example/built"
+  package deploy,examples/scheduler "$example/built"
 }
 
 # Builds the tests' own programs too; sets tests_classpath.
@@ -141,9 +141,9 @@ build_tests_if_needed() {
     is_newer "$tests/target/built" "$tests"; then
     check_build_tools
     echo "Building Baton and its trials (the first time Maven downloads what it needs: a few minutes) ..."
-    package tests-jepsen-style,client/example "$example/built" "$tests/target/built"
+    package tests-jepsen-style,examples/scheduler "$example/built" "$tests/target/built"
   fi
-  tests_classpath=$tests/target/classes:$(libraries "$root/client/cli/target/baton"):$tests/target/lib/*
+  tests_classpath=$tests/target/classes:$(libraries "$root/deploy/target/baton"):$tests/target/lib/*
 }
 
 # libraries DISTRIBUTION: all that it holds, as a class path, but for slf4j-simple, which is the command line's own.
@@ -158,7 +158,7 @@ libraries() {
 # Sets distribution: what was built, or a copy whose coordinators have the classes in BATON_MUTANT_CLASSES in place of
 # their own.
 choose_distribution() {
-  distribution=$root/client/cli/target/baton
+  distribution=$root/deploy/target/baton
   [[ -n ${BATON_MUTANT_CLASSES:-} ]] || return 0
   rm -rf "$BATON_MUTANT_CLASSES-distribution"
   cp -r "$distribution" "$BATON_MUTANT_CLASSES-distribution"

@@ -13,6 +13,19 @@
   <description>Whole clusters under faults, simulated and real.</description>
 
   <dependencies>
+    <!-- Only orders the build: the integration tests start the distribution. -->
+    <dependency>
+      <groupId>io.baton</groupId>
+      <artifactId>baton-distribution</artifactId>
+      <version>${project.version}</version>
+      <type>pom</type>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
     <dependency>
       <groupId>io.baton</groupId>
       <artifactId>baton-coordinator</artifactId>
@@ -214,7 +227,7 @@
         <artifactId>maven-failsafe-plugin</artifactId>
         <configuration>
           <systemPropertyVariables>
-            <baton.home>${project.basedir}/../client/cli/target/baton</baton.home>
+            <baton.home>${project.basedir}/../deploy/target/baton</baton.home>
           </systemPropertyVariables>
         </configuration>
       </plugin>

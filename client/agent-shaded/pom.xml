@@ -137,12 +137,6 @@
                   </includes>
                 </filter>
                 <filter>
-                  <artifact>io.baton:baton-metrics</artifact>
-                  <includes>
-                    <include>io/**</include>
-                  </includes>
-                </filter>
-                <filter>
                   <artifact>io.baton:baton-agent-unshaded</artifact>
                   <includes>
                     <include>io/**</include>

@@ -26,10 +26,6 @@
       <artifactId>baton-http</artifactId>
     </dependency>
     <dependency>
-      <groupId>io.baton</groupId>
-      <artifactId>baton-metrics</artifactId>
-    </dependency>
-    <dependency>
       <groupId>io.grpc</groupId>
       <artifactId>grpc-netty-shaded</artifactId>
     </dependency>

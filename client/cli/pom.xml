@@ -10,7 +10,7 @@
 
   <artifactId>baton-cli</artifactId>
   <name>Baton: cli</name>
-  <description>The baton command, and the distribution.</description>
+  <description>The baton command line interface.</description>
 
   <dependencies>
     <dependency>
@@ -81,7 +81,7 @@
     <dependency>
       <groupId>io.baton</groupId>
       <artifactId>baton-coordinator</artifactId>
-      <scope>runtime</scope>
+      <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>org.snakeyaml</groupId>
@@ -134,28 +134,6 @@
       </resource>
     </resources>
     <plugins>
-      <!-- What an earlier build left there would be on the class path, too. -->
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-clean-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>old-libraries</id>
-            <phase>prepare-package</phase>
-            <goals>
-              <goal>clean</goal>
-            </goals>
-            <configuration>
-              <excludeDefaultDirectories>true</excludeDefaultDirectories>
-              <filesets>
-                <fileset>
-                  <directory>${project.build.directory}/baton/lib</directory>
-                </fileset>
-              </filesets>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
       <!-- slf4j-simple for the command, logback for the server: bin/baton names the one it wants. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
@@ -166,60 +144,6 @@
           </systemPropertyVariables>
         </configuration>
       </plugin>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-assembly-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>distribution</id>
-            <phase>package</phase>
-            <goals>
-              <goal>single</goal>
-            </goals>
-            <configuration>
-              <finalName>baton</finalName>
-              <appendAssemblyId>false</appendAssemblyId>
-              <attach>false</attach>
-              <descriptors>
-                <descriptor>src/main/assembly/distribution.xml</descriptor>
-              </descriptors>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
     </plugins>
   </build>
-
-  <profiles>
-    <!-- target/bom.json: the distribution's libraries with their licences, of which scripts/release makes the SBOM. -->
-    <profile>
-      <id>release</id>
-      <build>
-        <plugins>
-          <plugin>
-            <groupId>org.cyclonedx</groupId>
-            <artifactId>cyclonedx-maven-plugin</artifactId>
-            <executions>
-              <execution>
-                <id>libraries</id>
-                <phase>package</phase>
-                <goals>
-                  <goal>makeBom</goal>
-                </goals>
-                <configuration>
-                  <projectType>application</projectType>
-                  <schemaVersion>1.6</schemaVersion>
-                  <outputFormat>json</outputFormat>
-                  <includeProvidedScope>false</includeProvidedScope>
-                  <includeLicenseText>true</includeLicenseText>
-                  <skipNotDeployed>false</skipNotDeployed>
-                  <skipAttach>true</skipAttach>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
-        </plugins>
-      </build>
-    </profile>
-  </profiles>
 </project>

@@ -54,10 +54,6 @@
           <groupId>io.baton</groupId>
           <artifactId>baton-files</artifactId>
         </exclusion>
-        <exclusion>
-          <groupId>io.baton</groupId>
-          <artifactId>baton-metrics</artifactId>
-        </exclusion>
       </exclusions>
     </dependency>
     <dependency>

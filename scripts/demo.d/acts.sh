@@ -3,7 +3,7 @@
 # What the acts share. An act is a file act-NAME.sh with a function play_NAME. It makes groups of its own, starts
 # the few nodes it needs, does something to them, asks the cluster and the nodes' logs what came of it, says what
 # that proved, and stops its nodes. A node's process is called GROUP.MEMBER; so is its log, and so is the
-# directory that troubles it (see Trouble in client/example).
+# directory that troubles it (see Trouble in examples/scheduler).
 
 demo_d=$(dirname "${BASH_SOURCE[0]}")
 # shellcheck source-path=SCRIPTDIR source=json.sh

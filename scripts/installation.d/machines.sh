@@ -27,7 +27,7 @@ make_roots() {
     mount -t proc proc "$1/java/proc"
     DEBIAN_FRONTEND=noninteractive chroot "$1/java" apt-get -q -y --no-install-recommends satisfy "$4"
     chroot "$1/java" apt-get clean' - "$roots" "$suite" "$mirror" \
-    "$(sed -n 's/^Depends: //p' "$root/scripts/release.d/debian/control")" >"$log" 2>&1 ||
+    "$(sed -n 's/^Depends: //p' "$root/deploy/debian/control")" >"$log" 2>&1 ||
     fail "no system could be made: $(tail -n 5 "$log")"
   touch "$roots/made"
 }

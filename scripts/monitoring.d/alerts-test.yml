@@ -1,6 +1,6 @@
 # For "promtool test rules". Each test asks for all alerts that fire, so it also says which do not. A value a minute.
 rule_files:
-  - ../../client/cli/src/main/dist/monitoring/alerts.yml
+  - ../../deploy/src/main/dist/monitoring/alerts.yml
 evaluation_interval: 30s
 
 tests:

@@ -4,7 +4,7 @@
 # jar says what it holds. A jar that Maven does not know, or one without a licence's text, ends the release.
 
 # What jars don't say of themselves lies here, a file for each artifact: native code, and copyrights.
-notices=$root/scripts/release.d/notices
+notices=$root/deploy/notices
 
 # enclosed JAR: a line "GROUP ARTIFACT VERSION" for each library that has left its name in it, itself included.
 enclosed() {

@@ -25,7 +25,7 @@ make_archive() {
 
 # make_deb DISTRIBUTION OUT
 make_deb() {
-  local tree=$work/deb templates=$root/scripts/release.d/debian file size
+  local tree=$work/deb templates=$root/deploy/debian file size
   # To dpkg, 0.2.0~anything comes before 0.2.0.
   local debian_version=${version//-/\~}
   rm -rf "$tree"

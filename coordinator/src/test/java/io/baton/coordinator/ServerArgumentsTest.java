@@ -33,7 +33,7 @@ class ServerArgumentsTest {
   @Test
   void theUnitThatIsShippedStartsAServer() throws UsageException, IOException {
     String unit =
-        Files.readString(Path.of("../client/cli/src/main/dist/examples/baton-server.service"));
+        Files.readString(Path.of("../deploy/src/main/dist/examples/baton-server.service"));
     String start =
         unit.lines().filter(line -> line.startsWith("ExecStart=")).findFirst().orElseThrow();
 

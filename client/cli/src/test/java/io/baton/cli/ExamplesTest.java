@@ -18,7 +18,7 @@ import org.snakeyaml.engine.v2.api.LoadSettings;
 
 /** The command takes each line in which a shipped example calls it. */
 class ExamplesTest {
-  private static final Path EXAMPLES = Path.of("src/main/dist/examples");
+  private static final Path EXAMPLES = Path.of("../../deploy/src/main/dist/examples");
   private static final String BATON = "/opt/baton/bin/baton";
 
   static List<List<String>> lines() throws IOException {

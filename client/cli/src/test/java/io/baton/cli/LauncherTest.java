@@ -52,7 +52,7 @@ final class LauncherTest {
     Files.createDirectories(home.resolve("lib"));
     Files.createDirectories(home.resolve("bin"));
     for (String file : List.of("bin/baton", "lib/archive.sh", "lib/run.sh", "lib/classes.txt")) {
-      Files.copy(Path.of("src/main/dist", file), home.resolve(file));
+      Files.copy(Path.of("../../deploy/src/main/dist", file), home.resolve(file));
     }
     Path jdk = Files.createDirectories(directory.resolve("jdk/bin"));
     Files.writeString(jdk.resolve("java"), JAVA);

@@ -128,8 +128,8 @@ final class PagesTest {
             "coordinator",
             "client/agent",
             "client/cli",
-            "client/run",
-            "client/example",
+            "client/sidecar/run",
+            "examples/scheduler",
             "tests-jepsen-style")) {
       try (Stream<Path> files = Files.walk(Page.ROOT.resolve(module).resolve("src/main"))) {
         files

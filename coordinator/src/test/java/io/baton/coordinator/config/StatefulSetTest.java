@@ -17,7 +17,7 @@ import org.snakeyaml.engine.v2.api.LoadSettings;
 final class StatefulSetTest {
   // Tests run in the module's directory.
   private static final Path MANIFEST =
-      Path.of("../client/cli/src/main/dist/examples/kubernetes-coordinators.yaml");
+      Path.of("../deploy/src/main/dist/examples/kubernetes-coordinators.yaml");
 
   @Test
   void eachPodIsACoordinatorUnderTheNameThatKubernetesGivesIt()

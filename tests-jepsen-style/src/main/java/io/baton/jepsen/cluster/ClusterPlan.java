@@ -30,7 +30,7 @@ public record ClusterPlan(
     String home = System.getProperty("baton.home", System.getenv("BATON_HOME"));
     if (home == null) {
       throw new IllegalStateException(
-          "set -Dbaton.home or BATON_HOME to the distribution (client/cli/target/baton)");
+          "set -Dbaton.home or BATON_HOME to the distribution (deploy/target/baton)");
     }
     return new ClusterPlan(
         coordinators, Path.of(home).toAbsolutePath(), List.of(), SMALL, Placement.LOOPBACK);

@@ -42,7 +42,7 @@ public record Console(Path home, Path directory, Map<String, String> environment
     try {
       Matcher block =
           Pattern.compile("(?s)\n## " + Pattern.quote(heading) + "\n.*?```sh\n(.*?)```")
-              .matcher(Files.readString(home.resolve("../../../../docs").resolve(page)));
+              .matcher(Files.readString(home.resolve("../../../docs").resolve(page)));
       if (!block.find()) {
         throw new IllegalStateException(page + " has nothing to type under " + heading);
       }

@@ -1,0 +1,263 @@
+package io.baton.spring;
+
+import static io.baton.spring.Diary.PATIENCE;
+import static io.baton.spring.Instances.GROUP;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import io.baton.agent.Agent;
+import io.baton.agent.Cause;
+import io.baton.agent.Lease;
+import io.baton.agent.NotActiveException;
+import io.baton.agent.Role;
+import io.baton.agent.watch.GroupMember;
+import io.baton.agent.watch.GroupWatch;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Future;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.springframework.beans.factory.DisposableBean;
+import org.springframework.boot.ApplicationRunner;
+import org.springframework.boot.SpringBootVersion;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.event.EventListener;
+import org.springframework.core.annotation.Order;
+import org.springframework.scheduling.annotation.Async;
+import org.springframework.scheduling.annotation.EnableAsync;
+import org.springframework.scheduling.annotation.Scheduled;
+
+/** Two applications, and the role going from one to the other. */
+final class HandoverTest {
+  private final Instances instances = new Instances();
+  private final Diary diary = new Diary();
+  @TempDir Path directory;
+
+  @AfterEach
+  void stop() {
+    instances.close();
+  }
+
+  static class Reports {
+    private final String member;
+    private final Diary diary;
+    private final CountDownLatch mayEnd;
+
+    Reports(String member, Diary diary, CountDownLatch mayEnd) {
+      this.member = member;
+      this.diary = diary;
+      this.mayEnd = mayEnd;
+    }
+
+    @Scheduled(fixedDelay = 20)
+    @OnlyWhileActive
+    void send() throws InterruptedException {
+      Lease lease = CurrentLease.get();
+      diary.add(member + " begins");
+      mayEnd.await();
+      lease.assertActive();
+      diary.add(member + (lease.isReleaseRequested() ? " ends after the order" : " ends"));
+    }
+
+    @OnlyWhileActive
+    long epoch() {
+      return CurrentLease.get().epoch();
+    }
+  }
+
+  private ConfigurableApplicationContext reports(String member, CountDownLatch mayEnd)
+      throws IOException {
+    return instances.start(
+        member,
+        beans -> beans.registerBean(Reports.class, () -> new Reports(member, diary, mayEnd)),
+        "spring.config.location=" + propertiesOfTheReadme(member).toUri());
+  }
+
+  private Path propertiesOfTheReadme(String member) throws IOException {
+    String readme = Files.readString(Path.of("../../../../README.md"));
+    int begin = readme.indexOf("baton:\n");
+    String yaml = readme.substring(begin, readme.indexOf("```", begin));
+    assertThat(yaml).hasLineCount(3);
+    return Files.writeString(
+        directory.resolve(member + ".yaml"),
+        yaml.replaceFirst("endpoints: .*", "endpoints: " + instances.cluster.endpoint()));
+  }
+
+  @Test
+  void aSwitchoverWaitsForTheJob() throws IOException {
+    assertThat(SpringBootVersion.getVersion()).startsWith(OwnVersion.BEGINS);
+    CountDownLatch mayEnd = new CountDownLatch(1);
+    ConfigurableApplicationContext a = reports("a", mayEnd);
+    diary.awaitLine("a begins");
+    ConfigurableApplicationContext b = reports("b", new CountDownLatch(0));
+    instances.cluster.awaitReady(GROUP, "b");
+    long first = a.getBean(Reports.class).epoch();
+    assertThatThrownBy(b.getBean(Reports.class)::epoch).isInstanceOf(NotActiveException.class);
+
+    instances.cluster.switchover(GROUP, "b");
+    await().atMost(PATIENCE).until(() -> a.getBean(Agent.class).role() == Role.PASSIVE);
+    instances.cluster.turn(Instances.LONG_JOB);
+    assertThat(instances.cluster.active(GROUP)).isEmpty();
+    mayEnd.countDown();
+
+    diary.awaitLine("b ends");
+    assertThat(diary.lines()).startsWith("a begins", "a ends after the order", "b begins");
+    assertThat(diary.lines()).containsOnlyOnce("a begins");
+    assertThat(b.getBean(Reports.class).epoch()).isGreaterThan(first);
+  }
+
+  @Test
+  void aShutdownWaitsForTheJobUpToTheDemoteDeadline() throws IOException {
+    CountDownLatch mayEnd = new CountDownLatch(1);
+    ConfigurableApplicationContext a = reports("a", mayEnd);
+    diary.awaitLine("a begins");
+    reports("b", new CountDownLatch(0));
+    instances.cluster.awaitReady(GROUP, "b");
+
+    CompletableFuture<Void> closed = CompletableFuture.runAsync(a::close);
+    await().atMost(PATIENCE).until(() -> instances.cluster.active(GROUP).isEmpty());
+    instances.cluster.turn(Instances.LONG_JOB);
+    mayEnd.countDown();
+
+    closed.join();
+    diary.awaitLine("b ends");
+    assertThat(diary.lines()).startsWith("a begins", "a ends after the order", "b begins");
+  }
+
+  @Test
+  void anInstanceReportsItsMachinesHostNameUnlessOneIsSet() {
+    instances.start("a", beans -> {});
+    instances.start("b", beans -> {}, "baton.host=");
+    instances.start("c", beans -> {}, "baton.host=rack7");
+
+    try (GroupWatch watch =
+        GroupWatch.builder().endpoints(instances.cluster.endpoint()).group(GROUP).open()) {
+      await().atMost(PATIENCE).until(() -> watch.latest().members().size() == 3);
+      List<String> hosts =
+          watch.latest().members().values().stream().map(GroupMember::host).toList();
+      assertThat(hosts.get(0)).isNotEmpty();
+      assertThat(hosts).endsWith("", "rack7");
+    }
+  }
+
+  static class Parts implements DisposableBean {
+    private final Diary diary;
+
+    Parts(Diary diary) {
+      this.diary = diary;
+    }
+
+    @OnActive
+    @Order(2)
+    void consume() {
+      diary.add("consumes");
+    }
+
+    @OnActive
+    @Order(1)
+    void load(Lease lease) {
+      diary.add("loads for " + lease.group());
+    }
+
+    @OnPassive
+    @Order(2)
+    void fail() {
+      throw new IllegalStateException("made up");
+    }
+
+    @OnPassive
+    @Order(1)
+    void flush(Cause cause) {
+      diary.add("flushes: " + cause);
+    }
+
+    @EventListener
+    void active(BecameActive event) {
+      diary.add("is active");
+    }
+
+    @EventListener
+    void passive(BecamePassive event) {
+      diary.add("is passive");
+    }
+
+    @Override
+    public void destroy() {
+      diary.add("closes its pool");
+    }
+  }
+
+  @Test
+  void itIsActiveAfterItsStartAndPassiveBeforeItsEnd() {
+    ConfigurableApplicationContext a =
+        instances.start(
+            "a",
+            beans -> {
+              beans.registerBean(Parts.class, () -> new Parts(diary));
+              beans.registerBean(ApplicationRunner.class, () -> arguments -> warmUp(beans));
+            });
+    instances.cluster.awaitActive(GROUP, "a");
+
+    a.close();
+
+    assertThat(diary.lines())
+        .containsExactly(
+            "is warm",
+            "loads for reports",
+            "consumes",
+            "is active",
+            "flushes: CLOSING",
+            "is passive",
+            "closes its pool");
+  }
+
+  private void warmUp(ConfigurableApplicationContext context) {
+    await().atMost(PATIENCE).until(context.getBean(Agent.class)::isConnected);
+    instances.cluster.turn(Duration.ofSeconds(30));
+    diary.add("is warm");
+  }
+
+  @EnableAsync
+  static class Mail {
+    @Async
+    @OnlyWhileActive
+    Future<Long> send() {
+      return CompletableFuture.completedFuture(CurrentLease.get().epoch());
+    }
+
+    @OnlyWhileActive
+    long prepare() {
+      return CurrentLease.get().epoch();
+    }
+  }
+
+  record Opening(Mail mail, Diary diary) {
+    @OnActive
+    void open() {
+      diary.add("prepared under " + mail.prepare());
+    }
+  }
+
+  @Test
+  void aGuardedMethodRunsFromOnActiveAndOnTheThreadOfAsync() throws Exception {
+    ConfigurableApplicationContext a =
+        instances.start(
+            "a",
+            beans -> {
+              beans.registerBean(Mail.class);
+              beans.registerBean(
+                  Opening.class, () -> new Opening(beans.getBean(Mail.class), diary));
+            });
+    instances.cluster.awaitActive(GROUP, "a");
+
+    assertThat(diary.lines())
+        .containsExactly("prepared under " + a.getBean(Mail.class).send().get());
+  }
+}

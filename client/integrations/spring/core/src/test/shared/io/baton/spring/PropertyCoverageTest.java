@@ -1,0 +1,81 @@
+package io.baton.spring;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.baton.agent.AgentBuilder;
+import io.baton.spring.internal.ExtendedProperties;
+import java.io.IOException;
+import java.lang.reflect.Method;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.springframework.boot.context.properties.bind.DataObjectPropertyName;
+
+/** The properties, the agent's settings and the manual's table agree. */
+final class PropertyCoverageTest {
+  /** The builder methods that take code, or that the starter manages itself. */
+  private static final Set<String> WITHOUT_PROPERTY =
+      Set.of(
+          "check",
+          "emergencyHook",
+          "listener",
+          "onResync",
+          "readiness",
+          "runtime",
+          "shards",
+          "shutdownHook",
+          "specCommandRunner");
+
+  private static final Map<String, String> RENAMED =
+      Map.of("peers", "peers.bind", "insecurePeers", "peers.insecure");
+
+  private static Stream<String> keysOf(Class<?> type, String prefix) {
+    return Stream.of(type.getRecordComponents())
+        .flatMap(
+            component -> {
+              String key = prefix + DataObjectPropertyName.toDashedForm(component.getName());
+              return component.getType().isRecord()
+                  ? keysOf(component.getType(), key + ".")
+                  : Stream.of(key);
+            });
+  }
+
+  private static List<String> keys() {
+    return Stream.concat(keysOf(BatonProperties.class, ""), keysOf(ExtendedProperties.class, ""))
+        .toList();
+  }
+
+  private static List<String> rowsOfTheManual(String marker) throws IOException {
+    String page = Files.readString(Path.of("../../../../docs/spring.md"));
+    return Pattern.compile("(?m)^\\| `([a-z.-]+)` " + marker)
+        .matcher(page.substring(page.indexOf("## Properties")))
+        .results()
+        .map(row -> row.group(1))
+        .toList();
+  }
+
+  @Test
+  void everyAgentSettingHasAProperty() {
+    List<String> settings =
+        Stream.of(AgentBuilder.class.getMethods())
+            .filter(method -> method.getReturnType() == AgentBuilder.class)
+            .map(Method::getName)
+            .filter(name -> !WITHOUT_PROPERTY.contains(name))
+            .map(name -> RENAMED.getOrDefault(name, DataObjectPropertyName.toDashedForm(name)))
+            .toList();
+
+    assertThat(keys()).containsAll(settings);
+  }
+
+  @Test
+  void theManualListsEveryProperty() throws IOException {
+    assertThat(rowsOfTheManual("")).containsExactlyInAnyOrderElementsOf(keys());
+    assertThat(rowsOfTheManual("\\*"))
+        .containsExactlyInAnyOrderElementsOf(keysOf(ExtendedProperties.Group.class, "").toList());
+  }
+}
