@@ -1,4 +1,4 @@
-"""A member of one group, over plain gRPC: it joins, holds a lease, and hands it over. docs/wire.md has the rules.
+"""A member of one group, over plain gRPC: it joins, holds a lease, and hands it over. docs/guides/other-languages.md has the rules.
 
 One thread takes everything that happens from one queue, and decides. Callbacks run on another, so a slow one
 delays no renewal. It is for Linux, for groups in which a member holds one lease and peers have no say, and for

@@ -1,7 +1,7 @@
 # shellcheck shell=bash
 # shellcheck disable=SC2154 # What scripts/installation and lib.sh set.
 # shellcheck disable=SC2016 # Commands for another machine's shell.
-# A cluster of an earlier package goes up, down and up again under load, by docs/upgrading.md.
+# A cluster of an earlier package goes up, down and up again under load, by docs/operations/upgrading.md.
 
 # It has no packages of its own, so today's scripts pack it.
 earlier_commit=ca9e348
@@ -73,9 +73,9 @@ replace_all() {
   for node in $order; do
     copy_to "$node" "$1"
     before=$(files_of "$node" baton-server)
-    type_in "$node" upgrading "Installing another version"
+    type_in "$node" operations/upgrading "Installing another version"
     [[ $(files_of "$node" baton-server) == "$before" ]] || fail "the jars of $node's running coordinator have changed."
-    type_in "$node" upgrading "Installing another version" 2
+    type_in "$node" operations/upgrading "Installing another version" 2
     await "$patience" "$node to be ready" is_serving "$node"
     [[ $(class_path_of "$node" baton-server) == */"$wanted".*/lib ]] || fail "$node does not run $wanted."
     await "$patience" "more writes" has_written_more_than "$(($(written) + 5))"
@@ -98,8 +98,8 @@ requires_no_loss() {
 requires_data_after_purge() {
   on n3 'apt-get purge -y baton' >>"$dir/typed.log" 2>&1
   on n3 '! systemctl is-active --quiet baton-server && [ ! -e /usr/lib/baton ]' || fail "a purge leaves the program."
-  type_in n3 operations "The Debian package"
-  type_in n3 operations "Starting them" 4
+  type_in n3 operations/deployment "The Debian package"
+  type_in n3 operations/deployment "Starting them" 4
   await "$patience" "n3 to be ready" is_serving n3
   ok "a coordinator that was purged and installed again has its data"
 }

@@ -1,5 +1,5 @@
 # Three coordinators in the namespace baton. They need the secret baton-coordinators, with ca.crt, tls.crt and tls.key,
-# and the name of the image in your registry: docs/operations.md has the commands.
+# and the name of the image in your registry: docs/operations/deployment.md has the commands.
 apiVersion: v1
 kind: ConfigMap
 metadata: {name: baton, namespace: baton}

@@ -14,7 +14,7 @@ import io.baton.coordinator.state.Wait;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What is certainly granted at once by the rules of docs/failover.md, read from the state a second
+ * What is certainly granted at once by the rules of docs/concepts/failover.md, read from the state a second
  * time. Where it is silent a grant may be owed or not.
  */
 final class Owed {

@@ -59,14 +59,14 @@ final class SecuredRecoveryIT {
       cluster.kill9(0);
       rot(cluster.dataDirectory(0));
 
-      assertThatThrownBy(() -> console.follow("recovery.md", "One disk is left"))
+      assertThatThrownBy(() -> console.follow("operations/disaster-recovery.md", "One disk is left"))
           .hasMessageContaining("does not require TLS");
       Console secured =
           console
               .with("BATON_TLS_CA", "coordinator-n1/ca.crt")
               .with("BATON_TLS_CERT", "coordinator-n1/tls.crt")
               .with("BATON_TLS_KEY", "coordinator-n1/tls.key");
-      assertThat(secured.follow("recovery.md", "One disk is left"))
+      assertThat(secured.follow("operations/disaster-recovery.md", "One disk is left"))
           .contains("Damaged:", "1 (sound)", "every change after revision " + (before - 1));
       cluster.startAll();
       cluster.awaitServing();

@@ -41,7 +41,7 @@ final class CoverageTest {
   }
 
   /**
-   * Each row of docs/failover.md decides something while faults strike, but for the one that counts
+   * Each row of docs/concepts/failover.md decides something while faults strike, but for the one that counts
    * other groups, and those of the way back: nobody is a member of two here, and no majority loses
    * its disks.
    */

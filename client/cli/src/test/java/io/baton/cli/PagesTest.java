@@ -120,7 +120,7 @@ final class PagesTest {
    * state.Lease}.
    */
   @ParameterizedTest
-  @ValueSource(strings = {"docs/architecture.md", "docs/decisions.md", "CONTRIBUTING.md"})
+  @ValueSource(strings = {"docs/internals/architecture.md", "docs/internals/decisions.md", "CONTRIBUTING.md"})
   void everyClassThatIsNamedExists(String page) throws IOException {
     Set<String> classes = new HashSet<>(List.of("GroupSpec", "AdminService", "RequestId"));
     for (String module :
@@ -147,7 +147,7 @@ final class PagesTest {
 
   @Test
   void theGroupsThatAreShownAreRead() throws IOException, InvalidSettingsException {
-    List<String> files = Page.of(Page.ROOT.resolve("docs/groups.md")).blocks("yaml");
+    List<String> files = Page.of(Page.ROOT.resolve("docs/guides/groups.md")).blocks("yaml");
 
     assertThat(files).isNotEmpty();
     for (String file : files) {

@@ -11,7 +11,7 @@ public final class FeatureLevel {
   /** What version 0.1.0 does. */
   public static final int FIRST = 1;
 
-  /** What version 0.2.0 brings; docs/upgrading.md says what that is. */
+  /** What version 0.2.0 brings; docs/operations/upgrading.md says what that is. */
   public static final int SECOND = 2;
 
   /** What version 0.3.0 adds: planned handovers that wait for the holder. */

@@ -2,7 +2,7 @@ package io.baton.coordinator.state;
 
 /**
  * The rules by which leases are given and taken, in the order in which they are asked within their
- * kind: the first that fits decides, and is what an explanation names. docs/failover.md is this
+ * kind: the first that fits decides, and is what an explanation names. docs/concepts/failover.md is this
  * table.
  */
 public enum Rule {

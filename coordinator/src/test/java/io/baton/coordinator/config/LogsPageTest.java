@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The settings of docs/logs.md are read, and mistakes in them are named. */
+/** The settings of docs/operations/logging.md are read, and mistakes in them are named. */
 final class LogsPageTest {
   private static final Pattern YAML = Pattern.compile("```yaml\n(.*?)```", Pattern.DOTALL);
   private static final String LEAST =
@@ -28,7 +28,7 @@ final class LogsPageTest {
   void whatThePageShowsIsTakenAndItsSecretsAreNotRepeated()
       throws IOException, InvalidSettingsException {
     String shown =
-        YAML.matcher(Files.readString(Path.of("../docs/logs.md")))
+        YAML.matcher(Files.readString(Path.of("../docs/operations/logging.md")))
             .results()
             .map(block -> block.group(1))
             .collect(Collectors.joining());

@@ -12,10 +12,10 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The configuration that docs/operations.md shows is one, on each of its coordinators. */
+/** The configuration that docs/operations/deployment.md shows is one, on each of its coordinators. */
 final class OperationsPageTest {
   // Tests run in the module's directory.
-  private static final Path PAGE = Path.of("../docs/operations.md");
+  private static final Path PAGE = Path.of("../docs/operations/deployment.md");
   private static final Pattern YAML = Pattern.compile("```yaml\n(.*?)```", Pattern.DOTALL);
 
   @ParameterizedTest

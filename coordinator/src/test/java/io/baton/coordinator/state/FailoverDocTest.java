@@ -15,9 +15,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** docs/failover.md is the table of rules, and every rule happens in a transcript. */
+/** docs/concepts/failover.md is the table of rules, and every rule happens in a transcript. */
 final class FailoverDocTest {
-  private static final Path PAGE = Path.of("../docs/failover.md");
+  private static final Path PAGE = Path.of("../docs/concepts/failover.md");
   private static final Path SCENARIOS = Path.of("src/test/resources/scenarios");
   private static final Pattern ROW = Pattern.compile("\\| `([A-Z_]+)` \\| (.*) \\|");
 

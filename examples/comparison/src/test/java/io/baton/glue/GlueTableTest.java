@@ -15,7 +15,7 @@ final class GlueTableTest {
   void hasItsLines(String program) throws IOException {
     long glue = lines(program) - lines("WithNothing");
 
-    assertThat(Files.readString(Path.of("../../docs/spring.md")))
+    assertThat(Files.readString(Path.of("../../docs/guides/spring.md")))
         .contains(program + ".java) | " + glue + " |");
   }
 

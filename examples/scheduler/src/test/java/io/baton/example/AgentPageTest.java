@@ -17,10 +17,10 @@ import javax.tools.ToolProvider;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What docs/agent.md shows to people who embed the agent compiles as it stands there. */
+/** What docs/guides/java.md shows to people who embed the agent compiles as it stands there. */
 class AgentPageTest {
   // Tests run in the module's directory.
-  private static final Path PAGE = Path.of("../../docs/agent.md");
+  private static final Path PAGE = Path.of("../../docs/guides/java.md");
   private static final Pattern JAVA = Pattern.compile("```java\n(.*?)```", Pattern.DOTALL);
 
   /** What the pieces of a service stand in. */

@@ -15,7 +15,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 
 /**
- * Puts a new coordinator in the place of an old one, as docs/operations.md tells it: start the new
+ * Puts a new coordinator in the place of an old one, as docs/operations/deployment.md tells it: start the new
  * one, add it, wait until it has caught up, remove the old one. Each step is tried until it has
  * worked.
  */

@@ -51,7 +51,7 @@ final class Replaced implements Experiment {
     Console console = Console.of(cluster);
     console.type(
         console
-            .lines("recovery.md", "Replacing a coordinator")
+            .lines("operations/disaster-recovery.md", "Replacing a coordinator")
             .replace("n1 n4", cluster.id(old) + " " + cluster.id(fresh))
             .replace("10.0.0.4:7000", cluster.apiAddress(fresh))
             .replace("10.0.0.4:7001", cluster.advertisedHttpAddress(fresh))

@@ -12,7 +12,7 @@ import java.util.stream.IntStream;
 
 /** Disks are lost and copied back under members that run on, and write to a fenced register. */
 final class Restored {
-  private static final String PAGE = "recovery.md";
+  private static final String PAGE = "operations/disaster-recovery.md";
   private static final long MAX_TTL_MILLIS = 8_000;
   private static final long ALLOWED_MILLIS = MAX_TTL_MILLIS + 5_000;
 

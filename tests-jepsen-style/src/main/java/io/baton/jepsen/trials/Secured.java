@@ -19,7 +19,7 @@ import java.util.stream.Stream;
  * A cluster gets TLS, roles and then another authority, while agents work that are never restarted.
  */
 final class Secured implements Experiment {
-  private static final String PAGE = "security.md";
+  private static final String PAGE = "operations/security.md";
   private static final int AGENTS = 200;
 
   private static final String FOR_ALL =

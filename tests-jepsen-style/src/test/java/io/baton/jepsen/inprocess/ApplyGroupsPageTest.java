@@ -8,9 +8,9 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** {@code docs/groups.yaml} can be applied as it is, and the defaults that it names are those. */
+/** {@code docs/reference/groups.yaml} can be applied as it is, and the defaults that it names are those. */
 final class ApplyGroupsPageTest {
-  private static final Path PAGE = Path.of("../docs/groups.yaml");
+  private static final Path PAGE = Path.of("../docs/reference/groups.yaml");
   private static final String SAID_TO_BE_DEFAULTS =
       "(?m)^ *(max-moves|interval|timeout|rise|fall):.*$";
 

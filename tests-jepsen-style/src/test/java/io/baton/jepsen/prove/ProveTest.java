@@ -107,9 +107,9 @@ final class ProveTest {
     assertThat(prove().status()).isZero();
     ran();
 
-    write("docs/operations.md", "Other commands.");
+    write("docs/operations/deployment.md", "Other commands.");
     write("tests-jepsen-style/browser/page.test.js", "// Another step.");
-    write("../verdict", "grep Other docs/operations.md && grep step tests-jepsen-style/browser/*");
+    write("../verdict", "grep Other docs/operations/deployment.md && grep step tests-jepsen-style/browser/*");
     commit();
 
     assertThat(prove().status()).isZero();

@@ -63,7 +63,7 @@ record HeldSlots(
         + name(group, slots);
   }
 
-  /** What a rule waits for; docs/failover.md says more. */
+  /** What a rule waits for; docs/concepts/failover.md says more. */
   private static String next(
       GetStatusResponse status, Group group, SortedSet<Integer> slots, String rule) {
     return switch (rule) {

@@ -14,11 +14,11 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
 /**
- * {@code docs/groups.yaml} shows every setting that there is, with every word that it may have.
+ * {@code docs/reference/groups.yaml} shows every setting that there is, with every word that it may have.
  * That a coordinator takes it, and what it says of defaults, is looked at with real ones.
  */
 final class GroupsPageTest {
-  private static final Path PAGE = Path.of("../../docs/groups.yaml");
+  private static final Path PAGE = Path.of("../../docs/reference/groups.yaml");
   private static final String CHOICE = " is not one of ";
 
   @Test
@@ -34,7 +34,7 @@ final class GroupsPageTest {
     keys.addAll(CheckKey.names());
 
     assertThat(keys)
-        .as("settings that docs/groups.yaml has to show, with a comment")
+        .as("settings that docs/reference/groups.yaml has to show, with a comment")
         .allMatch(key -> Pattern.compile("(?m)(^ *|[{,] *)" + key + ":").matcher(settings).find());
   }
 

@@ -77,7 +77,7 @@ interface PostgresCases extends Cases {
     assertThat(Fixture.query(administrator, "SELECT epoch FROM baton_fence")).isEqualTo("17");
   }
 
-  /** The statements that docs/fence.md gives for other languages. */
+  /** The statements that docs/guides/fencing.md gives for other languages. */
   @Test
   default void plainSqlClientsAndTheLibraryExcludeEachOther() throws Exception {
     Connection open = db().openTransaction(db().member("a"), 17);

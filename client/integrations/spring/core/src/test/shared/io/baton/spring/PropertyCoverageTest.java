@@ -51,7 +51,7 @@ final class PropertyCoverageTest {
   }
 
   private static List<String> rowsOfTheManual(String marker) throws IOException {
-    String page = Files.readString(Path.of("../../../../docs/spring.md"));
+    String page = Files.readString(Path.of("../../../../docs/guides/spring.md"));
     return Pattern.compile("(?m)^\\| `([a-z.-]+)` " + marker)
         .matcher(page.substring(page.indexOf("## Properties")))
         .results()

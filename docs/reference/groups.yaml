@@ -2,7 +2,7 @@
 # `baton group diff -f FILE` shows first what would change. Only `group` is needed. What a file leaves out takes its
 # default, also where the group had another value before. ${VAR} and ${VAR:-default} are taken from the environment.
 #
-# Durations are written 250ms, 5s, 10m or 1h. docs/failover.md has the rules that these settings steer.
+# Durations are written 250ms, 5s, 10m or 1h. docs/concepts/failover.md has the rules that these settings steer.
 
 # ---------------------------------------------------------------------------------------------------------------------
 # One member is active, the others stand by. All values of this document are the defaults.
