@@ -58,7 +58,7 @@ upgrade_from() {
   "$java" -Xmx512m -XX:+UseSerialGC -Dslf4j.internal.verbosity=WARN \
     -Dslf4j.provider=org.slf4j.helpers.NOP_FallbackServiceProvider "-Dbaton.home=$distribution" \
     -cp "$tests_classpath" \
-    io.baton.jepsen.trials.UpgradeMain \
+    io.baton.jepsen.trials.upgrade.UpgradeMain \
     "release $1" "$old_home" "$old_member" "this version" "$distribution" "$member"
 }
 

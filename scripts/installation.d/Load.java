@@ -4,7 +4,7 @@ import io.baton.agent.Lease;
 import io.baton.agent.RoleListener;
 import io.baton.agent.runtime.AgentRuntime;
 import io.baton.cli.Main;
-import io.baton.cli.verb.Shell;
+import io.baton.cli.output.ProcessStreams;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.CountDownLatch;

@@ -3,13 +3,13 @@ package io.baton.coordinator;
 import ch.qos.logback.classic.LoggerContext;
 import io.baton.coordinator.ServerArguments.UsageException;
 import io.baton.coordinator.config.ConfigLoader;
+import io.baton.coordinator.config.ConfigSources;
 import io.baton.coordinator.config.CoordinatorEntry;
 import io.baton.coordinator.config.DataPath;
 import io.baton.coordinator.config.ServerConfig;
-import io.baton.coordinator.config.Sources;
-import io.baton.coordinator.disk.FileTrouble;
-import io.baton.coordinator.logs.GrpcLog;
-import io.baton.coordinator.logs.LevelSwitch;
+import io.baton.coordinator.disk.FileErrors;
+import io.baton.coordinator.logs.GrpcLogBridge;
+import io.baton.coordinator.logs.LogLevelController;
 import io.baton.coordinator.logs.LogSetup;
 import io.baton.files.InvalidSettingsException;
 import io.baton.files.SavedText;
@@ -42,7 +42,7 @@ public final class Main {
 
   /** Runs until it is told to stop. */
   public static void main(String[] arguments) {
-    GrpcLog.install();
+    GrpcLogBridge.install();
     Thread.setDefaultUncaughtExceptionHandler(Main::broken);
     try {
       run(ServerArguments.parse(List.of(arguments)));
@@ -65,7 +65,7 @@ public final class Main {
     if (arguments.help()) {
       System.out.print(ServerArguments.USAGE);
     } else if (arguments.version()) {
-      System.out.println("baton " + Version.current());
+      System.out.println("baton " + BuildVersion.current());
     } else if (arguments.dev()) {
       serveDev(arguments);
     } else if (arguments.check()) {
@@ -95,14 +95,15 @@ public final class Main {
       return load(file, text, arguments.flags());
     } catch (IOException e) {
       throw new UsageException(
-          "the configuration can't be read: " + FileTrouble.at(Path.of(file), e));
+          "the configuration can't be read: " + FileErrors.at(Path.of(file), e));
     }
   }
 
   private static ConfigLoader.LoadedConfig load(String name, String text, Map<String, String> flags)
       throws InvalidSettingsException {
     DataPath.Places places = DataPath.Places.ofThisProcess(Path.of(name));
-    return ConfigLoader.load(new Sources(name, text, System.getenv(), flags, hostname(), places));
+    return ConfigLoader.load(
+        new ConfigSources(name, text, System.getenv(), flags, hostname(), places));
   }
 
   private static String hostname() {
@@ -119,7 +120,7 @@ public final class Main {
     } catch (IOException e) {
       throw new IOException(
           "no directory for --dev: "
-              + FileTrouble.at(Path.of(System.getProperty("java.io.tmpdir")), e)
+              + FileErrors.at(Path.of(System.getProperty("java.io.tmpdir")), e)
               + "; --node.data-dir=DIRECTORY names another place",
           e);
     }
@@ -164,13 +165,15 @@ public final class Main {
         LoggerFactory.getILoggerFactory() instanceof LoggerContext ours
             ? ours
             : new LoggerContext();
-    LevelSwitch levels = LogSetup.apply(logback, config.log());
+    LogLevelController levels = LogSetup.apply(logback, config.log());
     loaded.effective().forEach(line -> LOG.info("config {}", line));
     loaded.warnings().forEach(LOG::warn);
     if (config.exposed()) {
       LOG.warn("insecure: others can reach the ports, and nothing protects them");
     }
-    Server server = new Server(config, mode, Version.current(), new ProcessFaults(), levels);
+    CoordinatorServer server =
+        new CoordinatorServer(
+            config, mode, BuildVersion.current(), new HaltingFaultHandler(), levels);
     Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(server, afterwards), "baton-stop"));
     start(server, mode);
     CoordinatorEntry own = config.own();
@@ -187,7 +190,7 @@ public final class Main {
             + own.raft().advertise());
   }
 
-  private static void start(Server server, ServerMode mode)
+  private static void start(CoordinatorServer server, ServerMode mode)
       throws IOException, InterruptedException {
     try {
       server.start();
@@ -197,7 +200,7 @@ public final class Main {
   }
 
   /** SIGTERM, or Ctrl-C. A close that hangs loses nothing: the log is the truth. */
-  private static void stop(Server server, Runnable afterwards) {
+  private static void stop(CoordinatorServer server, Runnable afterwards) {
     stopping = true;
     Thread closing = new Thread(server::stop, "baton-close");
     closing.start();
@@ -230,7 +233,7 @@ public final class Main {
       LOG.warn("thread {} broke off while stopping", thread.getName(), cause);
       return;
     }
-    throw new ProcessFaults().fatal("thread " + thread.getName(), cause);
+    throw new HaltingFaultHandler().fatal("thread " + thread.getName(), cause);
   }
 
   /** Writes out what was logged; what is logged from now on is dropped. */

@@ -3,20 +3,20 @@ package io.baton.coordinator;
 import io.baton.coordinator.config.BackupConfig;
 import io.baton.coordinator.config.ServerConfig;
 import io.baton.coordinator.metrics.CoordinatorMeters;
-import io.baton.coordinator.metrics.CoreLooks;
-import io.baton.coordinator.metrics.HandoverTally;
-import io.baton.coordinator.metrics.LogTally;
+import io.baton.coordinator.metrics.CoreThreadReader;
+import io.baton.coordinator.metrics.HandoverCounters;
+import io.baton.coordinator.metrics.RaftLogCounters;
 import io.baton.coordinator.raft.RatisLog;
 import io.baton.coordinator.rpc.CoreQueue;
-import io.baton.coordinator.service.Api;
-import io.baton.coordinator.service.Log;
+import io.baton.coordinator.service.CoordinatorApi;
 import io.baton.coordinator.service.LogListener;
+import io.baton.coordinator.service.ReplicatedLog;
 import io.baton.coordinator.service.Ticker;
-import io.baton.coordinator.state.HistoryEvent;
-import io.baton.coordinator.storage.RocksFigures;
+import io.baton.coordinator.state.model.HistoryEvent;
+import io.baton.coordinator.storage.RocksStats;
 import io.baton.coordinator.storage.RocksStore;
-import io.baton.metrics.CertificateEnd;
-import io.baton.metrics.Meters;
+import io.baton.metrics.CertificateExpiryGauge;
+import io.baton.metrics.MeterGroup;
 import io.baton.metrics.MetricsPage;
 import io.baton.tls.Credentials;
 import java.io.File;
@@ -34,20 +34,20 @@ final class MetricsWiring {
 
   private final ServerConfig config;
   private final RatisLog log;
-  private final LogTally tally;
-  private final HandoverTally handovers;
+  private final RaftLogCounters tally;
+  private final HandoverCounters handovers;
   private volatile Instant backedUp = Instant.EPOCH;
 
   /** Before the log is started. */
   MetricsWiring(ServerConfig config, RatisLog log, Ticker ticker) {
     this.config = config;
     this.log = log;
-    this.tally = new LogTally(ticker);
-    this.handovers = new HandoverTally(tally);
+    this.tally = new RaftLogCounters(ticker);
+    this.handovers = new HandoverCounters(tally);
     log.onSync(tally::synced);
   }
 
-  Log log() {
+  ReplicatedLog log() {
     return tally.counting(log);
   }
 
@@ -65,32 +65,32 @@ final class MetricsWiring {
     backedUp = at;
   }
 
-  MetricsPage page(Api node, CoreQueue core, RocksStore store, Credentials credentials) {
+  MetricsPage page(CoordinatorApi node, CoreQueue core, RocksStore store, Credentials credentials) {
     return new MetricsPage(
         new CoordinatorMeters(
             new CoordinatorMeters.Sources(
                 tally,
                 handovers,
-                new CoreLooks(node, core::offer, PATIENCE),
+                new CoreThreadReader(node, core::offer, PATIENCE),
                 log::status,
-                () -> RocksFigures.of(store),
+                () -> RocksStats.of(store),
                 System::currentTimeMillis,
                 meters -> describe(meters, credentials))),
         failure -> LOG.warn("the metrics can't be read", failure));
   }
 
-  private void describe(Meters meters, Credentials credentials) {
+  private void describe(MeterGroup meters, Credentials credentials) {
     meters
         .part("name", config.cluster(), "id", config.node().id())
         .gauge("baton_coordinator_info", "The cluster's name, and this coordinator's id.", () -> 1);
     File data = RaftWiring.of(config).directory().toFile();
     meters.gauge(
         "baton_disk_free_bytes", "Free space where the data directory is.", data::getUsableSpace);
-    CertificateEnd.describe(credentials, meters);
+    CertificateExpiryGauge.describe(credentials, meters);
     config.backup().ifPresent(backup -> describe(meters, backup));
   }
 
-  private void describe(Meters meters, BackupConfig backup) {
+  private void describe(MeterGroup meters, BackupConfig backup) {
     meters.gauge(
         "baton_backup_timestamp_seconds",
         "The last moment whose state is known to be in a backup; 0: none.",

@@ -5,7 +5,7 @@ import io.baton.coordinator.config.CoordinatorEntry;
 import io.baton.coordinator.config.HostPort;
 import io.baton.coordinator.config.ServerConfig;
 import io.baton.coordinator.raft.RaftConfig;
-import io.baton.coordinator.state.Coordinator;
+import io.baton.coordinator.state.model.CoordinatorInfo;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -51,12 +51,12 @@ final class RaftWiring {
   }
 
   /** All that the configuration lists; their directories are the founding's to fill in. */
-  static List<Coordinator> coordinators(ServerConfig config) {
+  static List<CoordinatorInfo> coordinators(ServerConfig config) {
     return config.coordinators().stream().map(RaftWiring::coordinator).toList();
   }
 
-  private static Coordinator coordinator(CoordinatorEntry entry) {
-    return new Coordinator(
+  private static CoordinatorInfo coordinator(CoordinatorEntry entry) {
+    return new CoordinatorInfo(
         entry.id(),
         "",
         entry.api().advertise().toString(),

@@ -2,16 +2,16 @@ package io.baton.coordinator;
 
 import io.baton.coordinator.backup.Backup;
 import io.baton.coordinator.backup.BackupFile;
-import io.baton.coordinator.backup.BackupText;
-import io.baton.coordinator.backup.LastDisk;
-import io.baton.coordinator.backup.Restorer;
+import io.baton.coordinator.backup.BackupFormatter;
+import io.baton.coordinator.backup.BackupRestorer;
+import io.baton.coordinator.backup.DataDirectoryReader;
 import io.baton.coordinator.config.CoordinatorEntry;
 import io.baton.coordinator.config.ServerConfig;
 import io.baton.coordinator.disk.DataDirectory;
-import io.baton.coordinator.disk.FileTrouble;
-import io.baton.coordinator.disk.RefusedDirectoryException;
+import io.baton.coordinator.disk.FileErrors;
+import io.baton.coordinator.disk.UnusableDirectoryException;
 import io.baton.coordinator.raft.PeerClients;
-import io.baton.coordinator.security.Trust;
+import io.baton.coordinator.security.TrustSettings;
 import io.baton.files.InvalidSettingsException;
 import io.baton.tls.PrivateFile;
 import java.io.IOException;
@@ -55,7 +55,7 @@ public final class RecoveryTool implements ToolProvider {
     List<String> server = List.of(arguments).subList(2, arguments.length);
     try {
       switch (arguments[0]) {
-        case "verify" -> BackupText.contents(read(file)).forEach(out::println);
+        case "verify" -> BackupFormatter.contents(read(file)).forEach(out::println);
         case "plan-restore" -> plan(read(file), config(server), out);
         case "restore" -> restore(file, config(server), out);
         case "plan-recover" ->
@@ -70,11 +70,11 @@ public final class RecoveryTool implements ToolProvider {
     } catch (ServerArguments.UsageException e) {
       err.println(e.getMessage());
       return MISUSED;
-    } catch (RefusedDirectoryException e) {
+    } catch (UnusableDirectoryException e) {
       err.println(e.getMessage());
       return REFUSED;
     } catch (FileSystemException e) {
-      err.println(FileTrouble.at(file, e));
+      err.println(FileErrors.at(file, e));
       return FAILED;
     } catch (IOException | IllegalStateException e) {
       err.println(e.getMessage());
@@ -91,15 +91,15 @@ public final class RecoveryTool implements ToolProvider {
     try {
       return BackupFile.read(Files.readAllBytes(file));
     } catch (IOException e) {
-      throw new IOException(FileTrouble.at(file, e), e);
+      throw new IOException(FileErrors.at(file, e), e);
     }
   }
 
   private static void plan(Backup backup, ServerConfig config, PrintWriter out) throws IOException {
     requireFit(backup, config);
     Path data = config.node().dataDir();
-    BackupText.contents(backup).forEach(out::println);
-    BackupText.consequences(backup, Instant.now().getEpochSecond()).forEach(out::println);
+    BackupFormatter.contents(backup).forEach(out::println);
+    BackupFormatter.consequences(backup, Instant.now().getEpochSecond()).forEach(out::println);
     out.println(
         "Directory: "
             + data
@@ -111,22 +111,22 @@ public final class RecoveryTool implements ToolProvider {
   /** Two clusters of one id would each have an active. */
   private static void requireFit(Backup backup, ServerConfig config) throws IOException {
     if (!backup.clusterName().equals(config.cluster())) {
-      throw new RefusedDirectoryException(
+      throw new UnusableDirectoryException(
           "the backup is of cluster "
               + backup.clusterName()
               + ", the configuration of "
               + config.cluster());
     }
-    Trust trust = config.readTrust();
+    TrustSettings trust = config.readTrust();
     if (backup.state().access().enforced() && !trust.requiresProof()) {
-      throw new RefusedDirectoryException(
+      throw new UnusableDirectoryException(
           "access control is on in this cluster, and the configuration does not require TLS: give"
               + " it tls.ca, tls.cert and tls.key first. A new authority will do: baton certs"
               + " init");
     }
     Path data = config.node().dataDir();
     if (DataDirectory.holdsData(data) && !DataDirectory.wasUsed(data)) {
-      throw new RefusedDirectoryException(data + " holds files, and is no data directory");
+      throw new UnusableDirectoryException(data + " holds files, and is no data directory");
     }
     Map<String, String> known = new TreeMap<>();
     Stream.concat(
@@ -137,7 +137,7 @@ public final class RecoveryTool implements ToolProvider {
     try (PeerClients peers = new PeerClients(RaftWiring.of(config), trust)) {
       List<String> running = peers.serving(backup.state().cluster().id(), known);
       if (!running.isEmpty()) {
-        throw new RefusedDirectoryException(
+        throw new UnusableDirectoryException(
             "this cluster still runs at "
                 + String.join(", ", running)
                 + ": stop all of its coordinators first. While a majority has its disks, baton"
@@ -153,7 +153,7 @@ public final class RecoveryTool implements ToolProvider {
     if (DataDirectory.holdsData(data)) {
       out.println("What was there is in " + DataDirectory.setAside(data) + ".");
     }
-    Restorer.restore(backup, data, config.node().id());
+    BackupRestorer.restore(backup, data, config.node().id());
     out.println(
         config.node().id()
             + " is restored. Each of "
@@ -175,19 +175,20 @@ public final class RecoveryTool implements ToolProvider {
       throws IOException {
     Path data = config.node().dataDir();
     if (Files.exists(file) || file.startsWith(data)) {
-      throw new RefusedDirectoryException(
+      throw new UnusableDirectoryException(
           file
               + " exists already, or lies in the data directory: name another with --to. If a"
               + " recovery broke off after it was written, go on by baton snapshot restore");
     }
     if (!DataDirectory.wasUsed(data)) {
-      throw new RefusedDirectoryException(
+      throw new UnusableDirectoryException(
           data + " is no data directory: run this where a disk is left");
     }
     FileChannel lock = DataDirectory.lock(data);
     try (lock) {
-      LastDisk disk =
-          new LastDisk(RaftWiring.of(config), damage -> say.accept("Damaged:   " + damage));
+      DataDirectoryReader disk =
+          new DataDirectoryReader(
+              RaftWiring.of(config), damage -> say.accept("Damaged:   " + damage));
       byte[] bytes = disk.salvage();
       say.accept("Term:      " + disk.term());
       return bytes;

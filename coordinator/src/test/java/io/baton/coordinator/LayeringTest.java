@@ -22,17 +22,17 @@ class LayeringTest {
   static final ArchRule stateKnowsNothingButItself =
       classes()
           .that()
-          .resideInAPackage(ROOT + ".state")
+          .resideInAPackage(ROOT + ".state..")
           .should()
           .onlyDependOnClassesThat()
           .resideInAnyPackage(
-              ROOT + ".state", "java.lang..", "java.util..", "org.jspecify.annotations");
+              ROOT + ".state..", "java.lang..", "java.util..", "org.jspecify.annotations");
 
   @ArchTest
   static final ArchRule stateStartsNoThread =
       noClasses()
           .that()
-          .resideInAPackage(ROOT + ".state")
+          .resideInAPackage(ROOT + ".state..")
           .should()
           .dependOnClassesThat()
           .resideInAPackage("java.util.concurrent..");
@@ -45,7 +45,7 @@ class LayeringTest {
           .should()
           .onlyDependOnClassesThat()
           .resideInAnyPackage(
-              ROOT + ".service", ROOT + ".state", "java..", "org.jspecify.annotations");
+              ROOT + ".service", ROOT + ".state..", "java..", "org.jspecify.annotations");
 
   @ArchTest static final ArchRule rpcKnowsNoOtherAdapter = adapter("rpc");
 

@@ -81,6 +81,6 @@ class ServerArgumentsTest {
 
   @Test
   void theBuildKnowsItsVersion() {
-    assertThat(Version.current()).matches("\\d+\\.\\d+.*");
+    assertThat(BuildVersion.current()).matches("\\d+\\.\\d+.*");
   }
 }

@@ -1,6 +1,7 @@
 package io.baton.simulation;
 
-import io.baton.coordinator.state.Rule;
+import io.baton.coordinator.state.model.FailoverRule;
+import io.baton.simulation.fault.Fault;
 import java.util.EnumMap;
 import java.util.Formatter;
 import java.util.Objects;
@@ -9,20 +10,20 @@ import java.util.Objects;
  * How often each fault struck, each interesting case occurred, and each rule of failover decided.
  */
 public final class Coverage {
-  private final EnumMap<Case, Long> cases = new EnumMap<>(Case.class);
-  private final EnumMap<Rule, Long> rules = new EnumMap<>(Rule.class);
+  private final EnumMap<CoverageCase, Long> cases = new EnumMap<>(CoverageCase.class);
+  private final EnumMap<FailoverRule, Long> rules = new EnumMap<>(FailoverRule.class);
   private final EnumMap<Fault.Kind, Long> faults = new EnumMap<>(Fault.Kind.class);
 
-  void covered(Case what) {
+  void covered(CoverageCase what) {
     cases.merge(what, 1L, Long::sum);
   }
 
   /** A rule of failover decided something. */
-  void met(Rule rule) {
+  public void met(FailoverRule rule) {
     rules.merge(rule, 1L, Long::sum);
   }
 
-  void struck(Fault.Kind kind) {
+  public void struck(Fault.Kind kind) {
     faults.merge(kind, 1L, Long::sum);
   }
 
@@ -32,11 +33,11 @@ public final class Coverage {
     other.faults.forEach((kind, count) -> faults.merge(kind, count, Long::sum));
   }
 
-  long count(Case what) {
+  long count(CoverageCase what) {
     return cases.getOrDefault(what, 0L);
   }
 
-  long count(Rule rule) {
+  long count(FailoverRule rule) {
     return rules.getOrDefault(rule, 0L);
   }
 
@@ -58,7 +59,7 @@ public final class Coverage {
         text.format("%9d  %s%n", count(kind), kind.word());
       }
       String invariant = "";
-      for (Case each : Case.values()) {
+      for (CoverageCase each : CoverageCase.values()) {
         if (!each.invariant().equals(invariant)) {
           invariant = each.invariant();
           text.format("%s%n", invariant);
@@ -67,7 +68,7 @@ public final class Coverage {
       }
       if (!rules.isEmpty()) {
         text.format("rules of failover%n");
-        for (Rule rule : Rule.values()) {
+        for (FailoverRule rule : FailoverRule.values()) {
           text.format("%9d  %s%n", count(rule), rule);
         }
       }

@@ -1,7 +1,8 @@
 package io.baton.simulation;
 
-import io.baton.coordinator.service.RoundsInFlight;
-import io.baton.coordinator.state.FeatureLevel;
+import io.baton.coordinator.service.InFlightLimit;
+import io.baton.coordinator.state.spec.FeatureLevel;
+import io.baton.simulation.fault.FaultMix;
 import java.util.List;
 import java.util.SplittableRandom;
 
@@ -25,8 +26,8 @@ public record Scenario(
     int driftPermille,
     long meanFaultMillis,
     boolean oneAtATime,
-    Mix mix,
-    Shapes shapes,
+    FaultMix mix,
+    GroupShapes shapes,
     int rounds,
     int level) {
   /** What Baton promises to cope with: two clocks' rates differ by 1 %. */
@@ -43,8 +44,8 @@ public record Scenario(
           DRIFT_BOUND,
           10_000,
           false,
-          Mix.ALL,
-          Shapes.PLAIN,
+          FaultMix.ALL,
+          GroupShapes.PLAIN,
           0,
           FeatureLevel.LATEST);
 
@@ -59,8 +60,8 @@ public record Scenario(
           DRIFT_BOUND,
           2_000,
           false,
-          Mix.ALL,
-          Shapes.PLAIN,
+          FaultMix.ALL,
+          GroupShapes.PLAIN,
           0,
           FeatureLevel.LATEST);
 
@@ -78,8 +79,8 @@ public record Scenario(
           DRIFT_BOUND,
           10_000,
           true,
-          Mix.COORDINATORS,
-          Shapes.PLAIN,
+          FaultMix.COORDINATORS,
+          GroupShapes.PLAIN,
           0,
           FeatureLevel.LATEST);
 
@@ -94,8 +95,8 @@ public record Scenario(
           DRIFT_BOUND,
           20_000,
           true,
-          Mix.LEADERS_LINKS,
-          Shapes.PLAIN,
+          FaultMix.LEADERS_LINKS,
+          GroupShapes.PLAIN,
           0,
           FeatureLevel.LATEST);
 
@@ -113,8 +114,8 @@ public record Scenario(
           600,
           10_000,
           false,
-          Mix.ALL,
-          Shapes.PLAIN,
+          FaultMix.ALL,
+          GroupShapes.PLAIN,
           0,
           FeatureLevel.LATEST);
 
@@ -129,8 +130,8 @@ public record Scenario(
           DRIFT_BOUND,
           5_000,
           false,
-          Mix.OPERATED,
-          Shapes.ANY,
+          FaultMix.OPERATED,
+          GroupShapes.ANY,
           0,
           FeatureLevel.LATEST);
 
@@ -145,8 +146,8 @@ public record Scenario(
           DRIFT_BOUND,
           5_000,
           false,
-          Mix.OPERATED,
-          Shapes.ANY,
+          FaultMix.OPERATED,
+          GroupShapes.ANY,
           0,
           FeatureLevel.LATEST);
 
@@ -161,8 +162,8 @@ public record Scenario(
           DRIFT_BOUND,
           4_000,
           false,
-          Mix.HANDOVERS,
-          Shapes.ANY,
+          FaultMix.HANDOVERS,
+          GroupShapes.ANY,
           0,
           FeatureLevel.LATEST);
 
@@ -213,14 +214,14 @@ public record Scenario(
   }
 
   /** Drawn apart from all else, so that a seed's faults are the same with any number. */
-  RoundsInFlight roundsInFlight(long seed) {
+  InFlightLimit roundsInFlight(long seed) {
     return rounds > 0
-        ? new RoundsInFlight(rounds, 0)
+        ? new InFlightLimit(rounds, 0)
         : switch (new SplittableRandom(~seed).nextInt(4)) {
-          case 0 -> new RoundsInFlight(1, 0);
-          case 1 -> new RoundsInFlight(2, 0);
-          case 2 -> new RoundsInFlight(8, 0);
-          default -> RoundsInFlight.USUAL;
+          case 0 -> new InFlightLimit(1, 0);
+          case 1 -> new InFlightLimit(2, 0);
+          case 2 -> new InFlightLimit(8, 0);
+          default -> InFlightLimit.USUAL;
         };
   }
 
@@ -229,15 +230,15 @@ public record Scenario(
     return driftPermille <= DRIFT_BOUND;
   }
 
-  boolean usesLocks() {
+  public boolean usesLocks() {
     return option.equals(LOCKS.option);
   }
 
-  boolean isAboutHandovers() {
+  public boolean isAboutHandovers() {
     return option.equals(HANDOVERS.option);
   }
 
-  boolean strikesAgents() {
+  public boolean strikesAgents() {
     return mix.strikesAgents();
   }
 }

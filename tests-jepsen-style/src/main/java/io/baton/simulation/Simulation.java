@@ -1,12 +1,16 @@
 package io.baton.simulation;
 
+import io.baton.simulation.fault.FaultSchedule;
+import io.baton.simulation.invariant.InvariantFailure;
+import io.baton.simulation.invariant.Violation;
+
 /**
  * Plays whole clusters. Single-threaded and deterministic: the same scenario, seed and schedule
  * play the same run.
  */
 public final class Simulation {
   /** How long a drawn schedule is. */
-  static final long RUN_MILLIS = 600_000;
+  public static final long RUN_MILLIS = 600_000;
 
   private Simulation() {}
 
@@ -19,8 +23,8 @@ public final class Simulation {
   public record Played(Coverage coverage, long millis, long steps) {}
 
   /** Plays the schedule that the seed draws. */
-  public static Played play(Scenario scenario, long seed, Trace trace) {
-    return play(scenario, seed, Schedule.draw(scenario, seed, RUN_MILLIS), trace);
+  public static Played play(Scenario scenario, long seed, SimulationTrace trace) {
+    return play(scenario, seed, FaultSchedule.draw(scenario, seed, RUN_MILLIS), trace);
   }
 
   /**
@@ -29,13 +33,14 @@ public final class Simulation {
    * @throws Violation if a promise was broken
    * @throws SimulationFailure if anything else was thrown
    */
-  public static Played play(Scenario scenario, long seed, Schedule schedule, Trace trace) {
-    Replay replay = new Replay(scenario, seed, schedule);
-    World world = null;
+  public static Played play(
+      Scenario scenario, long seed, FaultSchedule schedule, SimulationTrace trace) {
+    ReplayCommand replay = new ReplayCommand(scenario, seed, schedule);
+    SimulatedCluster world = null;
     try {
-      world = new World(scenario, seed, trace);
+      world = new SimulatedCluster(scenario, seed, trace);
       world.play(schedule);
-    } catch (Broken broken) {
+    } catch (InvariantFailure broken) {
       throw new Violation(broken, replay);
     } catch (RuntimeException | Error e) {
       throw new SimulationFailure(e, world == null ? 0 : world.scheduler().now(), replay);

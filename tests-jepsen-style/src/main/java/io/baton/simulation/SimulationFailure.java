@@ -1,5 +1,7 @@
 package io.baton.simulation;
 
+import io.baton.simulation.platform.SimScheduler;
+
 /**
  * Something that is simulated, or the simulation itself, has thrown what it should not. The message
  * names the seed and the command that plays exactly that again.
@@ -7,10 +9,10 @@ package io.baton.simulation;
 public final class SimulationFailure extends RuntimeException {
   private static final long serialVersionUID = 1;
 
-  SimulationFailure(Throwable thrown, long atNanos, Replay replay) {
+  SimulationFailure(Throwable thrown, long atNanos, ReplayCommand replay) {
     super(
         "crash at "
-            + atNanos / Scheduler.MILLI
+            + atNanos / SimScheduler.MILLI
             + " ms of seed "
             + replay.seed()
             + ": "

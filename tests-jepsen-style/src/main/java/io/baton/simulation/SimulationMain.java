@@ -1,5 +1,7 @@
 package io.baton.simulation;
 
+import io.baton.simulation.fault.FaultSchedule;
+import io.baton.simulation.invariant.Violation;
 import java.io.PrintStream;
 import java.util.concurrent.TimeUnit;
 
@@ -56,14 +58,14 @@ public final class SimulationMain {
 
   private void playOne(long seed) {
     Scenario scenario = options.scenario();
-    Schedule given = options.schedule();
-    Schedule schedule =
-        given != null ? given : Schedule.draw(scenario, seed, Simulation.RUN_MILLIS);
+    FaultSchedule given = options.schedule();
+    FaultSchedule schedule =
+        given != null ? given : FaultSchedule.draw(scenario, seed, Simulation.RUN_MILLIS);
     out.println("seed " + seed + ": " + schedule);
-    Trace trace =
+    SimulationTrace trace =
         options.trace()
             ? (at, who, what) -> out.printf("%10.3f %-8s %s%n", at / 1e9, who, what)
-            : Trace.OFF;
+            : SimulationTrace.OFF;
     Simulation.Played played = Simulation.play(scenario, seed, schedule, trace);
     out.print(played.coverage());
     out.printf("%d steps, no promise broken%n", played.steps());
@@ -74,9 +76,9 @@ public final class SimulationMain {
     Long nanos = options.nanos();
     long limit = nanos != null ? nanos : hours != null ? NO_LIMIT_NANOS : USUAL_NANOS;
     long start = System.nanoTime();
-    Player player =
-        new Player(options.scenario(), first, limit, hours != null ? hours : Double.MAX_VALUE);
-    Player.Totals totals = player.play(options.threads());
+    SeedRunner player =
+        new SeedRunner(options.scenario(), first, limit, hours != null ? hours : Double.MAX_VALUE);
+    SeedRunner.Totals totals = player.play(options.threads());
     out.print(totals.coverage());
     out.print(player.report(totals, System.nanoTime() - start));
   }

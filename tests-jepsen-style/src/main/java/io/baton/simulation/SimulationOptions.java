@@ -1,5 +1,6 @@
 package io.baton.simulation;
 
+import io.baton.simulation.fault.FaultSchedule;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -18,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 record SimulationOptions(
     Scenario scenario,
     @Nullable Long seed,
-    @Nullable Schedule schedule,
+    @Nullable FaultSchedule schedule,
     boolean trace,
     @Nullable Long nanos,
     @Nullable Double hours,
@@ -85,7 +86,7 @@ record SimulationOptions(
         new SimulationOptions(
             scenario,
             value(given, "--seed", SimulationOptions::whole),
-            value(given, "--schedule", text -> Schedule.parse(text).checked(scenario)),
+            value(given, "--schedule", text -> FaultSchedule.parse(text).checked(scenario)),
             given.containsKey("--trace"),
             nanos,
             value(given, "--hours", SimulationOptions::hours),

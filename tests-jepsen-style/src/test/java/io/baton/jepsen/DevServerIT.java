@@ -14,7 +14,7 @@ import io.baton.agent.lock.HeldLock;
 import io.baton.agent.lock.LocksUnavailableException;
 import io.baton.jepsen.cluster.Await;
 import io.baton.jepsen.cluster.ChildProcess;
-import io.baton.jepsen.cluster.Ports;
+import io.baton.jepsen.cluster.FreePorts;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -50,7 +50,7 @@ final class DevServerIT {
         public void onRevoked(List<Lease> leases, Cause cause) {}
       };
 
-  private final int port = Ports.neighbours(3);
+  private final int port = FreePorts.neighbours(3);
   private final String endpoint = "127.0.0.1:" + port;
   private final List<ChildProcess> processes = new ArrayList<>();
   @TempDir Path directory;

@@ -10,8 +10,8 @@ import io.baton.agent.Agent;
 import io.baton.agent.Readiness;
 import io.baton.agent.Role;
 import io.baton.jepsen.cluster.ClusterPlan;
-import io.baton.jepsen.cluster.Console;
 import io.baton.jepsen.cluster.LocalCluster;
+import io.baton.jepsen.cluster.OperatorShell;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -29,7 +29,7 @@ final class LogsAndHooksIT {
   private static final Duration LONG = Duration.ofMinutes(1);
 
   private final LocalCluster cluster = LocalCluster.prepared(ClusterPlan.of(1));
-  private final Console operator = Console.of(cluster);
+  private final OperatorShell operator = OperatorShell.of(cluster);
 
   @AfterEach
   void stop() {

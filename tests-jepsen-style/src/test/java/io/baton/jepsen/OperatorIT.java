@@ -9,9 +9,9 @@ import io.baton.agent.Agent;
 import io.baton.agent.Readiness;
 import io.baton.agent.lock.HeldLock;
 import io.baton.jepsen.cluster.ClusterPlan;
-import io.baton.jepsen.cluster.Console;
+import io.baton.jepsen.cluster.FreePorts;
 import io.baton.jepsen.cluster.LocalCluster;
-import io.baton.jepsen.cluster.Ports;
+import io.baton.jepsen.cluster.OperatorShell;
 import io.baton.operator.ExitCode;
 import io.baton.operator.Operator;
 import io.baton.operator.OperatorException;
@@ -52,7 +52,7 @@ final class OperatorIT {
   }
 
   private Operator connect() {
-    return Operator.builder("127.0.0.1:" + Ports.free(1).get(0) + "," + cluster.apiAddress(0))
+    return Operator.builder("127.0.0.1:" + FreePorts.free(1).get(0) + "," + cluster.apiAddress(0))
         .name("deployer")
         .timeout(PATIENCE)
         .connect();
@@ -142,7 +142,7 @@ final class OperatorIT {
       List<LockClaim> listed = operator.locks("many");
 
       assertThat(listed).map(LockClaim::getName).isEqualTo(names);
-      assertThat(Console.of(cluster).type("baton locks many --timeout 1m"))
+      assertThat(OperatorShell.of(cluster).type("baton locks many --timeout 1m"))
           .containsPattern("many +Reports/2009 +a +HELD +" + held.get(held.size() - 1).epoch());
       held.parallelStream().forEach(HeldLock::close);
     }

@@ -6,7 +6,7 @@ import io.baton.agent.ActiveMember;
 import io.baton.agent.watch.GroupSnapshot;
 import io.baton.agent.watch.GroupWatch;
 import io.baton.cli.Main;
-import io.baton.cli.verb.Shell;
+import io.baton.cli.output.ProcessStreams;
 import io.baton.jepsen.cluster.AgentArguments;
 import io.baton.jepsen.cluster.AgentEvent;
 import io.baton.jepsen.cluster.AgentEvent.Kind;
@@ -17,8 +17,8 @@ import io.baton.jepsen.cluster.FencedRegister;
 import io.baton.jepsen.cluster.LocalCluster;
 import io.baton.operator.ExitCode;
 import io.baton.operator.internal.ClusterClient;
+import io.baton.operator.internal.CommandFailure;
 import io.baton.operator.internal.Endpoint;
-import io.baton.operator.internal.Failure;
 import io.baton.proto.v1.Event;
 import io.baton.proto.v1.Lease;
 import io.baton.proto.v1.Member;
@@ -101,7 +101,7 @@ final class RealClusterIT {
   private void followUntilInterrupted() {
     try {
       watcher.events().follow(1, "", null, watched::add);
-    } catch (Failure ended) {
+    } catch (CommandFailure ended) {
       if (ended.code() != ExitCode.INTERRUPTED) {
         throw ended;
       }
@@ -340,8 +340,8 @@ final class RealClusterIT {
   private int baton(String... arguments) {
     ByteArrayOutputStream said = new ByteArrayOutputStream();
     PrintStream out = new PrintStream(said, true, StandardCharsets.UTF_8);
-    Shell shell =
-        new Shell(
+    ProcessStreams shell =
+        new ProcessStreams(
             out,
             out,
             InputStream.nullInputStream(),

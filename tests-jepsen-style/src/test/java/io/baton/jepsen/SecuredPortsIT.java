@@ -6,9 +6,9 @@ import static org.awaitility.Awaitility.await;
 import io.baton.agent.Agent;
 import io.baton.agent.runtime.AgentRuntime;
 import io.baton.jepsen.cluster.ClusterPlan;
-import io.baton.jepsen.cluster.Console;
+import io.baton.jepsen.cluster.FreePorts;
 import io.baton.jepsen.cluster.LocalCluster;
-import io.baton.jepsen.cluster.Ports;
+import io.baton.jepsen.cluster.OperatorShell;
 import io.baton.proto.v1.AgreeRequest;
 import io.baton.proto.v1.PeerServiceGrpc;
 import io.baton.tls.Credentials;
@@ -40,9 +40,10 @@ import org.junit.jupiter.api.Timeout;
 @Tag("long")
 final class SecuredPortsIT {
   private final LocalCluster cluster = LocalCluster.prepared(ClusterPlan.of(1));
-  private final Console admin = Console.at(cluster, 0).with(Credentials.VARIABLE, "coordinator-n1");
+  private final OperatorShell admin =
+      OperatorShell.at(cluster, 0).with(Credentials.VARIABLE, "coordinator-n1");
   private final List<String> ports =
-      Ports.free(3).stream().map(port -> "127.0.0.1:" + port).toList();
+      FreePorts.free(3).stream().map(port -> "127.0.0.1:" + port).toList();
 
   @AfterEach
   void stop() {
@@ -115,7 +116,7 @@ final class SecuredPortsIT {
         baton certs issue web-2 --ca other --to foreign
         cp baton-ca/ca.crt foreign
         """);
-    cluster.configure(0, Console.tlsFlags(keys("coordinator-n1"), "require"));
+    cluster.configure(0, OperatorShell.tlsFlags(keys("coordinator-n1"), "require"));
     System.setProperty(Credentials.PROPERTY, keys("coordinator-n1").toString());
     cluster.reconnect();
     cluster.startAll();

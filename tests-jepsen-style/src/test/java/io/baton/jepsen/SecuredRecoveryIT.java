@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.baton.jepsen.cluster.ClusterPlan;
-import io.baton.jepsen.cluster.Console;
 import io.baton.jepsen.cluster.LocalCluster;
+import io.baton.jepsen.cluster.OperatorShell;
 import io.baton.proto.v1.AdminServiceGrpc;
 import io.baton.proto.v1.GetStatusRequest;
 import io.baton.proto.v1.GetStatusResponse;
@@ -41,12 +41,12 @@ final class SecuredRecoveryIT {
   @Test
   void aDamagedDiskGivesAllThatStandsBeforeTheDamage() throws Exception {
     try (LocalCluster cluster = LocalCluster.prepared(ClusterPlan.of(1))) {
-      Console console = Console.at(cluster, 0).with(Credentials.VARIABLE, "admin");
+      OperatorShell console = OperatorShell.at(cluster, 0).with(Credentials.VARIABLE, "admin");
       console.type(
           "baton certs init; baton certs issue admin; baton certs issue coordinator-n1 --host"
               + " 127.0.0.1");
       cluster.configure(
-          0, Console.tlsFlags(cluster.directory().resolve("coordinator-n1"), "require"));
+          0, OperatorShell.tlsFlags(cluster.directory().resolve("coordinator-n1"), "require"));
       System.setProperty(Credentials.PROPERTY, cluster.directory().resolve("admin").toString());
       cluster.reconnect();
       cluster.startAll();
@@ -59,9 +59,10 @@ final class SecuredRecoveryIT {
       cluster.kill9(0);
       rot(cluster.dataDirectory(0));
 
-      assertThatThrownBy(() -> console.follow("operations/disaster-recovery.md", "One disk is left"))
+      assertThatThrownBy(
+              () -> console.follow("operations/disaster-recovery.md", "One disk is left"))
           .hasMessageContaining("does not require TLS");
-      Console secured =
+      OperatorShell secured =
           console
               .with("BATON_TLS_CA", "coordinator-n1/ca.crt")
               .with("BATON_TLS_CERT", "coordinator-n1/tls.crt")

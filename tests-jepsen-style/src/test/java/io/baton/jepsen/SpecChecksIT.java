@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.baton.agent.Agent;
 import io.baton.agent.AgentBuilder;
 import io.baton.cli.Main;
-import io.baton.cli.verb.Shell;
+import io.baton.cli.output.ProcessStreams;
 import io.baton.jepsen.cluster.Await;
 import io.baton.jepsen.cluster.ClusterPlan;
 import io.baton.jepsen.cluster.LocalCluster;
@@ -84,8 +84,8 @@ final class SpecChecksIT {
   private static String said(LocalCluster cluster, String... arguments) {
     ByteArrayOutputStream said = new ByteArrayOutputStream();
     PrintStream out = new PrintStream(said, true, StandardCharsets.UTF_8);
-    Shell shell =
-        new Shell(
+    ProcessStreams shell =
+        new ProcessStreams(
             out,
             out,
             InputStream.nullInputStream(),

@@ -3,7 +3,7 @@ package io.baton.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.base.Suppliers;
-import io.baton.coordinator.state.Rule;
+import io.baton.coordinator.state.model.FailoverRule;
 import java.util.EnumSet;
 import java.util.Set;
 import java.util.function.Supplier;
@@ -20,37 +20,38 @@ final class CoverageTest {
   void everyInterestingCaseOccurs() {
     Coverage coverage = new Coverage();
     for (long seed : stormySeeds()) {
-      coverage.add(Simulation.play(Scenario.STORMY, seed, Trace.OFF).coverage());
+      coverage.add(Simulation.play(Scenario.STORMY, seed, SimulationTrace.OFF).coverage());
     }
     for (long seed = 1; seed <= 5; seed++) {
-      coverage.add(Simulation.play(Scenario.AGENTS_WELL, seed, Trace.OFF).coverage());
-      coverage.add(Simulation.play(Scenario.AGENTS_UNHEARD, seed, Trace.OFF).coverage());
-      coverage.add(Simulation.play(Scenario.BEYOND_DRIFT, seed, Trace.OFF).coverage());
+      coverage.add(Simulation.play(Scenario.AGENTS_WELL, seed, SimulationTrace.OFF).coverage());
+      coverage.add(Simulation.play(Scenario.AGENTS_UNHEARD, seed, SimulationTrace.OFF).coverage());
+      coverage.add(Simulation.play(Scenario.BEYOND_DRIFT, seed, SimulationTrace.OFF).coverage());
     }
     for (long seed = 1; seed <= 3; seed++) {
-      coverage.add(Simulation.play(Scenario.LOCKS, seed, Trace.OFF).coverage());
+      coverage.add(Simulation.play(Scenario.LOCKS, seed, SimulationTrace.OFF).coverage());
     }
     for (long seed = 1; seed <= 20; seed++) {
-      coverage.add(Simulation.play(Scenario.HANDOVERS, seed, Trace.OFF).coverage());
+      coverage.add(Simulation.play(Scenario.HANDOVERS, seed, SimulationTrace.OFF).coverage());
     }
     coverage.add(EVERY_MODE.get());
-    Set<Case> never = EnumSet.allOf(Case.class);
+    Set<CoverageCase> never = EnumSet.allOf(CoverageCase.class);
     never.removeIf(each -> coverage.count(each) > 0);
 
     assertThat(never).as(coverage.toString()).isEmpty();
   }
 
   /**
-   * Each row of docs/concepts/failover.md decides something while faults strike, but for the one that counts
-   * other groups, and those of the way back: nobody is a member of two here, and no majority loses
-   * its disks.
+   * Each row of docs/concepts/failover.md decides something while faults strike, but for the one
+   * that counts other groups, and those of the way back: nobody is a member of two here, and no
+   * majority loses its disks.
    */
   @Test
   void everyRuleOfFailoverDecides() {
     Coverage coverage = EVERY_MODE.get();
-    Set<Rule> never = EnumSet.allOf(Rule.class);
+    Set<FailoverRule> never = EnumSet.allOf(FailoverRule.class);
     never.removeIf(each -> each.retired() || coverage.count(each) > 0);
-    never.removeAll(Set.of(Rule.FEWEST_LEASES, Rule.RESTORED, Rule.OLD_COPY));
+    never.removeAll(
+        Set.of(FailoverRule.FEWEST_LEASES, FailoverRule.RESTORED, FailoverRule.OLD_COPY));
 
     assertThat(never).as(coverage.toString()).isEmpty();
   }
@@ -58,10 +59,11 @@ final class CoverageTest {
   private static Coverage everyMode() {
     Coverage coverage = new Coverage();
     for (long seed = 1; seed <= 16; seed++) {
-      coverage.add(Simulation.play(Scenario.EVERY_MODE, seed, Trace.OFF).coverage());
+      coverage.add(Simulation.play(Scenario.EVERY_MODE, seed, SimulationTrace.OFF).coverage());
     }
     for (long seed : rareSeeds()) {
-      coverage.add(Simulation.play(Scenario.EVERY_MODE.withLevel(2), seed, Trace.OFF).coverage());
+      coverage.add(
+          Simulation.play(Scenario.EVERY_MODE.withLevel(2), seed, SimulationTrace.OFF).coverage());
     }
     return coverage;
   }
@@ -83,7 +85,7 @@ final class CoverageTest {
   void whatNeverOccurredIsShownAsNone() {
     assertThat(new Coverage().toString())
         .contains("        0  crash")
-        .contains("BeliefIsCovered" + System.lineSeparator())
+        .contains("ValidLeaseIsCovered" + System.lineSeparator())
         .contains("        0  expiry rejected, a later renewal stood");
   }
 }

@@ -2,13 +2,14 @@ package io.baton.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.baton.coordinator.state.Actor;
-import io.baton.coordinator.state.Cause;
-import io.baton.coordinator.state.GroupSpec;
-import io.baton.coordinator.state.HistoryEvent;
-import io.baton.coordinator.state.Mode;
-import io.baton.coordinator.state.Preference;
-import io.baton.coordinator.state.Preference.MemberPreference;
+import io.baton.coordinator.state.model.Actor;
+import io.baton.coordinator.state.model.Cause;
+import io.baton.coordinator.state.model.HistoryEvent;
+import io.baton.coordinator.state.spec.GroupMode;
+import io.baton.coordinator.state.spec.GroupSpec;
+import io.baton.coordinator.state.spec.Preference;
+import io.baton.coordinator.state.spec.Preference.MemberPreference;
+import io.baton.simulation.invariant.EnoughStayActive;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -17,9 +18,10 @@ import org.junit.jupiter.api.Test;
 /** A move that leaves too few is noticed, and one that does not is let pass. */
 final class EnoughStayActiveTest {
   private static final int MIN_ACTIVE = 2;
-  private static final GroupSpec TWO = spec(Mode.N_ACTIVE, 2);
+  private static final GroupSpec TWO = spec(GroupMode.N_ACTIVE, 2);
 
-  private final World world = new World(Scenario.STANDARD, 1, Trace.OFF);
+  private final SimulatedCluster world =
+      new SimulatedCluster(Scenario.STANDARD, 1, SimulationTrace.OFF);
   private final EnoughStayActive enough = new EnoughStayActive();
 
   @Test
@@ -64,7 +66,7 @@ final class EnoughStayActiveTest {
 
   @Test
   void aSlotThatGoesWithItsLeaseHasNoFollower() {
-    GroupSpec fewer = spec(Mode.N_ACTIVE, 1);
+    GroupSpec fewer = spec(GroupMode.N_ACTIVE, 1);
     active(fewer, "a", 1);
     joined(fewer, "c", "READY");
     happened(fewer, HistoryEvent.Type.LEASE_REVOKED, "a", 1, Cause.DRAINED);
@@ -82,7 +84,7 @@ final class EnoughStayActiveTest {
 
   @Test
   void tooFewThatShareSlotsAreNoticed() {
-    GroupSpec shared = spec(Mode.SHARDED, 3);
+    GroupSpec shared = spec(GroupMode.SHARDED, 3);
     active(shared, "a", 0);
     active(shared, "b", 1);
     active(shared, "c", 2);
@@ -104,7 +106,7 @@ final class EnoughStayActiveTest {
 
   @Test
   void whoIsToHaveNoSlotsMayStayAsWell() {
-    GroupSpec shared = spec(Mode.SHARDED, 3, Map.of("a", new MemberPreference(-1, 0)));
+    GroupSpec shared = spec(GroupMode.SHARDED, 3, Map.of("a", new MemberPreference(-1, 0)));
     active(shared, "a", 0);
     active(shared, "b", 1);
     happened(shared, HistoryEvent.Type.LEASE_REVOKED, "b", 1, Cause.REBALANCED);
@@ -161,11 +163,11 @@ final class EnoughStayActiveTest {
     enough.happened(event, spec, "host-of-" + member, world);
   }
 
-  private static GroupSpec spec(Mode mode, int slots) {
+  private static GroupSpec spec(GroupMode mode, int slots) {
     return spec(mode, slots, Map.of());
   }
 
-  private static GroupSpec spec(Mode mode, int slots, Map<String, MemberPreference> members) {
+  private static GroupSpec spec(GroupMode mode, int slots, Map<String, MemberPreference> members) {
     GroupSpec base = GroupSpec.of(mode, slots);
     return new GroupSpec(
         mode,

@@ -3,12 +3,27 @@ package io.baton.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.baton.agent.Cause;
-import io.baton.coordinator.state.Actor;
-import io.baton.coordinator.state.Command;
-import io.baton.coordinator.state.DutyCommand;
-import io.baton.coordinator.state.HistoryEvent;
-import io.baton.coordinator.state.Outcome;
 import io.baton.coordinator.state.Session;
+import io.baton.coordinator.state.command.Command;
+import io.baton.coordinator.state.command.LeaderCommand;
+import io.baton.coordinator.state.command.Outcome;
+import io.baton.coordinator.state.model.Actor;
+import io.baton.coordinator.state.model.HistoryEvent;
+import io.baton.simulation.fault.FaultSchedule;
+import io.baton.simulation.invariant.CallbacksArePaired;
+import io.baton.simulation.invariant.CommandsTakeEffectOnce;
+import io.baton.simulation.invariant.EpochNeverDecreases;
+import io.baton.simulation.invariant.FenceHolds;
+import io.baton.simulation.invariant.HealthyMembersKeepLeases;
+import io.baton.simulation.invariant.NewestStreamWins;
+import io.baton.simulation.invariant.NoEarlyExpiry;
+import io.baton.simulation.invariant.NothingAcknowledgedIsLost;
+import io.baton.simulation.invariant.RevisionHasNoGaps;
+import io.baton.simulation.node.SimAgent;
+import io.baton.simulation.node.SimCoordinator;
+import io.baton.simulation.node.SimSlot;
+import io.baton.simulation.platform.SimScheduler;
+import io.baton.simulation.tracking.TrueRenewalTimes;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -17,7 +32,8 @@ import org.junit.jupiter.api.Test;
 
 /** Invariants that can't fail prove nothing: each is shown something bad. */
 final class InvariantsTest {
-  private final World world = new World(Scenario.STANDARD, 1, Trace.OFF);
+  private final SimulatedCluster world =
+      new SimulatedCluster(Scenario.STANDARD, 1, SimulationTrace.OFF);
   private final SimAgent one = world.agents().get(0);
   private final SimAgent other = world.agents().get(1);
 
@@ -106,14 +122,14 @@ final class InvariantsTest {
 
   @Test
   void aVerdictThatComesTooSoonIsNoticed() {
-    world.play(Schedule.parse("nothing"));
+    world.play(FaultSchedule.parse("nothing"));
     SimCoordinator leader = world.coordinators().stream().filter(c -> c.isReady()).findAny().get();
     Session session = leader.state().sessions().iterator().next();
     long spec = Objects.requireNonNull(leader.state().group("group-1")).info().specRevision();
     Command expiry =
-        new DutyCommand.Expire(session.id(), "group-1", session.renewalNumber(), spec, 5_000);
-    TrueNotes notes = new TrueNotes(world.scheduler());
-    VerdictsWaitTheirTime invariant = new VerdictsWaitTheirTime(notes);
+        new LeaderCommand.Expire(session.id(), "group-1", session.renewalNumber(), spec, 5_000);
+    TrueRenewalTimes notes = new TrueRenewalTimes(world.scheduler());
+    NoEarlyExpiry invariant = new NoEarlyExpiry(notes);
     invariant.proposed(leader, expiry, leader.state(), 0, world);
     assertThat(invariant.wrong()).isNull();
 
@@ -125,7 +141,7 @@ final class InvariantsTest {
 
   @Test
   void goingBackToAnOlderStreamIsNoticed() {
-    NewestStreamCounts invariant = new NewestStreamCounts();
+    NewestStreamWins invariant = new NewestStreamWins();
     SimCoordinator coordinator = world.coordinators().get(0);
     invariant.welcomed(coordinator, coordinator.life(), one, one.life(), 5, 2);
     invariant.welcomed(coordinator, coordinator.life(), other, other.life(), 5, 1);
@@ -141,15 +157,15 @@ final class InvariantsTest {
 
   @Test
   void anEndWithoutAReasonIsNoticedWhereAgentsAreWell() {
-    LivingKeepTheirLeases notPromised = new LivingKeepTheirLeases(false);
-    LivingKeepTheirLeases promised = new LivingKeepTheirLeases(true);
-    promised.allStruck(10 * Scheduler.SECOND);
-    promised.ended(one, Cause.DEADLINE, 20 * Scheduler.SECOND);
-    notPromised.ended(one, Cause.DEADLINE, 60 * Scheduler.SECOND);
+    HealthyMembersKeepLeases notPromised = new HealthyMembersKeepLeases(false);
+    HealthyMembersKeepLeases promised = new HealthyMembersKeepLeases(true);
+    promised.allStruck(10 * SimScheduler.SECOND);
+    promised.ended(one, Cause.DEADLINE, 20 * SimScheduler.SECOND);
+    notPromised.ended(one, Cause.DEADLINE, 60 * SimScheduler.SECOND);
     assertThat(promised.wrong()).isNull();
     assertThat(notPromised.wrong()).isNull();
 
-    promised.ended(one, Cause.DEADLINE, 60 * Scheduler.SECOND);
+    promised.ended(one, Cause.DEADLINE, 60 * SimScheduler.SECOND);
 
     assertThat(promised.wrong()).contains("m1 is active no more (DEADLINE)");
   }
@@ -161,14 +177,14 @@ final class InvariantsTest {
             5,
             HistoryEvent.Type.MEMBER_GONE,
             "system",
-            io.baton.coordinator.state.Cause.SESSION_EXPIRED);
-    LivingKeepTheirLeases slowToReturn = new LivingKeepTheirLeases(true);
-    LivingKeepTheirLeases atOnce = new LivingKeepTheirLeases(true);
-    slowToReturn.allStruck(10 * Scheduler.SECOND);
-    atOnce.allStruck(10 * Scheduler.SECOND);
+            io.baton.coordinator.state.model.Cause.SESSION_EXPIRED);
+    HealthyMembersKeepLeases slowToReturn = new HealthyMembersKeepLeases(true);
+    HealthyMembersKeepLeases atOnce = new HealthyMembersKeepLeases(true);
+    slowToReturn.allStruck(10 * SimScheduler.SECOND);
+    atOnce.allStruck(10 * SimScheduler.SECOND);
 
-    slowToReturn.happened(expiry, 15 * Scheduler.SECOND);
-    atOnce.happened(expiry, 11 * Scheduler.SECOND);
+    slowToReturn.happened(expiry, 15 * SimScheduler.SECOND);
+    atOnce.happened(expiry, 11 * SimScheduler.SECOND);
 
     assertThat(slowToReturn.wrong()).isNull();
     assertThat(atOnce.wrong()).contains("m1 is expired");
@@ -176,7 +192,7 @@ final class InvariantsTest {
 
   @Test
   void aLeaseThatIsTakenForLostAndStandsIsNoticed() {
-    NewestStreamCounts invariant = new NewestStreamCounts();
+    NewestStreamWins invariant = new NewestStreamWins();
     invariant.lost(one, 7, false);
     assertThat(invariant.wrong()).isNull();
 
@@ -223,7 +239,7 @@ final class InvariantsTest {
       long revision,
       HistoryEvent.Type type,
       String actor,
-      io.baton.coordinator.state.@Nullable Cause cause) {
+      io.baton.coordinator.state.model.@Nullable Cause cause) {
     return event(revision, 0, type, actor, cause);
   }
 
@@ -232,7 +248,7 @@ final class InvariantsTest {
       long epoch,
       HistoryEvent.Type type,
       String actor,
-      io.baton.coordinator.state.@Nullable Cause cause) {
+      io.baton.coordinator.state.model.@Nullable Cause cause) {
     return new HistoryEvent(
         revision,
         0,

@@ -103,7 +103,9 @@ final class MutantsTest {
   /** Under the names by which violations are reported. */
   private static List<String> invariants() {
     List<String> names = new ArrayList<>(List.of("Progress"));
-    new World(Scenario.STANDARD, 1, Trace.OFF).invariants().forEach(i -> names.add(i.title()));
+    new SimulatedCluster(Scenario.STANDARD, 1, SimulationTrace.OFF)
+        .invariants()
+        .forEach(i -> names.add(i.title()));
     return names;
   }
 

@@ -2,16 +2,22 @@ package io.baton.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.baton.coordinator.state.Actor;
-import io.baton.coordinator.state.Cause;
-import io.baton.coordinator.state.Command;
-import io.baton.coordinator.state.DutyCommand;
-import io.baton.coordinator.state.FailoverPolicy;
-import io.baton.coordinator.state.GroupSpec;
-import io.baton.coordinator.state.HistoryEvent;
-import io.baton.coordinator.state.Mode;
-import io.baton.coordinator.state.OperatorCommand;
-import io.baton.coordinator.state.Wait;
+import io.baton.coordinator.state.command.Command;
+import io.baton.coordinator.state.command.LeaderCommand;
+import io.baton.coordinator.state.command.OperatorCommand;
+import io.baton.coordinator.state.model.Actor;
+import io.baton.coordinator.state.model.Cause;
+import io.baton.coordinator.state.model.HistoryEvent;
+import io.baton.coordinator.state.model.PendingDelay;
+import io.baton.coordinator.state.spec.FailoverPolicy;
+import io.baton.coordinator.state.spec.GroupMode;
+import io.baton.coordinator.state.spec.GroupSpec;
+import io.baton.simulation.fault.FaultSchedule;
+import io.baton.simulation.invariant.DelaysAreRespected;
+import io.baton.simulation.invariant.HostsDrainSequentially;
+import io.baton.simulation.invariant.PolicyIsRespected;
+import io.baton.simulation.node.SimCoordinator;
+import io.baton.simulation.platform.SimScheduler;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -20,10 +26,11 @@ import org.junit.jupiter.api.Test;
 /** What is asked of policy can fail, too: each invariant is shown something bad. */
 final class PolicyInvariantsTest {
   private static final GroupSpec MANUAL = spec(FailoverPolicy.Kind.MANUAL);
-  private final World world = new World(Scenario.STANDARD, 1, Trace.OFF);
-  private final PolicyIsKept orders = new PolicyIsKept();
-  private final DelaysAreKept delays = new DelaysAreKept();
-  private final HostsAreLeftInTurn turns = new HostsAreLeftInTurn();
+  private final SimulatedCluster world =
+      new SimulatedCluster(Scenario.STANDARD, 1, SimulationTrace.OFF);
+  private final PolicyIsRespected orders = new PolicyIsRespected();
+  private final DelaysAreRespected delays = new DelaysAreRespected();
+  private final HostsDrainSequentially turns = new HostsDrainSequentially();
 
   @Test
   void aGrantToWhoIsDrainedIsNoticed() {
@@ -131,13 +138,13 @@ final class PolicyInvariantsTest {
 
   @Test
   void aSecondSlotIsNoticedWhereNobodySharesOut() {
-    GroupSpec sharded = GroupSpec.of(Mode.SHARDED, 2);
+    GroupSpec sharded = GroupSpec.of(GroupMode.SHARDED, 2);
     orders.happened(granted("m1", Cause.FREE_SLOT, ""), sharded, "", world);
     orders.happened(of(1, granted("m1", Cause.FREE_SLOT, "")), sharded, "", world);
     assertThat(orders.wrong()).isNull();
 
     orders.happened(
-        of(1, granted("m1", Cause.FREE_SLOT, "")), GroupSpec.of(Mode.N_ACTIVE, 2), "", world);
+        of(1, granted("m1", Cause.FREE_SLOT, "")), GroupSpec.of(GroupMode.N_ACTIVE, 2), "", world);
 
     assertThat(orders.wrong()).contains("slot 1 is granted to m1, which holds another");
   }
@@ -179,9 +186,9 @@ final class PolicyInvariantsTest {
       delays.happened(of(slot, lost("m2", 10 + slot, Cause.SESSION_EXPIRED)), spec, world);
     }
     delays.happened(of(0, granted(14, "m4", Cause.SESSION_EXPIRED, "m2")), spec, world);
-    world.scheduler().runUntil(4 * Scheduler.SECOND);
+    world.scheduler().runUntil(4 * SimScheduler.SECOND);
     delays.happened(of(1, granted(15, "m4", Cause.SESSION_EXPIRED, "m2")), spec, world);
-    world.scheduler().runUntil(5 * Scheduler.SECOND);
+    world.scheduler().runUntil(5 * SimScheduler.SECOND);
 
     delays.happened(event(HistoryEvent.Type.LEASE_REVOKED, "m4", Cause.REBALANCED), spec, world);
 
@@ -199,7 +206,7 @@ final class PolicyInvariantsTest {
         of(0, granted(10, "m2", Cause.SESSION_EXPIRED, "m1")), delayed(0, 9_000), world);
     delays.happened(
         of(1, granted(11, "m2", Cause.SESSION_EXPIRED, "m1")), delayed(0, 1_000), world);
-    world.scheduler().runUntil(Scheduler.SECOND);
+    world.scheduler().runUntil(SimScheduler.SECOND);
 
     delays.happened(
         event(HistoryEvent.Type.LEASE_REVOKED, "m2", Cause.REBALANCED), delayed(0, 1_000), world);
@@ -209,15 +216,15 @@ final class PolicyInvariantsTest {
 
   @Test
   void aWaitThatIsOverTooSoonIsNoticed() {
-    world.play(Schedule.parse("nothing"));
+    world.play(FaultSchedule.parse("nothing"));
     SimCoordinator leader = world.coordinators().stream().filter(c -> c.isReady()).findAny().get();
     world.operator().insist(new OperatorCommand.Pause("group-1", 60_000));
-    world.scheduler().runUntil(world.scheduler().now() + Scheduler.SECOND);
-    Wait wait = leader.state().waits().iterator().next();
+    world.scheduler().runUntil(world.scheduler().now() + SimScheduler.SECOND);
+    PendingDelay wait = leader.state().waits().iterator().next();
     HistoryEvent paused =
         event(wait.revision(), 0, HistoryEvent.Type.GROUP_PAUSED, "", null, Map.of());
     Command over =
-        new DutyCommand.WaitOver(wait.group(), wait.kind(), wait.number(), wait.revision());
+        new LeaderCommand.WaitOver(wait.group(), wait.kind(), wait.number(), wait.revision());
     delays.proposed(over, leader.state(), world);
     assertThat(delays.wrong()).isNull();
 

@@ -2,6 +2,7 @@ package io.baton.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.baton.simulation.fault.FaultSchedule;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -28,11 +29,14 @@ final class ReplaysTest {
     "min-active-keeps-slots, 33125719, 8"
   })
   void breaksNothing(String name, long seed, int rounds) throws IOException {
-    Schedule schedule = Schedule.parse(read("replays/" + name + ".txt"));
+    FaultSchedule schedule = FaultSchedule.parse(read("replays/" + name + ".txt"));
 
     Simulation.Played played =
         Simulation.play(
-            Scenario.EVERY_MODE.withRounds(rounds).withLevel(2), seed, schedule, Trace.OFF);
+            Scenario.EVERY_MODE.withRounds(rounds).withLevel(2),
+            seed,
+            schedule,
+            SimulationTrace.OFF);
 
     assertThat(played.coverage().faults()).isEqualTo(schedule.faults().size());
   }

@@ -2,6 +2,8 @@ package io.baton.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.baton.simulation.fault.FaultSchedule;
+import io.baton.simulation.fault.Schedules;
 import java.util.Optional;
 import java.util.Random;
 import net.jqwik.api.Example;
@@ -18,13 +20,13 @@ final class ShrinkingTest {
 
   @Example
   void aLongScheduleShrinksToTheFaultsThatMatter() {
-    Shrinkable<Schedule> found =
+    Shrinkable<FaultSchedule> found =
         Schedules.of(Scenario.STANDARD, 24, 100_000).generator(1_000).stream(new Random(1))
             .filter(s -> s.value().faults().size() >= 12 && breaks(s.value()))
             .findFirst()
             .orElseThrow();
 
-    Schedule shrunk = shrink(found).value();
+    FaultSchedule shrunk = shrink(found).value();
 
     assertThat(breaks(shrunk)).isTrue();
     assertThat(shrunk.faults()).hasSizeLessThanOrEqualTo(FEW);
@@ -34,10 +36,10 @@ final class ShrinkingTest {
    * As jqwik does: takes the first simpler one that breaks it too, again and again; here until few
    * faults are left, since their times could be made simpler for minutes.
    */
-  private static Shrinkable<Schedule> shrink(Shrinkable<Schedule> from) {
-    Shrinkable<Schedule> best = from;
+  private static Shrinkable<FaultSchedule> shrink(Shrinkable<FaultSchedule> from) {
+    Shrinkable<FaultSchedule> best = from;
     for (int step = 0; step < MOST_STEPS && best.value().faults().size() > FEW; step++) {
-      Optional<Shrinkable<Schedule>> simpler =
+      Optional<Shrinkable<FaultSchedule>> simpler =
           best.shrink().filter(s -> breaks(s.value())).findFirst();
       if (simpler.isEmpty()) {
         return best;
@@ -47,8 +49,9 @@ final class ShrinkingTest {
     return best;
   }
 
-  private static boolean breaks(Schedule schedule) {
-    Coverage coverage = Simulation.play(Scenario.STANDARD, SEED, schedule, Trace.OFF).coverage();
-    return coverage.count(Case.SNAPSHOT_INSTALLED) > 0;
+  private static boolean breaks(FaultSchedule schedule) {
+    Coverage coverage =
+        Simulation.play(Scenario.STANDARD, SEED, schedule, SimulationTrace.OFF).coverage();
+    return coverage.count(CoverageCase.SNAPSHOT_INSTALLED) > 0;
   }
 }

@@ -2,15 +2,17 @@ package io.baton.simulation;
 
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.baton.simulation.fault.FaultSchedule;
+import io.baton.simulation.platform.SimScheduler;
 import org.junit.jupiter.api.Test;
 
 /** What is thrown in a run, by whatever code, does not lose its seed. */
 final class SimulationFailureTest {
-  private static final Schedule SCHEDULE = Schedule.parse("12s crash n1 for 3s");
+  private static final FaultSchedule SCHEDULE = FaultSchedule.parse("12s crash n1 for 3s");
 
   @Test
   void aCrashSaysHowToPlayItAgain() {
-    Trace crashing =
+    SimulationTrace crashing =
         (at, who, what) -> {
           if (who.equals("fault")) {
             throw new IllegalStateException("boom");
@@ -28,7 +30,7 @@ final class SimulationFailureTest {
 
   @Test
   void anErrorIsACrashToo() {
-    Trace crashing =
+    SimulationTrace crashing =
         (at, who, what) -> {
           throw new AssertionError("boom");
         };
@@ -43,14 +45,14 @@ final class SimulationFailureTest {
   void aCrashOnAPlayersThreadIsPassedOn() {
     SimulationFailure crash =
         new SimulationFailure(
-            new AssertionError("boom"), 0, new Replay(Scenario.STORMY, 7, SCHEDULE));
-    Player player =
-        new Player(
+            new AssertionError("boom"), 0, new ReplayCommand(Scenario.STORMY, 7, SCHEDULE));
+    SeedRunner player =
+        new SeedRunner(
             seed -> {
               throw crash;
             },
             7,
-            Scheduler.SECOND,
+            SimScheduler.SECOND,
             1);
 
     assertThatThrownBy(() -> player.play(2)).isSameAs(crash);
@@ -58,7 +60,7 @@ final class SimulationFailureTest {
 
   @Test
   void whereNothingIsPlayedNothingIsShown() {
-    Player player = new Player(Scenario.STANDARD, 7, -1, 1);
+    SeedRunner player = new SeedRunner(Scenario.STANDARD, 7, -1, 1);
 
     assertThatThrownBy(() -> player.play(1)).hasMessage("no schedule was played");
   }

@@ -1,7 +1,7 @@
 package io.baton.agent;
 
-import io.baton.agent.internal.runtime.HostName;
-import io.baton.agent.internal.runtime.MemberIds;
+import io.baton.agent.internal.identity.HostName;
+import io.baton.agent.internal.identity.MemberIds;
 import io.baton.agent.lock.Locks;
 import java.nio.file.Path;
 import java.time.Duration;

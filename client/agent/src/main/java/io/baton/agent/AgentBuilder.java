@@ -2,12 +2,12 @@ package io.baton.agent;
 
 import io.baton.agent.health.Check;
 import io.baton.agent.health.CheckSettings;
+import io.baton.agent.internal.health.HealthSettings;
+import io.baton.agent.internal.identity.HostName;
+import io.baton.agent.internal.port.PeerSettings;
 import io.baton.agent.internal.runtime.AgentSettings;
 import io.baton.agent.internal.runtime.GroupSettings;
-import io.baton.agent.internal.runtime.HealthSettings;
-import io.baton.agent.internal.runtime.HostName;
-import io.baton.agent.internal.runtime.Listeners;
-import io.baton.agent.internal.runtime.PeerSettings;
+import io.baton.agent.internal.runtime.ListenerAdapter;
 import io.baton.agent.internal.runtime.RunningAgent;
 import io.baton.agent.runtime.AgentRuntime;
 import java.nio.file.Path;
@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class AgentBuilder {
   private final List<String> endpoints = new ArrayList<>();
-  private final List<GroupDraft> groups = new ArrayList<>();
+  private final List<GroupDefinition> groups = new ArrayList<>();
   private boolean local;
   private @Nullable Path stateDirectory;
   private boolean proveDeath = true;
@@ -74,7 +74,7 @@ public final class AgentBuilder {
 
   /** Begins a group to belong to. */
   public AgentBuilder group(String name) {
-    groups.add(new GroupDraft(name));
+    groups.add(new GroupDefinition(name));
     return this;
   }
 
@@ -89,17 +89,17 @@ public final class AgentBuilder {
 
   /** Who is called when the role changes. */
   public AgentBuilder listener(RoleListener listener) {
-    return listener(Listeners.of(listener), false);
+    return listener(ListenerAdapter.of(listener), false);
   }
 
   /** Who is called when the role changes, without blocking. */
   public AgentBuilder listener(AsyncRoleListener listener) {
-    return listener(Listeners.of(listener), false);
+    return listener(ListenerAdapter.of(listener), false);
   }
 
   /** Who is called when slots of a sharded group come and go. */
   public AgentBuilder shards(ShardListener listener) {
-    return listener(Listeners.of(listener), true);
+    return listener(ListenerAdapter.of(listener), true);
   }
 
   /** Who is called when slots of a sharded group come and go, without blocking. */
@@ -409,7 +409,7 @@ public final class AgentBuilder {
     SettingRules.site("zone", zone);
     List<GroupSettings> settings = new ArrayList<>();
     Set<String> names = new HashSet<>();
-    for (GroupDraft group : groups) {
+    for (GroupDefinition group : groups) {
       settings.add(group.settings(reportedHost, zone, peerAddress));
       if (!names.add(group.name)) {
         throw new InvalidSettingException(
@@ -431,7 +431,7 @@ public final class AgentBuilder {
     return new PeerSettings(peerBind, peerAddress, insecurePeers);
   }
 
-  private GroupDraft group() {
+  private GroupDefinition group() {
     if (groups.isEmpty()) {
       throw new InvalidSettingException("group", "call group(name) before the group's settings");
     }

@@ -1,8 +1,8 @@
 package io.baton.agent;
 
+import io.baton.agent.internal.identity.MemberIds;
 import io.baton.agent.internal.protocol.CoreConfig;
-import io.baton.agent.internal.runtime.Endpoint;
-import io.baton.agent.internal.runtime.MemberIds;
+import io.baton.agent.internal.transport.CoordinatorEndpoint;
 import io.baton.tls.CoordinatorAddresses;
 import java.time.Duration;
 import java.util.List;
@@ -133,7 +133,7 @@ final class SettingRules {
   /** Validates an address to listen on. */
   static void bind(String setting, String address) {
     try {
-      Endpoint.parse(address);
+      CoordinatorEndpoint.parse(address);
     } catch (IllegalArgumentException e) {
       throw notHostAndPort(setting, address);
     }

@@ -1,10 +1,10 @@
 package io.baton.cli;
 
-import io.baton.cli.verb.Baton;
-import io.baton.cli.verb.Habits;
-import io.baton.cli.verb.Shell;
+import io.baton.cli.command.ArgumentAliases;
+import io.baton.cli.command.BatonCommand;
+import io.baton.cli.output.ProcessStreams;
 import io.baton.operator.ExitCode;
-import io.baton.operator.internal.Failure;
+import io.baton.operator.internal.CommandFailure;
 import io.baton.run.os.Inheritance;
 import io.baton.run.os.NativeText;
 import java.io.IOException;
@@ -21,10 +21,10 @@ public final class Main {
   /** Held here, or it would be collected and forget its level. */
   private static final Logger GRPC = Logger.getLogger("io.grpc");
 
-  private final Shell shell;
+  private final ProcessStreams shell;
 
   /** A command line within the given surroundings. */
-  public Main(Shell shell) {
+  public Main(ProcessStreams shell) {
     this.shell = shell;
   }
 
@@ -32,20 +32,20 @@ public final class Main {
   public static void main(String[] args) throws IOException {
     // The command of "baton run" must get its arguments byte for byte.
     String[] arguments = Inheritance.wasSavedByLauncher() ? NativeText.exactArguments(args) : args;
-    System.exit(new Main(Shell.ofThisProcess()).run(arguments));
+    System.exit(new Main(ProcessStreams.ofThisProcess()).run(arguments));
   }
 
   /** Runs one command line; blocks until it is done and returns the exit code. Never throws. */
   public int run(String... args) {
     quietGrpc();
-    Optional<String> joined = Habits.joinedHyphens(args);
+    Optional<String> joined = ArgumentAliases.joinedHyphens(args);
     if (joined.isPresent()) {
       shell.say(joined.get());
       return ExitCode.USAGE.number();
     }
-    String[] words = Habits.translated(args);
+    String[] words = ArgumentAliases.translated(args);
     CommandLine command =
-        Baton.commandLine(shell, words)
+        BatonCommand.commandLine(shell, words)
             .setOut(new PrintWriter(shell.out(), true, StandardCharsets.UTF_8))
             .setErr(new PrintWriter(shell.err(), true, StandardCharsets.UTF_8))
             .setExecutionExceptionHandler((failure, line, parsed) -> report(failure))
@@ -67,10 +67,10 @@ public final class Main {
   }
 
   private int report(Exception exception) {
-    Failure failure =
-        exception instanceof Failure known
+    CommandFailure failure =
+        exception instanceof CommandFailure known
             ? known
-            : new Failure(ExitCode.FAILED, "unexpected: " + exception);
+            : new CommandFailure(ExitCode.FAILED, "unexpected: " + exception);
     failure.lines().forEach(shell::say);
     return failure.code().number();
   }
@@ -79,7 +79,7 @@ public final class Main {
     if (failure instanceof CommandLine.UnmatchedArgumentException unmatched) {
       String word = unmatched.getUnmatched().get(0);
       if (!word.startsWith("-") && failure.getCommandLine().getParent() == null) {
-        return Baton.noVerb(word);
+        return BatonCommand.noVerb(word);
       }
       List<String> meant = unmatched.getSuggestions();
       String hint = meant.isEmpty() ? "" : " (did you mean '" + meant.get(0) + "'?)";

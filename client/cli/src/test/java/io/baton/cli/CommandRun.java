@@ -1,7 +1,7 @@
 package io.baton.cli;
 
-import io.baton.cli.verb.Shell;
-import io.baton.cli.verb.Terminal;
+import io.baton.cli.output.ProcessStreams;
+import io.baton.cli.output.Terminal;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
@@ -55,8 +55,8 @@ record CommandRun(int code, String out, String err) {
     Map<String, String> environment = new HashMap<>(Map.of("USER", "alice", "HOSTNAME", "desk"));
     environment.putAll(variables);
     ByteArrayOutputStream err = new ByteArrayOutputStream();
-    Shell shell =
-        new Shell(
+    ProcessStreams shell =
+        new ProcessStreams(
             new PrintStream(out, true, StandardCharsets.UTF_8),
             new PrintStream(err, true, StandardCharsets.UTF_8),
             new ByteArrayInputStream(in.getBytes(StandardCharsets.UTF_8)),

@@ -5,7 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
-import io.baton.cli.verb.Terminal;
+import io.baton.cli.output.Terminal;
 import io.baton.proto.v1.DiskExamination;
 import io.baton.tls.Credentials;
 import io.baton.tls.authority.Authority;

@@ -2,8 +2,8 @@ package io.baton.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.baton.cli.verb.Baton;
-import io.baton.cli.verb.Shell;
+import io.baton.cli.command.BatonCommand;
+import io.baton.cli.output.ProcessStreams;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -57,7 +57,9 @@ class ExamplesTest {
   void isTaken(List<String> line) {
     String[] arguments = line.subList(1, line.size()).toArray(String[]::new);
     assertThat(
-            Baton.commandLine(Shell.ofThisProcess(), arguments).parseArgs(arguments).subcommand())
+            BatonCommand.commandLine(ProcessStreams.ofThisProcess(), arguments)
+                .parseArgs(arguments)
+                .subcommand())
         .isNotNull();
   }
 }

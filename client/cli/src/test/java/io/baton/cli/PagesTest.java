@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.google.protobuf.Message;
+import io.baton.cli.command.BatonCommand;
+import io.baton.cli.output.ProcessStreams;
 import io.baton.cli.spec.SpecFile;
-import io.baton.cli.verb.Baton;
-import io.baton.cli.verb.Shell;
 import io.baton.files.InvalidSettingsException;
 import io.baton.proto.v1.Cause;
 import io.baton.proto.v1.ListEventsResponse;
@@ -91,7 +91,10 @@ final class PagesTest {
             .skip(1)
             .map(word -> PLACEHOLDERS.getOrDefault(word, word))
             .toArray(String[]::new);
-    assertThat(Baton.commandLine(Shell.ofThisProcess(), words).parseArgs(words).subcommand())
+    assertThat(
+            BatonCommand.commandLine(ProcessStreams.ofThisProcess(), words)
+                .parseArgs(words)
+                .subcommand())
         .as(line)
         .isNotNull();
   }
@@ -120,7 +123,12 @@ final class PagesTest {
    * state.Lease}.
    */
   @ParameterizedTest
-  @ValueSource(strings = {"docs/internals/architecture.md", "docs/internals/decisions.md", "CONTRIBUTING.md"})
+  @ValueSource(
+      strings = {
+        "docs/internals/architecture.md",
+        "docs/internals/decisions.md",
+        "CONTRIBUTING.md"
+      })
   void everyClassThatIsNamedExists(String page) throws IOException {
     Set<String> classes = new HashSet<>(List.of("GroupSpec", "AdminService", "RequestId"));
     for (String module :

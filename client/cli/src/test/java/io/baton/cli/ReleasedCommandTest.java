@@ -1,8 +1,8 @@
 package io.baton.cli;
 
-import io.baton.cli.verb.Baton;
-import io.baton.cli.verb.Shell;
-import io.baton.coordinator.state.GroupSpec;
+import io.baton.cli.command.BatonCommand;
+import io.baton.cli.output.ProcessStreams;
+import io.baton.coordinator.state.spec.GroupSpec;
 import io.baton.operator.ExitCode;
 import java.io.IOException;
 import java.time.Duration;
@@ -31,7 +31,7 @@ class ReleasedCommandTest {
   /** The help names defaults that are only worked out when a verb runs. */
   private static final Pattern SAID_DEFAULT = Pattern.compile("Default: (?:.* )?([0-9]\\S*?)\\.?$");
 
-  private final CommandLine command = Baton.commandLine(Shell.ofThisProcess());
+  private final CommandLine command = BatonCommand.commandLine(ProcessStreams.ofThisProcess());
   private final Set<String> offered = new TreeSet<>();
 
   @Test

@@ -3,7 +3,7 @@ package io.baton.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
-import io.baton.cli.verb.Terminal;
+import io.baton.cli.output.Terminal;
 import io.baton.proto.v1.Cause;
 import io.baton.proto.v1.ErrorCode;
 import io.baton.proto.v1.Event;

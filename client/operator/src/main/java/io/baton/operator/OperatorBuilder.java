@@ -1,8 +1,8 @@
 package io.baton.operator;
 
 import io.baton.operator.internal.ClusterOperator;
+import io.baton.operator.internal.CommandFailure;
 import io.baton.operator.internal.Endpoint;
-import io.baton.operator.internal.Failure;
 import io.baton.tls.Credentials;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -62,7 +62,7 @@ public final class OperatorBuilder {
     List<Endpoint> parsed;
     try {
       parsed = Endpoint.parseList(endpoints);
-    } catch (Failure wrong) {
+    } catch (CommandFailure wrong) {
       throw new IllegalArgumentException("endpoints: " + wrong.getMessage(), wrong);
     }
     return ClusterOperator.shared(

@@ -10,12 +10,12 @@ import io.baton.agent.Readiness;
 import io.baton.agent.runtime.AgentRuntime;
 import io.baton.coordinator.state.ClusterState;
 import io.baton.coordinator.state.Group;
-import io.baton.coordinator.state.GroupCommand;
-import io.baton.coordinator.state.HandoverSelector;
-import io.baton.coordinator.state.Lease;
-import io.baton.coordinator.state.Member;
-import io.baton.coordinator.state.OperatorCommand;
 import io.baton.coordinator.state.Session;
+import io.baton.coordinator.state.command.GroupCommand;
+import io.baton.coordinator.state.command.HandoverSelector;
+import io.baton.coordinator.state.command.OperatorCommand;
+import io.baton.coordinator.state.model.Lease;
+import io.baton.coordinator.state.model.Member;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -51,7 +51,7 @@ public final class TestCluster implements AutoCloseable {
   private static final long CLOSE_SECONDS = 15;
   private static final Duration BEYOND_ANY_TIMEOUT = Duration.ofDays(365);
 
-  private record Machine(TurnableClock clock, AgentRuntime runtime) {}
+  private record Machine(AdjustableClock clock, AgentRuntime runtime) {}
 
   private final TestCoordinator coordinator = new TestCoordinator();
   private final Map<String, Machine> machines = new LinkedHashMap<>();
@@ -103,7 +103,7 @@ public final class TestCluster implements AutoCloseable {
   }
 
   private static Machine newMachine() {
-    TurnableClock clock = new TurnableClock();
+    AdjustableClock clock = new AdjustableClock();
     return new Machine(clock, AgentRuntime.forTests(clock::nanos));
   }
 
@@ -136,7 +136,8 @@ public final class TestCluster implements AutoCloseable {
         state ->
             members(state)
                 .filter(each -> each.group().equals(group) && each.id().equals(member))
-                .anyMatch(each -> each.readiness() == io.baton.coordinator.state.Readiness.READY));
+                .anyMatch(
+                    each -> each.readiness() == io.baton.coordinator.state.model.Readiness.READY));
   }
 
   private static Stream<Lease> started(ClusterState state, String name) {

@@ -1,13 +1,13 @@
 package io.baton.testkit;
 
-import io.baton.coordinator.memory.MemoryCoordinator;
-import io.baton.coordinator.service.Node;
-import io.baton.coordinator.service.ReplyTo;
+import io.baton.coordinator.memory.InMemoryCoordinator;
+import io.baton.coordinator.service.CoordinatorCore;
+import io.baton.coordinator.service.ResponseHandler;
 import io.baton.coordinator.state.ClusterState;
-import io.baton.coordinator.state.Command;
-import io.baton.coordinator.state.FeatureLevel;
-import io.baton.coordinator.state.Outcome;
-import io.baton.coordinator.state.Request;
+import io.baton.coordinator.state.command.Command;
+import io.baton.coordinator.state.command.CommandRequest;
+import io.baton.coordinator.state.command.Outcome;
+import io.baton.coordinator.state.spec.FeatureLevel;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
@@ -31,13 +31,14 @@ final class TestCoordinator implements AutoCloseable {
 
   private final ScheduledExecutorService core =
       Executors.newSingleThreadScheduledExecutor(TestCoordinator::thread);
-  private final TurnableClock clock = new TurnableClock();
-  private final Network network = new Network();
-  private final MemoryCoordinator coordinator;
+  private final AdjustableClock clock = new AdjustableClock();
+  private final FaultInjectingNetwork network = new FaultInjectingNetwork();
+  private final InMemoryCoordinator coordinator;
 
   TestCoordinator() {
     try {
-      coordinator = new MemoryCoordinator(core, clock::nanos, FeatureLevel.LATEST, network::before);
+      coordinator =
+          new InMemoryCoordinator(core, clock::nanos, FeatureLevel.LATEST, network::before);
     } catch (IOException e) {
       core.shutdownNow();
       throw new UncheckedIOException(e);
@@ -68,7 +69,7 @@ final class TestCoordinator implements AutoCloseable {
     var unused = tickAfter(0);
   }
 
-  private CompletableFuture<Node> tickAfter(long nanos) {
+  private CompletableFuture<CoordinatorCore> tickAfter(long nanos) {
     return coordinator.onNode(
         node -> {
           clock.turn(nanos);
@@ -77,7 +78,7 @@ final class TestCoordinator implements AutoCloseable {
         });
   }
 
-  void change(Consumer<Network> how) {
+  void change(Consumer<FaultInjectingNetwork> how) {
     CompletableFuture.runAsync(() -> how.accept(network), core).join();
   }
 
@@ -88,7 +89,7 @@ final class TestCoordinator implements AutoCloseable {
 
   /** Throws {@link IllegalStateException} with the cluster's words where it is refused. */
   void order(Command command) {
-    Outcome outcome = ask((node, reply) -> node.submit(Request.of(command), reply));
+    Outcome outcome = ask((node, reply) -> node.submit(CommandRequest.of(command), reply));
     if (outcome instanceof Outcome.Rejected rejected) {
       throw new IllegalStateException(rejected.message());
     }
@@ -110,12 +111,12 @@ final class TestCoordinator implements AutoCloseable {
     }
   }
 
-  private <T> T ask(BiConsumer<Node, ReplyTo<T>> question) {
+  private <T> T ask(BiConsumer<CoordinatorCore, ResponseHandler<T>> question) {
     CompletableFuture<T> answer = new CompletableFuture<>();
     coordinator
         .onNode(
             node -> {
-              question.accept(node, ReplyTo.into(answer));
+              question.accept(node, ResponseHandler.into(answer));
               return node;
             })
         .join();

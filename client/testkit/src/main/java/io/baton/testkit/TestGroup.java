@@ -1,9 +1,9 @@
 package io.baton.testkit;
 
-import io.baton.coordinator.state.FailoverPolicy;
-import io.baton.coordinator.state.GroupSpec;
-import io.baton.coordinator.state.Mode;
-import io.baton.coordinator.state.Setting;
+import io.baton.coordinator.state.spec.FailoverPolicy;
+import io.baton.coordinator.state.spec.GroupMode;
+import io.baton.coordinator.state.spec.GroupSetting;
+import io.baton.coordinator.state.spec.GroupSpec;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
@@ -27,25 +27,25 @@ public final class TestGroup {
 
   /** One member is active. */
   public static TestGroup activePassive() {
-    return of(Mode.ACTIVE_PASSIVE, 1);
+    return of(GroupMode.ACTIVE_PASSIVE, 1);
   }
 
   /** So many members are active. */
   public static TestGroup nActive(int count) {
-    return of(Mode.N_ACTIVE, count);
+    return of(GroupMode.N_ACTIVE, count);
   }
 
   /** Every member that is ready is active. */
   public static TestGroup allActive() {
-    return of(Mode.ALL_ACTIVE, 0);
+    return of(GroupMode.ALL_ACTIVE, 0);
   }
 
   /** So many slots are shared out. */
   public static TestGroup sharded(int slots) {
-    return of(Mode.SHARDED, slots);
+    return of(GroupMode.SHARDED, slots);
   }
 
-  private static TestGroup of(Mode mode, int slots) {
+  private static TestGroup of(GroupMode mode, int slots) {
     FailoverPolicy usual = FailoverPolicy.DEFAULT;
     FailoverPolicy atOnce =
         new FailoverPolicy(
@@ -61,7 +61,8 @@ public final class TestGroup {
         GroupSpec.of(mode, slots)
             .withTtlMillis(TTL.toMillis())
             .withFailover(atOnce)
-            .withSettings(Setting.GATHER.isFor(mode) ? Map.of(Setting.GATHER, 0L) : Map.of()));
+            .withSettings(
+                GroupSetting.GATHER.isFor(mode) ? Map.of(GroupSetting.GATHER, 0L) : Map.of()));
   }
 
   /** The same with another TTL, a minute at most. */
@@ -76,8 +77,8 @@ public final class TestGroup {
 
   /** The same with {@code on-demote-deadline: abort}: a handover that takes too long fails. */
   public TestGroup abortAtDemoteDeadline() {
-    Map<Setting, Long> settings = new HashMap<>(spec.settings());
-    settings.put(Setting.ON_DEMOTE_DEADLINE, ABORT);
+    Map<GroupSetting, Long> settings = new HashMap<>(spec.settings());
+    settings.put(GroupSetting.ON_DEMOTE_DEADLINE, ABORT);
     return new TestGroup(spec.withSettings(settings));
   }
 

@@ -2,9 +2,9 @@ package io.baton.metrics;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
-import io.baton.http.Reply;
-import io.baton.http.Request;
 import io.baton.http.Route;
+import io.baton.http.RouteRequest;
+import io.baton.http.RouteResponse;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
@@ -35,8 +35,8 @@ public final class MetricsPage implements Route, AutoCloseable {
   private static final Set<String> METHODS = Set.of("GET", "HEAD", "OPTIONS");
   private static final int RESTS_A_READING = 3;
   private static final long LONGEST_REST_NANOS = TimeUnit.SECONDS.toNanos(1);
-  private static final Reply CLOSED = refusal(503, "the process stops");
-  private static final Reply NO_MICROMETER =
+  private static final RouteResponse CLOSED = refusal(503, "the process stops");
+  private static final RouteResponse NO_MICROMETER =
       refusal(
           501,
           "metrics need io.micrometer:micrometer-registry-prometheus, 1.13 or later, beside the"
@@ -45,7 +45,7 @@ public final class MetricsPage implements Route, AutoCloseable {
   /** What a page shows beside its process. The page's thread calls it. */
   public interface Source {
     /** Registers its meters; called once. */
-    void describe(Meters meters);
+    void describe(MeterGroup meters);
 
     /** The meters are about to be read. May block for a few seconds. */
     default void refresh() {}
@@ -55,13 +55,13 @@ public final class MetricsPage implements Route, AutoCloseable {
   private final Consumer<Throwable> failures;
   private final ScheduledExecutorService thread =
       new ScheduledThreadPoolExecutor(1, MetricsPage::daemon);
-  private final Map<String, CompletableFuture<Reply>> waitingByType = new HashMap<>();
+  private final Map<String, CompletableFuture<RouteResponse>> waitingByType = new HashMap<>();
   private long restedNanos = System.nanoTime();
   private boolean asked;
   private boolean closed;
 
   /** The page's thread owns it. */
-  private @Nullable Exposition exposition;
+  private @Nullable PrometheusExposition exposition;
 
   /**
    * A page that has cost nothing yet.
@@ -74,7 +74,7 @@ public final class MetricsPage implements Route, AutoCloseable {
   }
 
   @Override
-  public CompletionStage<Reply> answer(Request request) {
+  public CompletionStage<RouteResponse> answer(RouteRequest request) {
     if (!PATH.equals(request.uri().getPath())) {
       return completedFuture(refusal(404, "no such page"));
     }
@@ -89,7 +89,7 @@ public final class MetricsPage implements Route, AutoCloseable {
     return plain && !accepted.contains("application/openmetrics-text") ? TEXT : OPEN_METRICS;
   }
 
-  private synchronized CompletionStage<Reply> next(String type) {
+  private synchronized CompletionStage<RouteResponse> next(String type) {
     if (closed) {
       return completedFuture(CLOSED);
     }
@@ -105,28 +105,29 @@ public final class MetricsPage implements Route, AutoCloseable {
   }
 
   /** Nobody, if the request came during a reading whose rest is not over. */
-  private synchronized Map<String, CompletableFuture<Reply>> takeWaiting() {
+  private synchronized Map<String, CompletableFuture<RouteResponse>> takeWaiting() {
     if (!closed && restedNanos - System.nanoTime() > 0) {
       readWhenRested();
       return Map.of();
     }
-    Map<String, CompletableFuture<Reply>> taken = Map.copyOf(waitingByType);
+    Map<String, CompletableFuture<RouteResponse>> taken = Map.copyOf(waitingByType);
     waitingByType.clear();
     return taken;
   }
 
   private void read() {
-    Map<String, CompletableFuture<Reply>> waiting = takeWaiting();
+    Map<String, CompletableFuture<RouteResponse>> waiting = takeWaiting();
     if (waiting.isEmpty()) {
       return;
     }
     long begun = System.nanoTime();
     try {
-      Exposition loaded = loaded();
+      PrometheusExposition loaded = loaded();
       source.refresh();
-      waiting.forEach((type, reply) -> reply.complete(Reply.of(200, type, loaded.write(type))));
+      waiting.forEach(
+          (type, reply) -> reply.complete(RouteResponse.of(200, type, loaded.write(type))));
     } catch (RuntimeException | Error e) {
-      Reply why = failed(e);
+      RouteResponse why = failed(e);
       waiting.values().forEach(reply -> reply.complete(why));
     }
     restAfter(System.nanoTime() - begun);
@@ -136,10 +137,10 @@ public final class MetricsPage implements Route, AutoCloseable {
     restedNanos = System.nanoTime() + Math.min(LONGEST_REST_NANOS, RESTS_A_READING * tookNanos);
   }
 
-  private Exposition loaded() {
-    Exposition loaded = exposition;
+  private PrometheusExposition loaded() {
+    PrometheusExposition loaded = exposition;
     if (loaded == null) {
-      loaded = new Exposition();
+      loaded = new PrometheusExposition();
       try {
         source.describe(loaded.meters());
       } catch (RuntimeException | Error e) {
@@ -152,7 +153,7 @@ public final class MetricsPage implements Route, AutoCloseable {
   }
 
   /** A module that is there but was not resolved shows as an illegal access. */
-  private Reply failed(Throwable failure) {
+  private RouteResponse failed(Throwable failure) {
     boolean missing =
         failure instanceof NoClassDefFoundError || failure instanceof IllegalAccessError;
     if (missing && String.valueOf(failure.getMessage()).contains("micrometer")) {
@@ -162,8 +163,8 @@ public final class MetricsPage implements Route, AutoCloseable {
     return refusal(500, "the metrics can't be read: see the log");
   }
 
-  private static Reply refusal(int status, String why) {
-    return Reply.json(status, "{\"reason\":\"" + why + "\"}\n");
+  private static RouteResponse refusal(int status, String why) {
+    return RouteResponse.json(status, "{\"reason\":\"" + why + "\"}\n");
   }
 
   private static Thread daemon(Runnable work) {

@@ -40,12 +40,12 @@ final class HttpsTest {
 
     List<String> audit = new CopyOnWriteArrayList<>();
     List<String> readers = new CopyOnWriteArrayList<>(List.of("own"));
-    try (HttpPort port =
-        new HttpPort(
+    try (HttpServerPort port =
+        new HttpServerPort(
             new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
             Duration.ofMinutes(1),
-            new PageGuard(own, (name, page) -> readers.contains(name), new Audit(audit::add)),
-            (method, uri) -> new HttpPort.Answer(503, "members"))) {
+            new PageAuthorizer(own, (name, page) -> readers.contains(name), new Audit(audit::add)),
+            (method, uri) -> new HttpServerPort.Answer(503, "members"))) {
       assertThat(ask(port, SocketFactory.getDefault())).contains(" 503 ").doesNotContain("members");
       assertThat(ask(port, tls(own.keys(), List.of()))).contains(" 503 ").doesNotContain("members");
       assertThat(ask(port, tls(own.keys(), List.of(foreign))))
@@ -63,14 +63,14 @@ final class HttpsTest {
           .doesNotContain("members");
       assertThat(audit.get(1)).startsWith("refused who=\"own\" from=127.0.0.1");
 
-      PageGuard guard =
-          new PageGuard(own, (name, page) -> readers.contains(name), new Audit(audit::add));
+      PageAuthorizer guard =
+          new PageAuthorizer(own, (name, page) -> readers.contains(name), new Audit(audit::add));
       port.route(
           "/role",
           guard.restrict(
               request ->
                   CompletableFuture.completedFuture(
-                      Reply.json(200, "for " + request.provenName().orElseThrow()))));
+                      RouteResponse.json(200, "for " + request.provenName().orElseThrow()))));
       assertThat(ask(port, SocketFactory.getDefault())).contains(" 403 ");
       assertThat(ask(port, tls(own.keys(), List.of(own.keys())))).contains(" 403 ", "no role");
       readers.add("own");
@@ -85,7 +85,7 @@ final class HttpsTest {
     return ((JdkSslContext) builder.build()).context().getSocketFactory();
   }
 
-  private static String ask(HttpPort port, SocketFactory sockets) throws IOException {
+  private static String ask(HttpServerPort port, SocketFactory sockets) throws IOException {
     try (Socket socket = sockets.createSocket("127.0.0.1", port.number())) {
       socket.getOutputStream().write("GET /role HTTP/1.1\r\n\r\n".getBytes(UTF_8));
       return new String(socket.getInputStream().readAllBytes(), UTF_8);

@@ -2,8 +2,8 @@ package io.baton.metrics;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.baton.http.Reply;
-import io.baton.http.Request;
+import io.baton.http.RouteRequest;
+import io.baton.http.RouteResponse;
 import java.net.URI;
 import java.util.List;
 import java.util.Map;
@@ -26,7 +26,7 @@ class MetricsPageTest {
       new MetricsPage(
           new MetricsPage.Source() {
             @Override
-            public void describe(Meters meters) {
+            public void describe(MeterGroup meters) {
               descriptions.incrementAndGet();
               meters.counter("baton_readings_total", "Readings.", readings::get);
             }
@@ -44,21 +44,22 @@ class MetricsPageTest {
     page.close();
   }
 
-  private CompletableFuture<Reply> ask(String method, String path, String accept) {
-    Request request =
-        new Request(
+  private CompletableFuture<RouteResponse> ask(String method, String path, String accept) {
+    RouteRequest request =
+        new RouteRequest(
             method, URI.create(path), Map.of("accept", accept), "", "", false, Optional.empty());
     return page.answer(request).toCompletableFuture();
   }
 
-  private CompletableFuture<Reply> get() {
+  private CompletableFuture<RouteResponse> get() {
     return ask("GET", "/metrics", "*/*");
   }
 
   @Test
   void itIsOpenMetricsUnlessOnlyPlainTextIsAccepted() {
-    Reply open = ask("GET", "/metrics", "application/openmetrics-text,text/plain;q=0.5").join();
-    Reply plain = ask("GET", "/metrics", "text/plain").join();
+    RouteResponse open =
+        ask("GET", "/metrics", "application/openmetrics-text,text/plain;q=0.5").join();
+    RouteResponse plain = ask("GET", "/metrics", "text/plain").join();
 
     assertThat(open.headers().get("content-type")).startsWith("application/openmetrics-text");
     assertThat(open.text())
@@ -87,10 +88,10 @@ class MetricsPageTest {
           begun.complete("");
           goOn.join();
         };
-    CompletableFuture<Reply> first = get();
+    CompletableFuture<RouteResponse> first = get();
     begun.join();
 
-    List<CompletableFuture<Reply>> flood = Stream.generate(this::get).limit(100).toList();
+    List<CompletableFuture<RouteResponse>> flood = Stream.generate(this::get).limit(100).toList();
     goOn.complete("");
 
     assertThat(first.join().text()).contains("baton_readings_total 1.0\n");

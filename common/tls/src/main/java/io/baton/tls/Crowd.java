@@ -1,58 +1,28 @@
 package io.baton.tls;
 
-import java.util.Collections;
-import java.util.Comparator;
-import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
-import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 
 /**
- * A bounded number of connections. Where the room is full, the address with the most loses its
- * oldest: so whoever comes next is heard, and one address crowds out only itself. Thread-safe.
+ * Limits the number of open connections.
+ *
+ * @deprecated use {@link ConnectionLimiter}
  */
+@Deprecated
 public final class Crowd<C> {
-  private final int mostOfAnAddress;
-  private final int most;
-  private final Map<String, Set<C>> byAddress = new LinkedHashMap<>();
-  private int size;
+  private final ConnectionLimiter<C> limiter;
 
-  /** With room for {@code most} in all. */
-  public Crowd(int mostOfAnAddress, int most) {
-    this.mostOfAnAddress = mostOfAnAddress;
-    this.most = most;
+  /** Creates a limiter with a limit for each address and one for all of them. */
+  public Crowd(int maxPerAddress, int maxTotal) {
+    limiter = new ConnectionLimiter<>(maxPerAddress, maxTotal);
   }
 
-  /** Counts a connection; returns the one to close for it: itself, if its address has enough. */
+  /** See {@link ConnectionLimiter#enter}. */
   public synchronized Optional<C> enter(String address, C connection) {
-    if (byAddress.getOrDefault(address, Set.of()).size() >= mostOfAnAddress) {
-      return Optional.of(connection);
-    }
-    if (byAddress.computeIfAbsent(address, first -> new LinkedHashSet<>()).add(connection)) {
-      size++;
-    }
-    if (size <= most) {
-      return Optional.empty();
-    }
-    Map.Entry<String, Set<C>> largest =
-        Collections.max(
-            byAddress.entrySet(), Comparator.comparingInt(each -> each.getValue().size()));
-    C oldest = largest.getValue().iterator().next();
-    leave(largest.getKey(), oldest);
-    return Optional.of(oldest);
+    return limiter.enter(address, connection);
   }
 
-  /** Counts it no more; whether it was counted. */
+  /** See {@link ConnectionLimiter#leave}. */
   public synchronized boolean leave(String address, C connection) {
-    Set<C> own = byAddress.get(address);
-    if (own == null || !own.remove(connection)) {
-      return false;
-    }
-    if (own.isEmpty()) {
-      byAddress.remove(address);
-    }
-    size--;
-    return true;
+    return limiter.leave(address, connection);
   }
 }

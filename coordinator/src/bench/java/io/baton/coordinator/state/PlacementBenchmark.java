@@ -112,7 +112,8 @@ public class PlacementBenchmark {
   }
 
   private static Object decide(ClusterState state) {
-    List<Event> events = new SlotSharing(new GroupRules(state, state.groupThatExists(GROUP))).next();
+    List<Event> events =
+        new ShardRebalancer(new GroupRules(state, state.groupThatExists(GROUP))).next();
     if (events.isEmpty()) {
       throw new IllegalStateException("nothing was to be decided");
     }

@@ -1,7 +1,7 @@
 package io.baton.coordinator.backup;
 
 import io.baton.coordinator.state.ClusterState;
-import io.baton.coordinator.state.HistoryEvent;
+import io.baton.coordinator.state.model.HistoryEvent;
 import java.util.List;
 
 /**

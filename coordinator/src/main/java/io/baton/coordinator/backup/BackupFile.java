@@ -3,12 +3,12 @@ package io.baton.coordinator.backup;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.baton.coordinator.codec.CorruptDataException;
+import io.baton.coordinator.codec.EntityCodec;
 import io.baton.coordinator.codec.HistoryCodec;
-import io.baton.coordinator.codec.ImageCodec;
 import io.baton.coordinator.state.ClusterState;
-import io.baton.coordinator.state.Entity;
-import io.baton.coordinator.state.HistoryEvent;
-import io.baton.coordinator.state.StoredAnswer;
+import io.baton.coordinator.state.model.Entity;
+import io.baton.coordinator.state.model.HistoryEvent;
+import io.baton.coordinator.state.model.StoredResponse;
 import io.baton.tls.Tokens;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
@@ -49,7 +49,7 @@ public final class BackupFile {
 
   /** What is kept of a state: answers to retries are void after a restore. */
   static List<Entity> entities(ClusterState state) {
-    return state.unorderedEntities().filter(entity -> !(entity instanceof StoredAnswer)).toList();
+    return state.unorderedEntities().filter(entity -> !(entity instanceof StoredResponse)).toList();
   }
 
   /** Leaves the stream open. */
@@ -68,7 +68,7 @@ public final class BackupFile {
       out.writeUTF(clusterName);
       out.writeLong(atMillis);
       for (Entity entity : entities) {
-        item(out, ImageCodec.encode(entity));
+        item(out, EntityCodec.encode(entity));
       }
       out.writeInt(0);
       for (List<HistoryEvent> page = history.from(0);
@@ -111,7 +111,7 @@ public final class BackupFile {
       return new Backup(
           in.readUTF(),
           in.readLong(),
-          state(items(in, ImageCodec::decode)),
+          state(items(in, EntityCodec::decode)),
           items(in, HistoryCodec::decode),
           HexFormat.of().formatHex(file, end, file.length));
     }

@@ -1,9 +1,9 @@
 package io.baton.coordinator.codec;
 
-import io.baton.coordinator.state.Access;
-import io.baton.coordinator.state.AccessCommand;
-import io.baton.coordinator.state.Account;
-import io.baton.coordinator.state.Command;
+import io.baton.coordinator.state.command.AccessCommand;
+import io.baton.coordinator.state.command.Command;
+import io.baton.coordinator.state.model.AccessControl;
+import io.baton.coordinator.state.model.Account;
 import io.baton.disk.v1.AccessImage;
 import io.baton.disk.v1.LogRequest;
 import io.baton.disk.v1.StoredAccount;
@@ -42,15 +42,15 @@ record AccessCodec(LogRequest.Builder request)
     };
   }
 
-  static Access decode(AccessImage image) throws CorruptDataException {
+  static AccessControl decode(AccessImage image) throws CorruptDataException {
     SortedMap<String, Account> accounts = new TreeMap<>();
     for (StoredAccount stored : image.getAccountsList()) {
       accounts.put(stored.getName(), account(stored));
     }
-    return new Access(image.getEnforced(), accounts);
+    return new AccessControl(image.getEnforced(), accounts);
   }
 
-  static AccessImage encode(Access access) {
+  static AccessImage encode(AccessControl access) {
     return AccessImage.newBuilder()
         .setEnforced(access.enforced())
         .addAllAccounts(access.accounts().values().stream().map(AccessCodec::stored).toList())

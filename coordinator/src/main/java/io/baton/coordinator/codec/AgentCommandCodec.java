@@ -1,8 +1,8 @@
 package io.baton.coordinator.codec;
 
-import io.baton.coordinator.state.AgentCommand;
-import io.baton.coordinator.state.Command;
-import io.baton.coordinator.state.Stop;
+import io.baton.coordinator.state.command.AgentCommand;
+import io.baton.coordinator.state.command.Command;
+import io.baton.coordinator.state.model.StopRecord;
 import io.baton.disk.v1.AcknowledgePeersCommand;
 import io.baton.disk.v1.CloseSessionCommand;
 import io.baton.disk.v1.EnableReleaseRequestsCommand;
@@ -42,9 +42,9 @@ record AgentCommandCodec(LogRequest.Builder request)
             .setDirectory(command.directory())
             .addAllDeadIncarnations(command.deadIncarnations())
             .setAddress(command.address())
-            .addAllMetadata(Types.encode(command.metadata()))
-            .setReadiness(Types.READINESS.encode(command.readiness()))
-            .setSite(Types.encode(command.site()))
+            .addAllMetadata(SharedTypeCodec.encode(command.metadata()))
+            .setReadiness(SharedTypeCodec.READINESS.encode(command.readiness()))
+            .setSite(SharedTypeCodec.encode(command.site()))
             .setSharesOut(command.sharesOut())
             .setRunsChecks(command.runsChecks())
             .setStoppedEpoch(command.stoppedEpoch())
@@ -67,7 +67,7 @@ record AgentCommandCodec(LogRequest.Builder request)
             .setSession(command.session())
             .setGroup(command.group())
             .setJoinRevision(command.joinRevision())
-            .setReadiness(Types.READINESS.encode(command.readiness()))
+            .setReadiness(SharedTypeCodec.READINESS.encode(command.readiness()))
             .setDetail(command.detail()));
   }
 
@@ -98,7 +98,7 @@ record AgentCommandCodec(LogRequest.Builder request)
             .setGroup(command.group())
             .setSlot(command.slot())
             .setEpoch(command.epoch())
-            .setCause(Types.CAUSE.encode(command.cause()))
+            .setCause(SharedTypeCodec.CAUSE.encode(command.cause()))
             .setDetail(command.detail()));
   }
 
@@ -110,8 +110,9 @@ record AgentCommandCodec(LogRequest.Builder request)
             .setGroup(command.group())
             .setSlot(command.slot())
             .setEpoch(command.epoch());
-    Stop stop = command.stop();
-    return request.setStopped(stop == null ? stopped : stopped.setStop(Types.encode(stop)));
+    StopRecord stop = command.stop();
+    return request.setStopped(
+        stop == null ? stopped : stopped.setStop(SharedTypeCodec.encode(stop)));
   }
 
   @Override
@@ -131,7 +132,7 @@ record AgentCommandCodec(LogRequest.Builder request)
             .setGroup(command.group())
             .setSlot(command.slot())
             .setEpoch(command.epoch())
-            .setCause(Types.CAUSE.encode(command.cause()))
+            .setCause(SharedTypeCodec.CAUSE.encode(command.cause()))
             .setDetail(command.detail()));
   }
 
@@ -161,7 +162,7 @@ record AgentCommandCodec(LogRequest.Builder request)
             c.getSession(),
             c.getGroup(),
             c.getJoinRevision(),
-            Types.READINESS.decode(c.getReadiness()),
+            SharedTypeCodec.READINESS.decode(c.getReadiness()),
             c.getDetail());
       }
       case RETURNS -> {
@@ -175,7 +176,7 @@ record AgentCommandCodec(LogRequest.Builder request)
       case LAPSED -> lapsed(request.getLapsed());
       case STOPPED -> {
         var c = request.getStopped();
-        Stop stop = c.hasStop() ? Types.decode(c.getStop()) : null;
+        StopRecord stop = c.hasStop() ? SharedTypeCodec.decode(c.getStop()) : null;
         yield new AgentCommand.Stopped(
             c.getSession(), c.getGroup(), c.getSlot(), c.getEpoch(), stop);
       }
@@ -191,7 +192,7 @@ record AgentCommandCodec(LogRequest.Builder request)
             c.getGroup(),
             c.getSlot(),
             c.getEpoch(),
-            Types.CAUSE.decode(c.getCause()),
+            SharedTypeCodec.CAUSE.decode(c.getCause()),
             c.getDetail());
       }
       case ACKNOWLEDGE_PEERS -> {
@@ -212,11 +213,11 @@ record AgentCommandCodec(LogRequest.Builder request)
         c.getDirectory(),
         c.getDeadIncarnationsList(),
         c.getAddress(),
-        Types.decode(c.getMetadataList()),
-        Types.decode(c.hasSite(), c.getSite()),
+        SharedTypeCodec.decode(c.getMetadataList()),
+        SharedTypeCodec.decode(c.hasSite(), c.getSite()),
         c.getSharesOut(),
         c.getRunsChecks(),
-        Types.READINESS.decode(c.getReadiness()),
+        SharedTypeCodec.READINESS.decode(c.getReadiness()),
         c.getStoppedEpoch(),
         c.getHandlesReleaseRequests());
   }
@@ -227,7 +228,7 @@ record AgentCommandCodec(LogRequest.Builder request)
         c.getGroup(),
         c.getSlot(),
         c.getEpoch(),
-        Types.CAUSE.decode(c.getCause()),
+        SharedTypeCodec.CAUSE.decode(c.getCause()),
         c.getDetail());
   }
 }

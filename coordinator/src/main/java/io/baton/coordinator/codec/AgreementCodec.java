@@ -1,15 +1,15 @@
 package io.baton.coordinator.codec;
 
-import io.baton.coordinator.state.Agreement;
-import io.baton.coordinator.state.Peer;
-import io.baton.coordinator.state.PeerList;
+import io.baton.coordinator.state.model.Peer;
+import io.baton.coordinator.state.model.PeerAgreement;
+import io.baton.coordinator.state.model.PeerList;
 import io.baton.disk.v1.AgreementImage;
 
 /** An agreement, as the image holds it. */
 final class AgreementCodec {
   private AgreementCodec() {}
 
-  static AgreementImage encode(Agreement agreement) {
+  static AgreementImage encode(PeerAgreement agreement) {
     return AgreementImage.newBuilder()
         .setGroup(agreement.group())
         .setHolder(encode(agreement.holder()))
@@ -20,8 +20,8 @@ final class AgreementCodec {
         .build();
   }
 
-  static Agreement decode(AgreementImage image) {
-    return new Agreement(
+  static PeerAgreement decode(AgreementImage image) {
+    return new PeerAgreement(
         image.getGroup(),
         decode(image.getHolder()),
         image.getSession(),

@@ -1,7 +1,7 @@
 package io.baton.coordinator.codec;
 
-import io.baton.coordinator.state.ClusterCommand;
-import io.baton.coordinator.state.Command;
+import io.baton.coordinator.state.command.ClusterCommand;
+import io.baton.coordinator.state.command.Command;
 import io.baton.disk.v1.FoundCommand;
 import io.baton.disk.v1.LogRequest;
 import io.baton.disk.v1.RaiseLevelCommand;
@@ -23,7 +23,7 @@ record ClusterCommandCodec(LogRequest.Builder request)
             .setMaxTtlMillis(command.maxTtlMillis())
             .setDefaultTtlMillis(command.defaultTtlMillis())
             .setFirstRevision(command.firstRevision());
-    command.coordinators().forEach(c -> found.addCoordinators(Types.encode(c)));
+    command.coordinators().forEach(c -> found.addCoordinators(SharedTypeCodec.encode(c)));
     return request.setFound(found);
   }
 
@@ -31,7 +31,7 @@ record ClusterCommandCodec(LogRequest.Builder request)
   public LogRequest.Builder registerCoordinator(ClusterCommand.RegisterCoordinator command) {
     return request.setRegisterCoordinator(
         RegisterCoordinatorCommand.newBuilder()
-            .setCoordinator(Types.encode(command.coordinator())));
+            .setCoordinator(SharedTypeCodec.encode(command.coordinator())));
   }
 
   @Override
@@ -51,7 +51,7 @@ record ClusterCommandCodec(LogRequest.Builder request)
         RestoreCommand.newBuilder()
             .setClusterId(command.clusterId())
             .setUnixSeconds(command.unixSeconds());
-    command.coordinators().forEach(c -> restore.addCoordinators(Types.encode(c)));
+    command.coordinators().forEach(c -> restore.addCoordinators(SharedTypeCodec.encode(c)));
     return request.setRestore(restore);
   }
 
@@ -70,17 +70,17 @@ record ClusterCommandCodec(LogRequest.Builder request)
             c.getClusterId(),
             c.getMaxTtlMillis(),
             c.getDefaultTtlMillis(),
-            c.getCoordinatorsList().stream().map(Types::decode).toList(),
+            c.getCoordinatorsList().stream().map(SharedTypeCodec::decode).toList(),
             c.getFirstRevision());
       }
       case REGISTER_COORDINATOR ->
           new ClusterCommand.RegisterCoordinator(
-              Types.decode(request.getRegisterCoordinator().getCoordinator()));
+              SharedTypeCodec.decode(request.getRegisterCoordinator().getCoordinator()));
       case RETIRE_COORDINATOR ->
           new ClusterCommand.RetireCoordinator(request.getRetireCoordinator().getId());
       case RAISE_LEVEL -> {
         var c = request.getRaiseLevel();
-        Levels.requireKnown(c.getLevel(), c.getVersion());
+        FeatureLevelCheck.requireKnown(c.getLevel(), c.getVersion());
         yield new ClusterCommand.RaiseLevel(c.getLevel(), c.getVersion());
       }
       case RESTORE -> {
@@ -88,7 +88,7 @@ record ClusterCommandCodec(LogRequest.Builder request)
         yield new ClusterCommand.Restore(
             c.getClusterId(),
             c.getUnixSeconds(),
-            c.getCoordinatorsList().stream().map(Types::decode).toList());
+            c.getCoordinatorsList().stream().map(SharedTypeCodec::decode).toList());
       }
       case WITNESS ->
           new ClusterCommand.Witness(

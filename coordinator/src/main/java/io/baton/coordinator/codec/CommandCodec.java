@@ -1,6 +1,6 @@
 package io.baton.coordinator.codec;
 
-import io.baton.coordinator.state.Command;
+import io.baton.coordinator.state.command.Command;
 import io.baton.disk.v1.LogRequest;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -13,7 +13,7 @@ final class CommandCodec {
           GroupCommandCodec::decode,
           OperatorCommandCodec::decode,
           AgentCommandCodec::decode,
-          DutyCommandCodec::decode,
+          LeaderCommandCodec::decode,
           AccessCodec::decode,
           LockCodec::decode);
 
@@ -32,7 +32,7 @@ final class CommandCodec {
             new GroupCommandCodec(request),
             new OperatorCommandCodec(request),
             new AgentCommandCodec(request),
-            new DutyCommandCodec(request),
+            new LeaderCommandCodec(request),
             new AccessCodec(request),
             new LockCodec(request)));
   }

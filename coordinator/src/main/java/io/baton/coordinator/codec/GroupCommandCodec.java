@@ -1,7 +1,7 @@
 package io.baton.coordinator.codec;
 
-import io.baton.coordinator.state.Command;
-import io.baton.coordinator.state.GroupCommand;
+import io.baton.coordinator.state.command.Command;
+import io.baton.coordinator.state.command.GroupCommand;
 import io.baton.disk.v1.CreateGroupCommand;
 import io.baton.disk.v1.DeleteGroupCommand;
 import io.baton.disk.v1.LogRequest;
@@ -17,7 +17,7 @@ record GroupCommandCodec(LogRequest.Builder request)
     return request.setCreateGroup(
         CreateGroupCommand.newBuilder()
             .setGroup(command.group())
-            .setSpec(SpecTypes.encode(command.spec())));
+            .setSpec(StoredSpecCodec.encode(command.spec())));
   }
 
   @Override
@@ -25,7 +25,7 @@ record GroupCommandCodec(LogRequest.Builder request)
     return request.setUpdateGroup(
         UpdateGroupCommand.newBuilder()
             .setGroup(command.group())
-            .setSpec(SpecTypes.encode(command.spec()))
+            .setSpec(StoredSpecCodec.encode(command.spec()))
             .setIfRevision(command.ifRevision()));
   }
 
@@ -42,12 +42,12 @@ record GroupCommandCodec(LogRequest.Builder request)
     return switch (request.getCommandCase()) {
       case CREATE_GROUP -> {
         var c = request.getCreateGroup();
-        yield new GroupCommand.CreateGroup(c.getGroup(), SpecTypes.decode(c.getSpec()));
+        yield new GroupCommand.CreateGroup(c.getGroup(), StoredSpecCodec.decode(c.getSpec()));
       }
       case UPDATE_GROUP -> {
         var c = request.getUpdateGroup();
         yield new GroupCommand.UpdateGroup(
-            c.getGroup(), SpecTypes.decode(c.getSpec()), c.getIfRevision());
+            c.getGroup(), StoredSpecCodec.decode(c.getSpec()), c.getIfRevision());
       }
       case DELETE_GROUP -> {
         var c = request.getDeleteGroup();

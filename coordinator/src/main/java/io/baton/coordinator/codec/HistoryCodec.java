@@ -1,11 +1,11 @@
 package io.baton.coordinator.codec;
 
 import com.google.protobuf.InvalidProtocolBufferException;
-import io.baton.coordinator.state.Candidate;
-import io.baton.coordinator.state.Cause;
-import io.baton.coordinator.state.HandoverRecord;
-import io.baton.coordinator.state.HistoryEvent;
-import io.baton.coordinator.state.Rule;
+import io.baton.coordinator.state.model.Candidate;
+import io.baton.coordinator.state.model.Cause;
+import io.baton.coordinator.state.model.FailoverRule;
+import io.baton.coordinator.state.model.HandoverRecord;
+import io.baton.coordinator.state.model.HistoryEvent;
 import io.baton.disk.v1.CandidateImage;
 import io.baton.disk.v1.EventImage;
 import java.nio.ByteBuffer;
@@ -14,8 +14,8 @@ import java.util.List;
 
 /** An event of the history as storage holds it. */
 public final class HistoryCodec {
-  private static final EnumCodec<Rule, io.baton.disk.v1.Rule> RULE =
-      new EnumCodec<>(Rule.class, io.baton.disk.v1.Rule.class, "RULE_");
+  private static final EnumCodec<FailoverRule, io.baton.disk.v1.Rule> RULE =
+      new EnumCodec<>(FailoverRule.class, io.baton.disk.v1.Rule.class, "RULE_");
 
   private HistoryCodec() {}
 
@@ -35,17 +35,17 @@ public final class HistoryCodec {
             .setSlot(event.slot())
             .setEpoch(event.epoch())
             .setSession(event.session())
-            .setActor(Types.encode(event.actor()))
+            .setActor(SharedTypeCodec.encode(event.actor()))
             .setCandidatesOmitted(event.candidatesOmitted())
-            .addAllDetails(Types.encode(event.details()));
-    EventTypes.encode(event.type(), image);
+            .addAllDetails(SharedTypeCodec.encode(event.details()));
+    EventTypeCodec.encode(event.type(), image);
     Cause cause = event.cause();
     if (cause != null) {
-      image.setCause(Types.CAUSE.encode(cause));
+      image.setCause(SharedTypeCodec.CAUSE.encode(cause));
     }
     HandoverRecord handover = event.handover();
     if (handover != null) {
-      image.setHandover(Types.encode(handover));
+      image.setHandover(SharedTypeCodec.encode(handover));
     }
     for (Candidate candidate : event.candidates()) {
       image.addCandidates(
@@ -79,17 +79,17 @@ public final class HistoryCodec {
     return new HistoryEvent(
         image.getRevision(),
         image.getAtMillis(),
-        EventTypes.decode(image),
+        EventTypeCodec.decode(image),
         image.getGroup(),
         image.getMember(),
         image.getSlot(),
         image.getEpoch(),
         image.getSession(),
-        noCause ? null : Types.CAUSE.decode(image.getCause()),
-        Types.decode(image.getActor()),
+        noCause ? null : SharedTypeCodec.CAUSE.decode(image.getCause()),
+        SharedTypeCodec.decode(image.getActor()),
         candidates,
         image.getCandidatesOmitted(),
-        Types.decode(image.getDetailsList()),
-        image.hasHandover() ? Types.decode(image.getHandover()) : null);
+        SharedTypeCodec.decode(image.getDetailsList()),
+        image.hasHandover() ? SharedTypeCodec.decode(image.getHandover()) : null);
   }
 }

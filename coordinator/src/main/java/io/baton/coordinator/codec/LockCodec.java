@@ -1,8 +1,8 @@
 package io.baton.coordinator.codec;
 
-import io.baton.coordinator.state.Claim;
-import io.baton.coordinator.state.Command;
-import io.baton.coordinator.state.LockCommand;
+import io.baton.coordinator.state.command.Command;
+import io.baton.coordinator.state.command.LockCommand;
+import io.baton.coordinator.state.model.LockClaimState;
 import io.baton.disk.v1.AcquireCommand;
 import io.baton.disk.v1.ClaimImage;
 import io.baton.disk.v1.LogRequest;
@@ -65,7 +65,7 @@ record LockCodec(LogRequest.Builder request) implements LockCommand.Handler<LogR
     };
   }
 
-  static ClaimImage.Builder encode(Claim claim) {
+  static ClaimImage.Builder encode(LockClaimState claim) {
     return ClaimImage.newBuilder()
         .setGroup(claim.group())
         .setName(claim.name())
@@ -83,8 +83,8 @@ record LockCodec(LogRequest.Builder request) implements LockCommand.Handler<LogR
             });
   }
 
-  static Claim decode(ClaimImage image) throws CorruptDataException {
-    return new Claim(
+  static LockClaimState decode(ClaimImage image) throws CorruptDataException {
+    return new LockClaimState(
         image.getGroup(),
         image.getName(),
         image.getEpoch(),
@@ -94,9 +94,9 @@ record LockCodec(LogRequest.Builder request) implements LockCommand.Handler<LogR
         image.getRestMillis(),
         image.getRestEndMillis(),
         switch (image.getPhase()) {
-          case PHASE_WAITING -> Claim.Phase.WAITING;
-          case PHASE_HELD -> Claim.Phase.HELD;
-          case PHASE_RESTING -> Claim.Phase.RESTING;
+          case PHASE_WAITING -> LockClaimState.Phase.WAITING;
+          case PHASE_HELD -> LockClaimState.Phase.HELD;
+          case PHASE_RESTING -> LockClaimState.Phase.RESTING;
           case PHASE_UNSPECIFIED, UNRECOGNIZED ->
               throw new CorruptDataException("a claim in an unknown phase");
         });

@@ -3,13 +3,13 @@ package io.baton.coordinator.codec;
 import com.google.protobuf.DiscardUnknownFieldsParser;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Parser;
-import io.baton.coordinator.state.FeatureLevel;
-import io.baton.coordinator.state.Progress;
-import io.baton.coordinator.state.Renewal;
-import io.baton.coordinator.state.Request;
-import io.baton.coordinator.state.RequestId;
-import io.baton.coordinator.state.Round;
-import io.baton.coordinator.state.RoundId;
+import io.baton.coordinator.state.command.CommandRequest;
+import io.baton.coordinator.state.command.Renewal;
+import io.baton.coordinator.state.command.RequestId;
+import io.baton.coordinator.state.command.Round;
+import io.baton.coordinator.state.command.RoundId;
+import io.baton.coordinator.state.model.ReplicationProgress;
+import io.baton.coordinator.state.spec.FeatureLevel;
 import io.baton.disk.v1.LogEntry;
 import io.baton.disk.v1.LogRequest;
 import io.baton.disk.v1.LogRequestId;
@@ -48,7 +48,7 @@ public final class LogCodec {
                   builder.addProgress(
                       RenewalProgress.newBuilder()
                           .setRenewal(place)
-                          .setProgress(Types.encode(group, progress))));
+                          .setProgress(SharedTypeCodec.encode(group, progress))));
     }
     round.requests().forEach(request -> builder.addRequests(encode(request, round.level())));
     return LogEntry.newBuilder().setFormat(round.level()).setRound(builder).build().toByteArray();
@@ -66,9 +66,9 @@ public final class LogCodec {
     if (level < FeatureLevel.FIRST) {
       throw new CorruptDataException("a log entry of no feature level");
     }
-    Levels.requireKnown(level, "");
+    FeatureLevelCheck.requireKnown(level, "");
     if (entry.getSerializedSize() != bytes.length) {
-      UnknownFields.refuse(parse(LogEntry.parser(), bytes));
+      UnknownFieldCheck.refuse(parse(LogEntry.parser(), bytes));
     }
     return decode(entry.getRound(), level);
   }
@@ -91,11 +91,13 @@ public final class LogCodec {
       renewals.add(new Renewal(round.getRenewalSessions(i), round.getRenewalKeepalives(i)));
     }
     progress(round, renewals);
-    List<Request> requests = new ArrayList<>(round.getRequestsCount());
+    List<CommandRequest> requests = new ArrayList<>(round.getRequestsCount());
     for (LogRequest request : round.getRequestsList()) {
       requests.add(
-          new Request(
-              requestId(request), Types.decode(request.getActor()), CommandCodec.decode(request)));
+          new CommandRequest(
+              requestId(request),
+              SharedTypeCodec.decode(request.getActor()),
+              CommandCodec.decode(request)));
     }
     UUID proposer = new UUID(round.getProposerHigh(), round.getProposerLow());
     return new Round(
@@ -103,7 +105,7 @@ public final class LogCodec {
   }
 
   private static void progress(LogRound round, List<Renewal> renewals) throws CorruptDataException {
-    Map<Integer, Map<String, Progress>> byPlace = new TreeMap<>();
+    Map<Integer, Map<String, ReplicationProgress>> byPlace = new TreeMap<>();
     for (RenewalProgress said : round.getProgressList()) {
       int place = said.getRenewal();
       if (place < 0 || place >= renewals.size()) {
@@ -111,13 +113,14 @@ public final class LogCodec {
       }
       byPlace
           .computeIfAbsent(place, p -> new TreeMap<>())
-          .put(said.getProgress().getGroup(), Types.decode(said.getProgress()));
+          .put(said.getProgress().getGroup(), SharedTypeCodec.decode(said.getProgress()));
     }
     byPlace.forEach((place, said) -> renewals.set(place, renewals.get(place).with(said)));
   }
 
-  private static LogRequest.Builder encode(Request request, int level) {
-    LogRequest.Builder builder = LogRequest.newBuilder().setActor(Types.encode(request.actor()));
+  private static LogRequest.Builder encode(CommandRequest request, int level) {
+    LogRequest.Builder builder =
+        LogRequest.newBuilder().setActor(SharedTypeCodec.encode(request.actor()));
     RequestId id = request.id();
     if (id != null) {
       builder.setId(

@@ -1,8 +1,8 @@
 package io.baton.coordinator.codec;
 
-import io.baton.coordinator.state.Command;
-import io.baton.coordinator.state.HandoverSelector;
-import io.baton.coordinator.state.OperatorCommand;
+import io.baton.coordinator.state.command.Command;
+import io.baton.coordinator.state.command.HandoverSelector;
+import io.baton.coordinator.state.command.OperatorCommand;
 import io.baton.disk.v1.AcknowledgeCommand;
 import io.baton.disk.v1.DrainHostCommand;
 import io.baton.disk.v1.DrainMemberCommand;

@@ -1,11 +1,11 @@
 package io.baton.coordinator.codec;
 
-import io.baton.coordinator.state.Actor;
-import io.baton.coordinator.state.Cause;
-import io.baton.coordinator.state.HandoverRecord;
-import io.baton.coordinator.state.Lease;
-import io.baton.coordinator.state.Release;
-import io.baton.coordinator.state.Slot;
+import io.baton.coordinator.state.model.Actor;
+import io.baton.coordinator.state.model.Cause;
+import io.baton.coordinator.state.model.GracefulRelease;
+import io.baton.coordinator.state.model.HandoverRecord;
+import io.baton.coordinator.state.model.Lease;
+import io.baton.coordinator.state.model.Slot;
 import io.baton.disk.v1.Noted;
 import io.baton.disk.v1.SlotImage;
 
@@ -29,7 +29,7 @@ final class SlotCodec {
           SlotImage.Planned.newBuilder()
               .setTo(planned.to())
               .setForce(planned.force())
-              .setOrder(ImageCodec.noted(planned.revision(), planned.actor())));
+              .setOrder(EntityCodec.noted(planned.revision(), planned.actor())));
     }
     return image.setWithheldRevision(slot.withheldRevision()).build();
   }
@@ -40,13 +40,13 @@ final class SlotCodec {
             .setFrom(handover.from())
             .setSession(handover.session())
             .setEpoch(handover.epoch())
-            .setCause(Types.CAUSE.encode(handover.cause()))
+            .setCause(SharedTypeCodec.CAUSE.encode(handover.cause()))
             .setTarget(handover.target())
             .setPosition(handover.position())
             .setApproved(handover.approved())
             .setResumed(handover.resumed());
     HandoverRecord record = handover.record();
-    return record == null ? image.build() : image.setRecord(Types.encode(record)).build();
+    return record == null ? image.build() : image.setRecord(SharedTypeCodec.encode(record)).build();
   }
 
   private static SlotImage.Lease encode(Lease lease) {
@@ -61,7 +61,7 @@ final class SlotCodec {
             .setStarted(lease.started())
             .setWithdrawn(lease.withdrawn())
             .setAbortedRevision(lease.abortedRevision());
-    Release release = lease.release();
+    GracefulRelease release = lease.release();
     if (release != null) {
       image.setRelease(encode(release));
     }
@@ -76,29 +76,33 @@ final class SlotCodec {
     SlotImage.Revocation.Builder image =
         SlotImage.Revocation.newBuilder()
             .setRevision(revocation.revision())
-            .setCause(Types.CAUSE.encode(revocation.cause()))
+            .setCause(SharedTypeCodec.CAUSE.encode(revocation.cause()))
             .setTarget(revocation.target())
             .setAtMillis(revocation.atMillis())
             .setDetail(revocation.detail())
             .setDetectedMillis(revocation.detectedMillis());
     Cause trigger = revocation.trigger();
     if (trigger != null) {
-      image.setTrigger(Types.CAUSE.encode(trigger));
+      image.setTrigger(SharedTypeCodec.CAUSE.encode(trigger));
     }
     Actor orderedBy = revocation.orderedBy();
-    return orderedBy == null ? image.build() : image.setOrderedBy(Types.encode(orderedBy)).build();
+    return orderedBy == null
+        ? image.build()
+        : image.setOrderedBy(SharedTypeCodec.encode(orderedBy)).build();
   }
 
-  private static SlotImage.Release encode(Release release) {
+  private static SlotImage.Release encode(GracefulRelease release) {
     SlotImage.Release.Builder image =
         SlotImage.Release.newBuilder()
             .setRevision(release.revision())
             .setAtMillis(release.atMillis())
-            .setCause(Types.CAUSE.encode(release.cause()))
+            .setCause(SharedTypeCodec.CAUSE.encode(release.cause()))
             .setTarget(release.target())
             .setDetail(release.detail());
     Actor orderedBy = release.orderedBy();
-    return orderedBy == null ? image.build() : image.setOrderedBy(Types.encode(orderedBy)).build();
+    return orderedBy == null
+        ? image.build()
+        : image.setOrderedBy(SharedTypeCodec.encode(orderedBy)).build();
   }
 
   static Slot decode(SlotImage image) throws CorruptDataException {
@@ -116,18 +120,21 @@ final class SlotCodec {
         handover.getFrom(),
         handover.getSession(),
         handover.getEpoch(),
-        Types.CAUSE.decode(handover.getCause()),
+        SharedTypeCodec.CAUSE.decode(handover.getCause()),
         handover.getTarget(),
         handover.getPosition(),
         handover.getApproved(),
         handover.getResumed(),
-        handover.hasRecord() ? Types.decode(handover.getRecord()) : null);
+        handover.hasRecord() ? SharedTypeCodec.decode(handover.getRecord()) : null);
   }
 
   private static Slot.Planned decode(SlotImage.Planned planned) {
     Noted order = planned.getOrder();
     return new Slot.Planned(
-        planned.getTo(), order.getRevision(), Types.decode(order.getActor()), planned.getForce());
+        planned.getTo(),
+        order.getRevision(),
+        SharedTypeCodec.decode(order.getActor()),
+        planned.getForce());
   }
 
   private static Lease decode(SlotImage slot, SlotImage.Lease lease) throws CorruptDataException {
@@ -152,21 +159,23 @@ final class SlotCodec {
     return new Lease.Revocation(
         revocation.getRevision(),
         revocation.getAtMillis(),
-        Types.CAUSE.decode(revocation.getCause()),
+        SharedTypeCodec.CAUSE.decode(revocation.getCause()),
         revocation.getTarget(),
         revocation.getDetail(),
         revocation.getDetectedMillis(),
-        revocation.hasOrderedBy() ? Types.decode(revocation.getOrderedBy()) : null,
-        revocation.getTriggerValue() == 0 ? null : Types.CAUSE.decode(revocation.getTrigger()));
+        revocation.hasOrderedBy() ? SharedTypeCodec.decode(revocation.getOrderedBy()) : null,
+        revocation.getTriggerValue() == 0
+            ? null
+            : SharedTypeCodec.CAUSE.decode(revocation.getTrigger()));
   }
 
-  private static Release decode(SlotImage.Release release) throws CorruptDataException {
-    return new Release(
+  private static GracefulRelease decode(SlotImage.Release release) throws CorruptDataException {
+    return new GracefulRelease(
         release.getRevision(),
         release.getAtMillis(),
-        Types.CAUSE.decode(release.getCause()),
+        SharedTypeCodec.CAUSE.decode(release.getCause()),
         release.getTarget(),
         release.getDetail(),
-        release.hasOrderedBy() ? Types.decode(release.getOrderedBy()) : null);
+        release.hasOrderedBy() ? SharedTypeCodec.decode(release.getOrderedBy()) : null);
   }
 }

@@ -1,6 +1,6 @@
 package io.baton.coordinator.codec;
 
-import io.baton.coordinator.state.Entity;
+import io.baton.coordinator.state.model.Entity;
 import java.nio.ByteBuffer;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
@@ -19,8 +19,8 @@ public final class StateHash {
     MessageDigest digest = sha256();
     entities.forEachOrdered(
         entity -> {
-          update(digest, ImageCodec.encodeKey(entity.key()));
-          update(digest, ImageCodec.encode(entity));
+          update(digest, EntityCodec.encodeKey(entity.key()));
+          update(digest, EntityCodec.encode(entity));
         });
     return HexFormat.of().formatHex(digest.digest());
   }

@@ -25,7 +25,7 @@ public record AdvancedConfig(SnapshotRules snapshots, Disk disk, int coreQueue) 
       int entries, Duration interval, long logBytes, int keptEntries, long segmentBytes) {
     public SnapshotRules {
       if (segmentBytes > LARGEST_SEGMENT) {
-        throw new RelationException(SEGMENT + " must be at most 1GB", SEGMENT);
+        throw new ConflictingSettingsException(SEGMENT + " must be at most 1GB", SEGMENT);
       }
     }
   }
@@ -39,7 +39,8 @@ public record AdvancedConfig(SnapshotRules snapshots, Disk disk, int coreQueue) 
   public record Disk(long watermarkBytes, long floorBytes) {
     public Disk {
       if (watermarkBytes <= floorBytes) {
-        throw new RelationException(WATERMARK + " must be above " + FLOOR, WATERMARK, FLOOR);
+        throw new ConflictingSettingsException(
+            WATERMARK + " must be above " + FLOOR, WATERMARK, FLOOR);
       }
     }
   }

@@ -11,7 +11,8 @@ import java.time.Duration;
 public record BackupConfig(Path directory, Duration interval, int keep) {
   public BackupConfig {
     if (interval.compareTo(Duration.ofSeconds(1)) < 0) {
-      throw new RelationException("backup.interval must be at least 1s", "backup.interval");
+      throw new ConflictingSettingsException(
+          "backup.interval must be at least 1s", "backup.interval");
     }
   }
 }

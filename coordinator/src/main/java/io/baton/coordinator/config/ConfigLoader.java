@@ -4,7 +4,7 @@ import io.baton.coordinator.logs.LogConfig;
 import io.baton.coordinator.logs.LogLevels;
 import io.baton.coordinator.security.ClientLimits;
 import io.baton.coordinator.security.TlsMode;
-import io.baton.coordinator.state.Limits;
+import io.baton.coordinator.state.spec.StateLimits;
 import io.baton.files.InvalidSettingsException;
 import io.baton.files.Located;
 import io.baton.files.Mistakes;
@@ -32,11 +32,11 @@ public final class ConfigLoader {
 
   private static final int MOST = 999_999_999;
 
-  private final Sources sources;
+  private final ConfigSources sources;
   private final Mistakes mistakes;
-  private final Values values;
+  private final ConfigValues values;
 
-  private ConfigLoader(Sources sources, Mistakes mistakes, Values values) {
+  private ConfigLoader(ConfigSources sources, Mistakes mistakes, ConfigValues values) {
     this.sources = sources;
     this.mistakes = mistakes;
     this.values = values;
@@ -51,9 +51,9 @@ public final class ConfigLoader {
   public record LoadedConfig(ServerConfig config, List<String> effective, List<String> warnings) {}
 
   /** Throws {@link InvalidSettingsException} with every mistake found. */
-  public static LoadedConfig load(Sources sources) throws InvalidSettingsException {
+  public static LoadedConfig load(ConfigSources sources) throws InvalidSettingsException {
     Mistakes mistakes = new Mistakes();
-    return new ConfigLoader(sources, mistakes, Values.read(sources, mistakes)).load();
+    return new ConfigLoader(sources, mistakes, ConfigValues.read(sources, mistakes)).load();
   }
 
   private LoadedConfig load() throws InvalidSettingsException {
@@ -263,8 +263,8 @@ public final class ConfigLoader {
   }
 
   private static String name(String text) {
-    if (!Limits.isName(text)) {
-      throw new IllegalArgumentException("'" + text + "' is not a name: " + Limits.NAME_RULE);
+    if (!StateLimits.isName(text)) {
+      throw new IllegalArgumentException("'" + text + "' is not a name: " + StateLimits.NAME_RULE);
     }
     return text;
   }
@@ -293,7 +293,7 @@ public final class ConfigLoader {
   private <T> Optional<T> related(Supplier<T> record) {
     try {
       return Optional.of(record.get());
-    } catch (RelationException e) {
+    } catch (ConflictingSettingsException e) {
       List<String> keys = e.keys();
       StringBuilder message = new StringBuilder(String.valueOf(e.getMessage()));
       for (String other : keys.subList(1, keys.size())) {

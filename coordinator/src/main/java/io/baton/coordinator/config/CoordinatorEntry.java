@@ -9,7 +9,11 @@ import java.util.Map;
  *     are not the advertised ones
  */
 public record CoordinatorEntry(
-    String id, Endpoint api, Endpoint http, Endpoint raft, Map<String, HostPort> peers) {
+    String id,
+    ListenerAddress api,
+    ListenerAddress http,
+    ListenerAddress raft,
+    Map<String, HostPort> peers) {
   public CoordinatorEntry {
     peers = Map.copyOf(peers);
   }

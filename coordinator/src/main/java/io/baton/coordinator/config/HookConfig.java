@@ -29,13 +29,14 @@ public record HookConfig(
 
   public HookConfig {
     if (timeout.toMillis() < 1 || timeout.compareTo(Duration.ofMinutes(1)) > 0) {
-      throw new RelationException(TIMEOUT + " must be between 1ms and 1m", TIMEOUT);
+      throw new ConflictingSettingsException(TIMEOUT + " must be between 1ms and 1m", TIMEOUT);
     }
     if (!authorization.matches("[ -~]*")) {
-      throw new RelationException(AUTHORIZATION + " must be one line of ASCII", AUTHORIZATION);
+      throw new ConflictingSettingsException(
+          AUTHORIZATION + " must be one line of ASCII", AUTHORIZATION);
     }
     if (!authorization.isEmpty() && url.isEmpty()) {
-      throw new RelationException(AUTHORIZATION + " needs " + URL, AUTHORIZATION);
+      throw new ConflictingSettingsException(AUTHORIZATION + " needs " + URL, AUTHORIZATION);
     }
   }
 

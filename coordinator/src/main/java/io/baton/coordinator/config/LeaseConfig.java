@@ -15,7 +15,7 @@ public record LeaseConfig(Duration maxTtl, Duration defaultTtl) {
 
   public LeaseConfig {
     if (defaultTtl.compareTo(SMALLEST) < 0) {
-      throw new RelationException(
+      throw new ConflictingSettingsException(
           DEFAULT
               + " ("
               + Quantities.text(defaultTtl)
@@ -24,7 +24,7 @@ public record LeaseConfig(Duration maxTtl, Duration defaultTtl) {
           DEFAULT);
     }
     if (defaultTtl.compareTo(maxTtl) > 0) {
-      throw new RelationException(
+      throw new ConflictingSettingsException(
           DEFAULT
               + " ("
               + Quantities.text(defaultTtl)

@@ -3,7 +3,7 @@ package io.baton.coordinator.config;
 import io.baton.coordinator.logs.LogConfig;
 import io.baton.coordinator.security.ClientLimits;
 import io.baton.coordinator.security.TlsMode;
-import io.baton.coordinator.security.Trust;
+import io.baton.coordinator.security.TrustSettings;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -48,8 +48,8 @@ public record ServerConfig(
   }
 
   /** Whom it believes; reads the files of TLS, if it has any. */
-  public Trust readTrust() throws IOException {
-    return tls.isPresent() ? tls.get().read() : Trust.NONE;
+  public TrustSettings readTrust() throws IOException {
+    return tls.isPresent() ? tls.get().read() : TrustSettings.NONE;
   }
 
   /** Whether others than this machine are served without a proof of who they are. */
@@ -69,7 +69,7 @@ public record ServerConfig(
         .findFirst()
         .orElseThrow(
             () ->
-                new RelationException(
+                new ConflictingSettingsException(
                     "node.id: '"
                         + id
                         + "' is none of the coordinators "
@@ -80,14 +80,14 @@ public record ServerConfig(
   /** No TLS means no exposure. */
   private static void requireLoopback(CoordinatorEntry own, String port, HostPort bind) {
     if (!bind.isLoopback()) {
-      throw new RelationException(
+      throw new ConflictingSettingsException(
           "coordinators."
               + port
               + ": "
               + bind
               + " is not a loopback address, and nothing protects the port yet: whoever reaches it"
               + " controls the cluster; require TLS, or set 'insecure: true' to accept that",
-          CoordinatorList.originKey(own.id(), port));
+          CoordinatorListReader.originKey(own.id(), port));
     }
   }
 }

@@ -11,7 +11,7 @@ public record TimingConfig(Duration electionMin, Duration electionMax) {
 
   public TimingConfig {
     if (electionMin.compareTo(SMALLEST) < 0 || electionMax.compareTo(LARGEST) > 0) {
-      throw new RelationException(
+      throw new ConflictingSettingsException(
           ELECTION
               + " must lie between "
               + Quantities.text(SMALLEST)
@@ -20,7 +20,7 @@ public record TimingConfig(Duration electionMin, Duration electionMax) {
           ELECTION);
     }
     if (electionMin.multipliedBy(3).dividedBy(2).compareTo(electionMax) > 0) {
-      throw new RelationException(
+      throw new ConflictingSettingsException(
           ELECTION + " must end at 1.5 times its beginning or later, or elections keep colliding",
           ELECTION);
     }

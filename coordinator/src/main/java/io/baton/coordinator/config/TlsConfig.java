@@ -1,8 +1,8 @@
 package io.baton.coordinator.config;
 
 import io.baton.coordinator.security.TlsMode;
-import io.baton.coordinator.security.Trust;
-import io.baton.coordinator.state.NamePattern;
+import io.baton.coordinator.security.TrustSettings;
+import io.baton.coordinator.state.spec.NamePattern;
 import io.baton.tls.Credentials;
 import io.baton.tls.Keys;
 import java.io.IOException;
@@ -25,8 +25,8 @@ public record TlsConfig(Path ca, Path cert, Path key, TlsMode mode, List<String>
    *
    * @throws IOException they can't be used, or other coordinators would refuse them
    */
-  public Trust read() throws IOException {
-    return new Trust(
+  public TrustSettings read() throws IOException {
+    return new TrustSettings(
         Credentials.of(ca, cert, key, this::requireCoordinator), mode, coordinatorNames);
   }
 

@@ -31,10 +31,10 @@ public final class DataDirectory implements Closeable {
 
   private final Path path;
   private final FileChannel lock;
-  private volatile Marker marker;
+  private volatile DirectoryMarker marker;
   private volatile List<String> origin;
 
-  private DataDirectory(Path path, FileChannel lock, Marker marker) throws IOException {
+  private DataDirectory(Path path, FileChannel lock, DirectoryMarker marker) throws IOException {
     this.origin = readOrigin(path.resolve(ORIGIN));
     this.path = path;
     this.lock = lock;
@@ -44,7 +44,7 @@ public final class DataDirectory implements Closeable {
   /**
    * Takes the directory, and marks it where it is empty.
    *
-   * @throws RefusedDirectoryException it is in use, another's, or not one of ours
+   * @throws UnusableDirectoryException it is in use, another's, or not one of ours
    * @throws IOException it can't be read or written
    */
   public static DataDirectory open(Path path, String cluster, String coordinator)
@@ -101,7 +101,7 @@ public final class DataDirectory implements Closeable {
   private static List<String> readOrigin(Path file) throws IOException {
     List<String> lines = Files.exists(file) ? Files.readAllLines(file) : List.of("", "");
     if (lines.size() != 2) {
-      throw new RefusedDirectoryException(file + " is damaged. " + rejoin());
+      throw new UnusableDirectoryException(file + " is damaged. " + rejoin());
     }
     return lines;
   }
@@ -117,37 +117,37 @@ public final class DataDirectory implements Closeable {
       // Held by this very process.
     }
     channel.close();
-    throw new RefusedDirectoryException(path + " is in use by another process");
+    throw new UnusableDirectoryException(path + " is in use by another process");
   }
 
-  private static Marker readOrCreate(Path path, String cluster, String coordinator)
+  private static DirectoryMarker readOrCreate(Path path, String cluster, String coordinator)
       throws IOException {
     Path file = path.resolve(MARKER);
     if (!Files.exists(file)) {
       return create(path, file, cluster, coordinator);
     }
-    Marker marker;
+    DirectoryMarker marker;
     try {
-      marker = Marker.decode(Files.readAllBytes(file));
+      marker = DirectoryMarker.decode(Files.readAllBytes(file));
     } catch (IOException e) {
-      throw new RefusedDirectoryException(
+      throw new UnusableDirectoryException(
           file + " can't be read (" + e.getMessage() + "). " + rejoin());
     }
     if (!marker.cluster().equals(cluster) || !marker.coordinator().equals(coordinator)) {
-      throw new RefusedDirectoryException(
+      throw new UnusableDirectoryException(
           "%s belongs to coordinator %s of cluster %s; this is coordinator %s of cluster %s"
               .formatted(path, marker.coordinator(), marker.cluster(), coordinator, cluster));
     }
     return marker;
   }
 
-  private static Marker create(Path path, Path file, String cluster, String coordinator)
+  private static DirectoryMarker create(Path path, Path file, String cluster, String coordinator)
       throws IOException {
     try (Stream<Path> files = Files.list(path)) {
       List<String> foreign =
           files.map(f -> String.valueOf(f.getFileName())).filter(name -> isData(name)).toList();
       if (!foreign.isEmpty()) {
-        throw new RefusedDirectoryException(
+        throw new UnusableDirectoryException(
             path
                 + " has no "
                 + MARKER
@@ -158,12 +158,12 @@ public final class DataDirectory implements Closeable {
                 + rejoin());
       }
     }
-    Marker marker =
-        new Marker(
+    DirectoryMarker marker =
+        new DirectoryMarker(
             cluster,
             coordinator,
             UUID.randomUUID().toString(),
-            Marker.Phase.EMPTY,
+            DirectoryMarker.Phase.EMPTY,
             "",
             new TreeMap<>());
     DurableFiles.write(file, marker.encode());
@@ -182,7 +182,7 @@ public final class DataDirectory implements Closeable {
   }
 
   /** What it is now. */
-  public Marker marker() {
+  public DirectoryMarker marker() {
     return marker;
   }
 
@@ -217,7 +217,7 @@ public final class DataDirectory implements Closeable {
     become(marker.formatted());
   }
 
-  private void become(Marker next) throws IOException {
+  private void become(DirectoryMarker next) throws IOException {
     DurableFiles.write(path.resolve(MARKER), next.encode());
     marker = next;
   }

@@ -1,8 +1,8 @@
 package io.baton.coordinator.hook;
 
 import io.baton.coordinator.config.HookConfig;
-import io.baton.coordinator.state.HandoverRecord;
-import io.baton.coordinator.state.HistoryEvent;
+import io.baton.coordinator.state.model.HandoverRecord;
+import io.baton.coordinator.state.model.HistoryEvent;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BooleanSupplier;
@@ -15,7 +15,7 @@ public final class FailoverHooks implements AutoCloseable {
   private final String cluster;
   private final boolean planned;
   private final Function<HistoryEvent, String> sentence;
-  private final List<Courier> couriers = new ArrayList<>();
+  private final List<HookDispatcher> couriers = new ArrayList<>();
 
   /**
    * Hooks that are called while {@code leads} says so, on any thread.
@@ -32,25 +32,26 @@ public final class FailoverHooks implements AutoCloseable {
     this.sentence = sentence;
     config
         .command()
-        .map(line -> new CommandReceiver(line, config.timeout()))
-        .ifPresent(command -> couriers.add(new Courier(HookConfig.COMMAND, command, leads)));
+        .map(line -> new CommandHook(line, config.timeout()))
+        .ifPresent(command -> couriers.add(new HookDispatcher(HookConfig.COMMAND, command, leads)));
     config
         .url()
-        .map(url -> new HttpReceiver(url, config.authorization(), config.timeout()))
-        .ifPresent(http -> couriers.add(new Courier(HookConfig.URL, http, leads)));
+        .map(url -> new Webhook(url, config.authorization(), config.timeout()))
+        .ifPresent(http -> couriers.add(new HookDispatcher(HookConfig.URL, http, leads)));
   }
 
   /** A change is news. Never blocks. */
   public void changed(HistoryEvent event) {
     HandoverRecord handover = event.handover();
     if (handover != null && !couriers.isEmpty() && (planned || handover.isFailover())) {
-      FailoverNotice notice = new FailoverNotice(cluster, event, handover, sentence.apply(event));
+      FailoverNotification notice =
+          new FailoverNotification(cluster, event, handover, sentence.apply(event));
       couriers.forEach(courier -> courier.take(notice));
     }
   }
 
   @Override
   public void close() {
-    couriers.forEach(Courier::close);
+    couriers.forEach(HookDispatcher::close);
   }
 }

@@ -11,12 +11,12 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The levels of some parts, as in {@code debug} or {@code warn,raft=info}. Pure. */
-public record LogLevels(Map<LogPart, Level> byPart) {
+public record LogLevels(Map<LogComponent, Level> byPart) {
   /** Names no part. */
   public static final LogLevels NONE = new LogLevels(Map.of());
 
   public LogLevels {
-    Map<LogPart, Level> sorted = new EnumMap<>(LogPart.class);
+    Map<LogComponent, Level> sorted = new EnumMap<>(LogComponent.class);
     sorted.putAll(byPart);
     byPart = Collections.unmodifiableMap(sorted);
   }
@@ -27,22 +27,22 @@ public record LogLevels(Map<LogPart, Level> byPart) {
    * @throws IllegalArgumentException it says which word is unknown
    */
   public static LogLevels parse(String text) {
-    Map<LogPart, Level> byPart = new EnumMap<>(LogPart.class);
+    Map<LogComponent, Level> byPart = new EnumMap<>(LogComponent.class);
     for (String item : text.strip().replaceAll("\\s*[=:]\\s*", "=").split("[,;\\s]+", -1)) {
       if (!item.isEmpty()) {
         int sign = item.indexOf('=');
         byPart.put(
-            sign < 0 ? LogPart.BATON : part(item.substring(0, sign)),
+            sign < 0 ? LogComponent.BATON : part(item.substring(0, sign)),
             level(item.substring(sign + 1)));
       }
     }
     return new LogLevels(byPart);
   }
 
-  private static LogPart part(String word) {
-    Map<String, LogPart> parts = new LinkedHashMap<>();
-    Stream.of(LogPart.values()).forEach(part -> parts.put(part.word(), part));
-    return word.equalsIgnoreCase("ratis") ? LogPart.RAFT : Quantities.choice(word, parts);
+  private static LogComponent part(String word) {
+    Map<String, LogComponent> parts = new LinkedHashMap<>();
+    Stream.of(LogComponent.values()).forEach(part -> parts.put(part.word(), part));
+    return word.equalsIgnoreCase("ratis") ? LogComponent.RAFT : Quantities.choice(word, parts);
   }
 
   private static Level level(String word) {
@@ -57,14 +57,14 @@ public record LogLevels(Map<LogPart, Level> byPart) {
   }
 
   /** The level of that part as people write it; empty where it is not named. */
-  public String of(LogPart part) {
+  public String of(LogComponent part) {
     Level level = byPart.get(part);
     return level == null ? "" : word(level);
   }
 
   /** These, and for the parts that they don't name the others. */
   LogLevels over(LogLevels others) {
-    Map<LogPart, Level> both = new LinkedHashMap<>(others.byPart);
+    Map<LogComponent, Level> both = new LinkedHashMap<>(others.byPart);
     both.putAll(byPart);
     return new LogLevels(both);
   }

@@ -19,7 +19,7 @@ public final class LogSetup {
   private LogSetup() {}
 
   /** Before the first line is logged. */
-  public static LevelSwitch apply(LoggerContext logback, LogConfig config) {
+  public static LogLevelController apply(LoggerContext logback, LogConfig config) {
     pin(logback, "audit", Level.INFO);
     WIRES.forEach(name -> pin(logback, name, Level.WARN));
     LevelChangePropagator toJdk = new LevelChangePropagator();
@@ -29,7 +29,7 @@ public final class LogSetup {
     if (config.json()) {
       logback.getLoggerList().forEach(LogSetup::writeJson);
     }
-    return new LevelSwitch(logback, config.levels());
+    return new LogLevelController(logback, config.levels());
   }
 
   /** No part's level reaches it; a file of the user's own may still name it. */
@@ -45,7 +45,7 @@ public final class LogSetup {
     for (var each = appenders.iteratorForAppenders(); each.hasNext(); ) {
       Appender<ILoggingEvent> appender = each.next();
       if (appender instanceof OutputStreamAppender<ILoggingEvent> stream) {
-        stream.setEncoder(new JsonLines());
+        stream.setEncoder(new JsonLogEncoder());
       } else if (appender instanceof AppenderAttachable<?> further) {
         writeJson((AppenderAttachable<ILoggingEvent>) further);
       }

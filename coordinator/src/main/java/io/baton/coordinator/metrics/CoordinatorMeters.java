@@ -1,8 +1,8 @@
 package io.baton.coordinator.metrics;
 
 import io.baton.coordinator.service.LogStatus;
-import io.baton.coordinator.service.StoreFigures;
-import io.baton.metrics.Meters;
+import io.baton.coordinator.service.StoreStats;
+import io.baton.metrics.MeterGroup;
 import io.baton.metrics.MetricsPage;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -22,13 +22,13 @@ public final class CoordinatorMeters implements MetricsPage.Source {
    * @param surroundings registers what is known of the process's files: disk, backups, certificate
    */
   public record Sources(
-      LogTally log,
-      HandoverTally handovers,
-      CoreLooks core,
+      RaftLogCounters log,
+      HandoverCounters handovers,
+      CoreThreadReader core,
       Supplier<LogStatus> status,
-      Supplier<StoreFigures> store,
+      Supplier<StoreStats> store,
       LongSupplier wallMillis,
-      Consumer<Meters> surroundings) {}
+      Consumer<MeterGroup> surroundings) {}
 
   private final Sources sources;
   private Runnable refresh = () -> {};
@@ -39,11 +39,11 @@ public final class CoordinatorMeters implements MetricsPage.Source {
   }
 
   @Override
-  public void describe(Meters meters) {
+  public void describe(MeterGroup meters) {
     sources.log().describe(meters);
     sources.handovers().describe(meters);
     sources.surroundings().accept(meters);
-    NodeMeters node = new NodeMeters(meters);
+    ReplicaMeters node = new ReplicaMeters(meters);
     GroupMeters groups = new GroupMeters(meters);
     refresh = () -> show(node, groups);
   }
@@ -53,20 +53,21 @@ public final class CoordinatorMeters implements MetricsPage.Source {
     refresh.run();
   }
 
-  private void show(NodeMeters node, GroupMeters groups) {
-    Optional<NodeFigures> figures =
+  private void show(ReplicaMeters node, GroupMeters groups) {
+    Optional<CoordinatorStats> figures =
         sources
             .core()
-            .read(view -> NodeFigures.of(view, sources.log().leading(), sources.store().get()));
-    boolean leads = figures.filter(NodeFigures::leading).isPresent();
-    Optional<Census> census = leads ? census() : Optional.empty();
+            .read(
+                view -> CoordinatorStats.of(view, sources.log().leading(), sources.store().get()));
+    boolean leads = figures.filter(CoordinatorStats::leading).isPresent();
+    Optional<GroupStatsCollector> census = leads ? census() : Optional.empty();
     node.show(sources.status().get(), leads && census.isEmpty() ? Optional.empty() : figures);
     groups.show(census, sources.wallMillis().getAsLong());
   }
 
   /** Empty where a page did not come: sums of a part would be wrong. */
-  private Optional<Census> census() {
-    Census census = new Census(sources.handovers());
+  private Optional<GroupStatsCollector> census() {
+    GroupStatsCollector census = new GroupStatsCollector(sources.handovers());
     Optional<Boolean> last;
     do {
       last = sources.core().read(view -> census.readPage(view.state()));

@@ -1,6 +1,6 @@
 package io.baton.coordinator.metrics;
 
-import io.baton.metrics.Meters;
+import io.baton.metrics.MeterGroup;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -17,23 +17,23 @@ final class GroupMeters {
   private static final String WAITING =
       "Handovers that are waiting for a holder to finish its work.";
 
-  private final Rows<Census> sums;
-  private final Rows<GroupFigures> groups;
+  private final KeyedMeters<GroupStatsCollector> sums;
+  private final KeyedMeters<GroupStats> groups;
 
-  GroupMeters(Meters meters) {
-    this.sums = Rows.ofOne(meters, GroupMeters::describeSums);
-    this.groups = Rows.by("group", meters, GroupMeters::describeGroup);
+  GroupMeters(MeterGroup meters) {
+    this.sums = KeyedMeters.ofOne(meters, GroupMeters::describeSums);
+    this.groups = KeyedMeters.by("group", meters, GroupMeters::describeGroup);
   }
 
   /** Empty: this coordinator does not lead, and says nothing of groups. */
-  void show(Optional<Census> census, long nowMillis) {
+  void show(Optional<GroupStatsCollector> census, long nowMillis) {
     sums.show(census);
     groups.show(
         census.map(all -> all.mostUrgent(MOST, nowMillis)).orElse(List.of()).stream()
-            .collect(Collectors.toMap(GroupFigures::name, group -> group)));
+            .collect(Collectors.toMap(GroupStats::name, group -> group)));
   }
 
-  private static void describeSums(Meters meters, Supplier<Census> all) {
+  private static void describeSums(MeterGroup meters, Supplier<GroupStatsCollector> all) {
     meters.gauge("baton_groups", "Groups.", () -> all.get().size());
     meters.gauge(
         "baton_groups_without_active",
@@ -46,25 +46,25 @@ final class GroupMeters {
     meters.gauge(
         "baton_groups_paused",
         "Groups that are paused.",
-        () -> all.get().count(GroupFigures::paused));
+        () -> all.get().count(GroupStats::paused));
     meters.gauge(
         "baton_groups_flapping",
         "Groups that have used up their flap budget.",
-        () -> all.get().count(GroupFigures::flapping));
+        () -> all.get().count(GroupStats::flapping));
     meters.gauge(
         "baton_groups_omitted",
         "Groups without series of their own, since there are too many.",
         () -> Math.max(0, all.get().size() - MOST));
     meters.gauge(
-        "baton_members", "Members that are present.", () -> all.get().sum(GroupFigures::members));
+        "baton_members", "Members that are present.", () -> all.get().sum(GroupStats::members));
     meters.gauge(
         "baton_active_slots",
         "Slots that have an active.",
-        () -> all.get().sum(GroupFigures::active));
-    meters.gauge("baton_handovers_waiting", WAITING, () -> all.get().sum(GroupFigures::waiting));
+        () -> all.get().sum(GroupStats::active));
+    meters.gauge("baton_handovers_waiting", WAITING, () -> all.get().sum(GroupStats::waiting));
   }
 
-  private static void describeGroup(Meters meters, Supplier<GroupFigures> group) {
+  private static void describeGroup(MeterGroup meters, Supplier<GroupStats> group) {
     meters.gauge(
         "baton_group_slots", "Slots that ought to have an active.", () -> group.get().slots());
     meters.gauge(

@@ -1,6 +1,6 @@
 package io.baton.coordinator.metrics;
 
-import io.baton.coordinator.state.HandoverRecord;
+import io.baton.coordinator.state.model.HandoverRecord;
 
 /**
  * The times of a handover, as {@code baton history --handovers} shows them: how long the holder had

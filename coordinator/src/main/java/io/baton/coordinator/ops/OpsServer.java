@@ -1,7 +1,7 @@
 package io.baton.coordinator.ops;
 
-import io.baton.http.HttpPort;
-import io.baton.http.PageGuard;
+import io.baton.http.HttpServerPort;
+import io.baton.http.PageAuthorizer;
 import io.baton.http.Route;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -21,7 +21,7 @@ public final class OpsServer implements AutoCloseable {
 
   private final String identity;
   private final Supplier<Optional<String>> obstacle;
-  private final HttpPort port;
+  private final HttpServerPort port;
 
   /**
    * Opens the port.
@@ -35,13 +35,13 @@ public final class OpsServer implements AutoCloseable {
       String cluster,
       String id,
       String version,
-      PageGuard guard,
+      PageAuthorizer guard,
       Supplier<Optional<String>> obstacle)
       throws IOException {
     this.identity =
         "\"cluster\":\"" + cluster + "\",\"id\":\"" + id + "\",\"version\":\"" + version + "\"";
     this.obstacle = obstacle;
-    this.port = new HttpPort(bind, LIMIT, guard, this::answer);
+    this.port = new HttpServerPort(bind, LIMIT, guard, this::answer);
   }
 
   /** Has a route answer from now on for a path of one segment, and for all below it. */
@@ -54,22 +54,23 @@ public final class OpsServer implements AutoCloseable {
     return port.number();
   }
 
-  private HttpPort.Answer answer(String method, URI uri) {
+  private HttpServerPort.Answer answer(String method, URI uri) {
     if (!ASKING.contains(method)) {
-      return new HttpPort.Answer(405, body("method not allowed", ""));
+      return new HttpServerPort.Answer(405, body("method not allowed", ""));
     }
     return switch (String.valueOf(uri.getPath())) {
-      case "/health", "/livez" -> new HttpPort.Answer(200, body("ok", ""));
+      case "/health", "/livez" -> new HttpServerPort.Answer(200, body("ok", ""));
       case "/ready", "/readyz" -> ready();
-      default -> new HttpPort.Answer(404, body("not found", ""));
+      default -> new HttpServerPort.Answer(404, body("not found", ""));
     };
   }
 
-  private HttpPort.Answer ready() {
+  private HttpServerPort.Answer ready() {
     return obstacle
         .get()
-        .map(why -> new HttpPort.Answer(503, body("not ready", ",\"reason\":\"" + why + "\"")))
-        .orElseGet(() -> new HttpPort.Answer(200, body("ready", "")));
+        .map(
+            why -> new HttpServerPort.Answer(503, body("not ready", ",\"reason\":\"" + why + "\"")))
+        .orElseGet(() -> new HttpServerPort.Answer(200, body("ready", "")));
   }
 
   private String body(String status, String more) {

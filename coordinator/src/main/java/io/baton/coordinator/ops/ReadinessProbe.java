@@ -1,9 +1,9 @@
 package io.baton.coordinator.ops;
 
-import io.baton.coordinator.service.Api;
+import io.baton.coordinator.service.CoordinatorApi;
 import io.baton.coordinator.service.LogStatus;
-import io.baton.coordinator.service.ReplyTo;
-import io.baton.coordinator.service.View;
+import io.baton.coordinator.service.ResponseHandler;
+import io.baton.coordinator.service.StateView;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -21,10 +21,10 @@ final class ReadinessProbe {
   static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(1);
   private static final long PAUSE_MILLIS = 20;
 
-  private final Api api;
+  private final CoordinatorApi api;
   private final Executor core;
 
-  ReadinessProbe(Api api, Executor core) {
+  ReadinessProbe(CoordinatorApi api, Executor core) {
     this.api = api;
     this.core = core;
   }
@@ -54,7 +54,7 @@ final class ReadinessProbe {
 
   private Optional<Indices> progress(long deadlineNanos) throws InterruptedException {
     CompletableFuture<Indices> answer = new CompletableFuture<>();
-    core.execute(() -> api.read(false, ReadinessProbe::look, ReplyTo.into(answer)));
+    core.execute(() -> api.read(false, ReadinessProbe::look, ResponseHandler.into(answer)));
     try {
       long left = Math.max(1, deadlineNanos - System.nanoTime());
       return Optional.of(answer.get(left, TimeUnit.NANOSECONDS));
@@ -63,7 +63,7 @@ final class ReadinessProbe {
     }
   }
 
-  private static Indices look(View view) {
+  private static Indices look(StateView view) {
     LogStatus log = view.log();
     return new Indices(view.leader().leaderId(), log.appliedIndex(), log.committedIndex());
   }

@@ -1,8 +1,8 @@
 package io.baton.coordinator.raft;
 
 import com.google.common.base.Throwables;
-import io.baton.coordinator.service.Snapshots;
-import io.baton.coordinator.service.Snapshots.Position;
+import io.baton.coordinator.service.SnapshotStore;
+import io.baton.coordinator.service.SnapshotStore.Position;
 import io.baton.internal.v1.AdmitReply;
 import io.baton.internal.v1.AdmitRequest;
 import io.baton.internal.v1.DescribeRequest;
@@ -77,11 +77,11 @@ final class PeerClient {
   }
 
   /** Fetches the newest snapshot and makes it durable, for as long as parts of it come. */
-  Position fetchSnapshot(String group, Snapshots into) throws IOException {
+  Position fetchSnapshot(String group, SnapshotStore into) throws IOException {
     return fetchSnapshot(group, into, PREPARING_MILLIS, SILENT_MILLIS);
   }
 
-  Position fetchSnapshot(String group, Snapshots into, long preparingMillis, long silentMillis)
+  Position fetchSnapshot(String group, SnapshotStore into, long preparingMillis, long silentMillis)
       throws IOException {
     FetchSnapshotRequest request = FetchSnapshotRequest.newBuilder().setGroup(group).build();
     BlockingClientCall<?, SnapshotChunk> chunks =
@@ -98,10 +98,11 @@ final class PeerClient {
     SnapshotChunk next() throws IOException;
   }
 
-  static Position receive(SnapshotChunk first, Chunks chunks, Snapshots into) throws IOException {
+  static Position receive(SnapshotChunk first, Chunks chunks, SnapshotStore into)
+      throws IOException {
     SnapshotChunk chunk = first;
     Position position = new Position(chunk.getTerm(), chunk.getIndex());
-    try (Snapshots.Incoming incoming = into.receive(position)) {
+    try (SnapshotStore.Incoming incoming = into.receive(position)) {
       CRC32C sum = new CRC32C();
       while (true) {
         sum.update(chunk.getData().asReadOnlyByteBuffer());

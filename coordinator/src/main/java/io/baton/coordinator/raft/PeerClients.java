@@ -1,6 +1,6 @@
 package io.baton.coordinator.raft;
 
-import io.baton.coordinator.security.Trust;
+import io.baton.coordinator.security.TrustSettings;
 import io.baton.internal.v1.Description;
 import io.baton.internal.v1.PeerGrpc;
 import io.baton.tls.Dialer;
@@ -25,21 +25,21 @@ public final class PeerClients implements AutoCloseable {
   private static final int WINDOW_BYTES = 256 << 10;
 
   private final RaftConfig config;
-  private final Trust trust;
+  private final TrustSettings trust;
   private final Dialer dialer;
   private final Map<String, ManagedChannel> channels = new ConcurrentHashMap<>();
 
   /**
    * Channels are opened when they are asked for, at this coordinator's own addresses for its peers.
    */
-  public PeerClients(RaftConfig config, Trust trust) {
+  public PeerClients(RaftConfig config, TrustSettings trust) {
     this.trust = trust;
     this.dialer = new Dialer(trust.outward());
     this.config = config;
   }
 
   /** By which coordinators know each other. */
-  Trust trust() {
+  TrustSettings trust() {
     return trust;
   }
 

@@ -3,10 +3,10 @@ package io.baton.coordinator.raft;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
 import io.baton.coordinator.disk.DataDirectory;
-import io.baton.coordinator.disk.Marker;
-import io.baton.coordinator.security.Trust;
-import io.baton.coordinator.service.Snapshots;
-import io.baton.coordinator.state.Coordinator;
+import io.baton.coordinator.disk.DirectoryMarker;
+import io.baton.coordinator.security.TrustSettings;
+import io.baton.coordinator.service.SnapshotStore;
+import io.baton.coordinator.state.model.CoordinatorInfo;
 import io.baton.internal.v1.AdmitReply;
 import io.baton.internal.v1.AdmitRequest;
 import io.baton.internal.v1.DescribeRequest;
@@ -50,8 +50,8 @@ public final class PeerService extends PeerGrpc.PeerImplBase {
 
   private final RaftConfig config;
   private final DataDirectory directory;
-  private final Snapshots snapshots;
-  private final Trust trust;
+  private final SnapshotStore snapshots;
+  private final TrustSettings trust;
   private final CompletableFuture<Void> admitted = new CompletableFuture<>();
   private final Executor senders =
       new ThreadPoolExecutor(
@@ -60,12 +60,13 @@ public final class PeerService extends PeerGrpc.PeerImplBase {
           0,
           TimeUnit.SECONDS,
           new ArrayBlockingQueue<>(SENDS_WAITING),
-          Threads.named("raft-send"));
-  private volatile Registry registry = Registry.NONE;
+          DaemonThreads.named("raft-send"));
+  private volatile CoordinatorRegistry registry = CoordinatorRegistry.NONE;
   private volatile Function<String, Testimony> witness = about -> Testimony.getDefaultInstance();
 
   /** A service that knows of no state yet. */
-  public PeerService(RaftConfig config, DataDirectory directory, Snapshots snapshots, Trust trust) {
+  public PeerService(
+      RaftConfig config, DataDirectory directory, SnapshotStore snapshots, TrustSettings trust) {
     this.trust = trust;
     this.config = config;
     this.directory = directory;
@@ -73,7 +74,7 @@ public final class PeerService extends PeerGrpc.PeerImplBase {
   }
 
   /** From now on answers name what the applied state knows. */
-  public void serve(Registry knowing) {
+  public void serve(CoordinatorRegistry knowing) {
     registry = knowing;
   }
 
@@ -113,14 +114,14 @@ public final class PeerService extends PeerGrpc.PeerImplBase {
                 });
   }
 
-  private Description description(Registry.Entry entry) {
-    Description.Builder description = Founding.describe(config, directory.marker());
+  private Description description(CoordinatorRegistry.Entry entry) {
+    Description.Builder description = BootstrapPolicy.describe(config, directory.marker());
     description
         .setClusterId(entry.clusterId())
         .setRevision(entry.revision())
         .setRequiresTls(trust.requiresProof())
         .setBackup(directory.restoredFrom());
-    Optional<Coordinator> known = entry.coordinator();
+    Optional<CoordinatorInfo> known = entry.coordinator();
     if (known.isPresent()) {
       description.setRegisteredDirectory(known.get().directory()).setRetired(known.get().retired());
     }
@@ -142,7 +143,7 @@ public final class PeerService extends PeerGrpc.PeerImplBase {
 
   /** The decision is durable before it is answered. */
   private synchronized void admit(AdmitRequest request) throws IOException {
-    Marker marker = directory.marker();
+    DirectoryMarker marker = directory.marker();
     if (!request.getClusterName().equals(config.clusterName())) {
       throw Status.FAILED_PRECONDITION
           .withDescription("this is cluster " + config.clusterName())
@@ -158,7 +159,7 @@ public final class PeerService extends PeerGrpc.PeerImplBase {
                   + marker.directory())
           .asRuntimeException();
     }
-    if (marker.phase() == Marker.Phase.EMPTY && directory.restoredFrom().isEmpty()) {
+    if (marker.phase() == DirectoryMarker.Phase.EMPTY && directory.restoredFrom().isEmpty()) {
       directory.decide(group(request), new TreeMap<>());
     } else if (!marker.group().equals(request.getGroup())) {
       throw Status.FAILED_PRECONDITION
@@ -201,11 +202,11 @@ public final class PeerService extends PeerGrpc.PeerImplBase {
       return;
     }
     try {
-      Optional<Snapshots.Outgoing> newest = snapshots.openNewest();
+      Optional<SnapshotStore.Outgoing> newest = snapshots.openNewest();
       if (newest.isEmpty()) {
         throw Status.NOT_FOUND.withDescription("no snapshot yet").asRuntimeException();
       }
-      try (Snapshots.Outgoing snapshot = newest.get()) {
+      try (SnapshotStore.Outgoing snapshot = newest.get()) {
         sending.send(snapshot);
       }
       answer.onCompleted();
@@ -248,14 +249,14 @@ public final class PeerService extends PeerGrpc.PeerImplBase {
       return answer.isCancelled();
     }
 
-    void send(Snapshots.Outgoing snapshot) throws IOException {
+    void send(SnapshotStore.Outgoing snapshot) throws IOException {
       var files = snapshot.files().iterator();
       while (files.hasNext()) {
         sendFile(snapshot, files.next(), !files.hasNext());
       }
     }
 
-    private void sendFile(Snapshots.Outgoing snapshot, String name, boolean lastFile)
+    private void sendFile(SnapshotStore.Outgoing snapshot, String name, boolean lastFile)
         throws IOException {
       ReadableByteChannel file = snapshot.file(name);
       CRC32C sum = new CRC32C();
@@ -274,7 +275,7 @@ public final class PeerService extends PeerGrpc.PeerImplBase {
     }
 
     private static SnapshotChunk chunk(
-        Snapshots.Position position,
+        SnapshotStore.Position position,
         String name,
         ByteBuffer data,
         boolean lastOfFile,

@@ -24,7 +24,7 @@ import org.apache.ratis.thirdparty.io.netty.util.internal.ThreadExecutorMap;
 
 /**
  * Ratis's gRPC between coordinators, with fewer threads to wake for each entry: what a peer says is
- * dealt with on the event loop that read it, and {@link PromptAppender}s send. On two cores a
+ * dealt with on the event loop that read it, and {@link EagerCommitAppender}s send. On two cores a
  * wake-up costs as much as the work that it hands on.
  *
  * <p>Ratis makes it by its name, so it needs a constructor without arguments.
@@ -40,7 +40,7 @@ final class PeerTransport implements RpcType {
   private static final String CREDENTIALS = "baton.credentials";
 
   private static final Executor ELSEWHERE =
-      Executors.newCachedThreadPool(Threads.named("raft-call"));
+      Executors.newCachedThreadPool(DaemonThreads.named("raft-call"));
 
   /** Makes Ratis use it for that server, and for all its connections. */
   static void use(RaftProperties properties) {
@@ -76,14 +76,14 @@ final class PeerTransport implements RpcType {
       @Override
       public LogAppender newLogAppender(
           RaftServer.Division server, LeaderState leader, FollowerInfo follower) {
-        return new PromptAppender(server, leader, follower);
+        return new EagerCommitAppender(server, leader, follower);
       }
 
       @Override
       public GrpcServices newRaftServerRpc(RaftServer server) {
         Credentials credentials =
             parameters == null ? null : parameters.get(CREDENTIALS, Credentials.class);
-        RaftServer kept = RepeatedEntries.keptFrom(server);
+        RaftServer kept = DuplicateEntryFilter.keptFrom(server);
         return credentials == null || !credentials.isSecure()
             ? super.newRaftServerRpc(kept)
             : GrpcServicesImpl.newBuilder()

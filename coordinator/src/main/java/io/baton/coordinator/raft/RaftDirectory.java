@@ -1,10 +1,10 @@
 package io.baton.coordinator.raft;
 
 import io.baton.coordinator.disk.DataDirectory;
+import io.baton.coordinator.disk.DirectoryMarker;
 import io.baton.coordinator.disk.DurableFiles;
-import io.baton.coordinator.disk.Marker;
-import io.baton.coordinator.disk.RefusedDirectoryException;
-import io.baton.coordinator.service.Snapshots.Position;
+import io.baton.coordinator.disk.UnusableDirectoryException;
+import io.baton.coordinator.service.SnapshotStore.Position;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -28,7 +28,7 @@ final class RaftDirectory {
       RaftProperties properties,
       Optional<Position> snapshot)
       throws IOException {
-    Marker marker = directory.marker();
+    DirectoryMarker marker = directory.marker();
     switch (marker.phase()) {
       case EMPTY ->
           throw new IllegalStateException(
@@ -42,7 +42,7 @@ final class RaftDirectory {
         Path group = config.groupDirectory(marker.group());
         Path current = group.resolve("current");
         if (!Files.isDirectory(current)) {
-          throw new RefusedDirectoryException(
+          throw new UnusableDirectoryException(
               group + ", the log, is missing. " + DataDirectory.rejoin());
         }
         new VoteFile(config, marker.group()).check();
@@ -57,7 +57,7 @@ final class RaftDirectory {
   private static void requireNoGap(Path current, long snapshotIndex) throws IOException {
     OptionalLong first = SegmentCheck.firstIndex(current);
     if (first.isPresent() && first.getAsLong() > snapshotIndex + 1) {
-      throw new RefusedDirectoryException(
+      throw new UnusableDirectoryException(
           "%s: the log begins at entry %d, and the newest snapshot ends at entry %s. %s"
               .formatted(
                   current,

@@ -28,9 +28,9 @@ import org.jspecify.annotations.Nullable;
 final class RaftNegotiator implements InternalProtocolNegotiator.ProtocolNegotiator {
   private final Supplier<SslContext> tls;
   private final boolean secure;
-  private final RaftConnections connections;
+  private final RaftConnectionLimiter connections;
 
-  RaftNegotiator(Credentials credentials, RaftConnections connections) {
+  RaftNegotiator(Credentials credentials, RaftConnectionLimiter connections) {
     this.connections = connections;
     secure = credentials.isSecure();
     tls =
@@ -55,7 +55,7 @@ final class RaftNegotiator implements InternalProtocolNegotiator.ProtocolNegotia
   @Override
   public ChannelHandler newHandler(GrpcHttp2ConnectionHandler grpc) {
     return new ChannelInboundHandlerAdapter() {
-      private RaftConnections.@Nullable Visit admitted;
+      private RaftConnectionLimiter.@Nullable Visit admitted;
 
       @Override
       public void handlerAdded(ChannelHandlerContext context) {
@@ -76,7 +76,7 @@ final class RaftNegotiator implements InternalProtocolNegotiator.ProtocolNegotia
       @Override
       public void channelRead(ChannelHandlerContext context, Object message) {
         ByteBuf bytes = (ByteBuf) message;
-        RaftConnections.Visit visit = Objects.requireNonNull(admitted);
+        RaftConnectionLimiter.Visit visit = Objects.requireNonNull(admitted);
         boolean withTls = bytes.getByte(bytes.readerIndex()) == TlsOrPlain.HANDSHAKE;
         if (!visit.begins(withTls)) {
           bytes.release();
@@ -95,7 +95,8 @@ final class RaftNegotiator implements InternalProtocolNegotiator.ProtocolNegotia
     };
   }
 
-  private static void judgeHandshake(ChannelHandlerContext context, RaftConnections.Visit visit) {
+  private static void judgeHandshake(
+      ChannelHandlerContext context, RaftConnectionLimiter.Visit visit) {
     SslHandler handler = context.pipeline().get(SslHandler.class);
     if (handler == null) {
       return;
@@ -106,7 +107,7 @@ final class RaftNegotiator implements InternalProtocolNegotiator.ProtocolNegotia
             .addListener(
                 done -> {
                   if (done.isSuccess()) {
-                    visit.proved(RaftPort.name(handler.engine().getSession()));
+                    visit.proved(RaftPortFilter.name(handler.engine().getSession()));
                   } else if (done.cause() instanceof SSLException failure) {
                     visit.refuse("", String.valueOf(Throwables.getRootCause(failure).getMessage()));
                   }

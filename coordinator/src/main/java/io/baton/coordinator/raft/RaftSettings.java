@@ -60,8 +60,9 @@ final class RaftSettings {
     // Trap 15.
     Log.setAsyncFlushEnabled(p, false);
     Log.setUnsafeFlushEnabled(p, false);
-    // An entry more for each commit, with a sync on every disk. PromptAppender tells followers, and
-    // CommitMark knows after a restart.
+    // An entry more for each commit, with a sync on every disk. EagerCommitAppender tells
+    // followers, and
+    // CommitIndexFile knows after a restart.
     Log.setLogMetadataEnabled(p, false);
     // A follower appends where it was asked to: on two threads fewer, one of them new each time.
     Log.setAppendEntriesComposeEnabled(p, false);
@@ -83,7 +84,7 @@ final class RaftSettings {
   private static void snapshots(RaftProperties p) {
     // Trap 14: Ratis tells a follower to fetch, we fetch: durable before its index counts.
     Log.Appender.setInstallSnapshotEnabled(p, false);
-    // Ratis would take one on the thread that applies; SnapshotSchedule takes them beside it.
+    // Ratis would take one on the thread that applies; SnapshotScheduler takes them beside it.
     Snapshot.setAutoTriggerEnabled(p, false);
     Snapshot.setCreationGap(p, 1);
     // A stop is quick; the log is replayed at the next start.

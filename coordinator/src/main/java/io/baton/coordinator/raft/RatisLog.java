@@ -2,12 +2,12 @@ package io.baton.coordinator.raft;
 
 import io.baton.coordinator.disk.DataDirectory;
 import io.baton.coordinator.service.FaultHandler;
-import io.baton.coordinator.service.Log;
 import io.baton.coordinator.service.LogListener;
 import io.baton.coordinator.service.LogStatus;
-import io.baton.coordinator.service.Snapshots;
-import io.baton.coordinator.state.Entity;
-import io.baton.coordinator.state.Round;
+import io.baton.coordinator.service.ReplicatedLog;
+import io.baton.coordinator.service.SnapshotStore;
+import io.baton.coordinator.state.command.Round;
+import io.baton.coordinator.state.model.Entity;
 import io.baton.internal.v1.Testimony;
 import java.io.IOException;
 import java.net.BindException;
@@ -48,13 +48,13 @@ import org.slf4j.LoggerFactory;
  * Consensus by Apache Ratis. What it tells, it tells on the core thread, in the log's order; what
  * it is told returns at once. Made, started once, closed.
  */
-public final class RatisLog implements Log, AutoCloseable {
+public final class RatisLog implements ReplicatedLog, AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(RatisLog.class);
   private static final long SNAPSHOT_TIMEOUT_MILLIS = 60_000;
 
   private final RaftConfig config;
   private final DataDirectory directory;
-  private final Snapshots snapshots;
+  private final SnapshotStore snapshots;
   private final Executor core;
   private final FaultHandler faults;
   private final RaftPeerId self;
@@ -73,7 +73,7 @@ public final class RatisLog implements Log, AutoCloseable {
           0,
           TimeUnit.SECONDS,
           new ArrayBlockingQueue<>(1),
-          Threads.named("raft-transfer"),
+          DaemonThreads.named("raft-transfer"),
           new ThreadPoolExecutor.DiscardPolicy());
 
   private volatile @Nullable Running running;
@@ -84,12 +84,12 @@ public final class RatisLog implements Log, AutoCloseable {
       RaftGroupId group,
       RaftServer server,
       RaftServer.Division division,
-      RoundMachine machine,
+      RatisStateMachine machine,
       SnapshotFetcher fetcher,
-      Proposer proposer,
-      LogWatch watch,
-      RetirementWatch retirement,
-      Succession succession) {}
+      RoundProposer proposer,
+      RatisMonitor watch,
+      RemovalDetector retirement,
+      FastElection succession) {}
 
   /**
    * A log that isn't started.
@@ -100,7 +100,7 @@ public final class RatisLog implements Log, AutoCloseable {
   public RatisLog(
       RaftConfig config,
       DataDirectory directory,
-      Snapshots snapshots,
+      SnapshotStore snapshots,
       PeerClients peers,
       int connections,
       Executor core,
@@ -130,39 +130,41 @@ public final class RatisLog implements Log, AutoCloseable {
    */
   public void start(LogListener listener, Supplier<Stream<Entity>> state, LongSupplier served)
       throws IOException {
-    RatisProcess.keepOurs();
+    RatisExitGuard.keepOurs();
     RaftProperties properties = RaftSettings.of(config);
     RaftDirectory.prepare(config, directory, properties, snapshots.newest());
     String groupName = directory.marker().group();
     RaftGroupId group = RaftGroupId.valueOf(UUID.fromString(groupName));
     RatisTimers.onSync(self, group, syncs);
     SnapshotFetcher fetcher = new SnapshotFetcher(groupName, snapshots, peers);
-    RoundMachine machine = new RoundMachine(listener, snapshots, fetcher, core, faults);
+    RatisStateMachine machine = new RatisStateMachine(listener, snapshots, fetcher, core, faults);
     RaftServer server =
         RaftServer.newBuilder()
             .setServerId(self)
-            .setGroup(RaftGroup.valueOf(group, Peers.founders(config, directory.marker())))
+            .setGroup(RaftGroup.valueOf(group, RaftPeers.founders(config, directory.marker())))
             .setOption(StartupOption.RECOVER)
             .setProperties(properties)
             .setParameters(
-                RaftPort.parameters(peers.trust(), connections, this::follows, this::entriesEnded))
+                RaftPortFilter.parameters(
+                    peers.trust(), connections, this::follows, this::entriesEnded))
             .setStateMachine(machine)
             .build();
     // Before Ratis sees any other address of theirs: it keeps the first for each id (trap 24).
-    server.getServerRpc().addRaftPeers(Peers.dialed(config));
+    server.getServerRpc().addRaftPeers(RaftPeers.dialed(config));
     RaftServer.Division division = server.getDivision(group);
-    Proposer proposer =
-        new Proposer(division, round -> core.execute(() -> listener.proposalFailed(round)), faults);
-    SnapshotSchedule schedule =
-        new SnapshotSchedule(
+    RoundProposer proposer =
+        new RoundProposer(
+            division, round -> core.execute(() -> listener.proposalFailed(round)), faults);
+    SnapshotScheduler schedule =
+        new SnapshotScheduler(
             this,
             config,
             machine::appliedBytes,
             snapshots,
             new SnapshotTaker(snapshots, state, core));
-    CommitMark mark = CommitMark.open(config, group.getUuid());
-    LogWatch watch =
-        new LogWatch(
+    CommitIndexFile mark = CommitIndexFile.open(config, group.getUuid());
+    RatisMonitor watch =
+        new RatisMonitor(
             this,
             config,
             groupName,
@@ -174,9 +176,9 @@ public final class RatisLog implements Log, AutoCloseable {
             listener,
             core,
             faults);
-    RetirementWatch retirement =
-        new RetirementWatch(config, groupName, peers, this::status, faults);
-    Succession succession = new Succession(config, server, division, peers);
+    RemovalDetector retirement =
+        new RemovalDetector(config, groupName, peers, this::status, faults);
+    FastElection succession = new FastElection(config, server, division, peers);
     running =
         new Running(
             group, server, division, machine, fetcher, proposer, watch, retirement, succession);
@@ -231,13 +233,13 @@ public final class RatisLog implements Log, AutoCloseable {
   @Override
   public LogStatus status() {
     Running now = running;
-    return now == null ? StatusReader.NOT_STARTED : StatusReader.read(now.division());
+    return now == null ? RaftStatusReader.NOT_STARTED : RaftStatusReader.read(now.division());
   }
 
   @Override
   public OptionalLong committedByLeader() {
     Running now = running;
-    return now == null ? OptionalLong.empty() : StatusReader.committedByLeader(now.division());
+    return now == null ? OptionalLong.empty() : RaftStatusReader.committedByLeader(now.division());
   }
 
   @Override

@@ -5,7 +5,7 @@ import static java.nio.file.StandardOpenOption.WRITE;
 
 import io.baton.coordinator.disk.DataDirectory;
 import io.baton.coordinator.disk.DurableFiles;
-import io.baton.coordinator.disk.RefusedDirectoryException;
+import io.baton.coordinator.disk.UnusableDirectoryException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -49,7 +49,7 @@ final class SegmentCheck {
    * Checks every segment in Ratis's directory.
    *
    * @param snapshotIndex of the newest snapshot; -1: there is none
-   * @throws RefusedDirectoryException one is damaged; the message names it
+   * @throws UnusableDirectoryException one is damaged; the message names it
    */
   static void run(Path current, long snapshotIndex) throws IOException {
     List<Path> files = files(current);
@@ -179,8 +179,8 @@ final class SegmentCheck {
     return false;
   }
 
-  private RefusedDirectoryException damaged(String how) {
-    return new RefusedDirectoryException(
+  private UnusableDirectoryException damaged(String how) {
+    return new UnusableDirectoryException(
         "log segment " + file + ": " + how + ". " + DataDirectory.rejoin());
   }
 }

@@ -1,7 +1,7 @@
 package io.baton.coordinator.raft;
 
-import io.baton.coordinator.service.Snapshots;
-import io.baton.coordinator.service.Snapshots.Position;
+import io.baton.coordinator.service.SnapshotStore;
+import io.baton.coordinator.service.SnapshotStore.Position;
 import java.io.IOException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -15,16 +15,16 @@ import org.slf4j.LoggerFactory;
  * Gets a snapshot from the leader through our own peer service. A failed attempt is no fault: the
  * leader asks again.
  */
-final class SnapshotFetcher implements RoundMachine.Source, AutoCloseable {
+final class SnapshotFetcher implements RatisStateMachine.Source, AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(SnapshotFetcher.class);
 
   private final String group;
-  private final Snapshots snapshots;
+  private final SnapshotStore snapshots;
   private final PeerClients peers;
   private final ExecutorService thread =
-      Executors.newSingleThreadExecutor(Threads.named("raft-fetch"));
+      Executors.newSingleThreadExecutor(DaemonThreads.named("raft-fetch"));
 
-  SnapshotFetcher(String group, Snapshots snapshots, PeerClients peers) {
+  SnapshotFetcher(String group, SnapshotStore snapshots, PeerClients peers) {
     this.group = group;
     this.snapshots = snapshots;
     this.peers = peers;

@@ -1,8 +1,8 @@
 package io.baton.coordinator.raft;
 
-import io.baton.coordinator.service.Snapshots;
-import io.baton.coordinator.service.Snapshots.Position;
-import io.baton.coordinator.state.Entity;
+import io.baton.coordinator.service.SnapshotStore;
+import io.baton.coordinator.service.SnapshotStore.Position;
+import io.baton.coordinator.state.model.Entity;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -14,7 +14,7 @@ import java.util.stream.Stream;
  * freezes the state, which takes no disk, and the caller's thread waits for the rest.
  */
 final class SnapshotTaker {
-  private final Snapshots snapshots;
+  private final SnapshotStore snapshots;
   private final Supplier<Stream<Entity>> state;
   private final Executor core;
 
@@ -23,7 +23,7 @@ final class SnapshotTaker {
    *
    * @param state the applied state; asked on the core thread
    */
-  SnapshotTaker(Snapshots snapshots, Supplier<Stream<Entity>> state, Executor core) {
+  SnapshotTaker(SnapshotStore snapshots, Supplier<Stream<Entity>> state, Executor core) {
     this.snapshots = snapshots;
     this.state = state;
     this.core = core;
@@ -37,6 +37,6 @@ final class SnapshotTaker {
   Optional<Position> take() {
     return CompletableFuture.supplyAsync(() -> snapshots.draft(state.get()), core)
         .join()
-        .flatMap(Snapshots.Draft::publish);
+        .flatMap(SnapshotStore.Draft::publish);
   }
 }

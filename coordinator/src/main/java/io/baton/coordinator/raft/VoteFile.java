@@ -2,7 +2,7 @@ package io.baton.coordinator.raft;
 
 import io.baton.coordinator.disk.DataDirectory;
 import io.baton.coordinator.disk.DurableFiles;
-import io.baton.coordinator.disk.RefusedDirectoryException;
+import io.baton.coordinator.disk.UnusableDirectoryException;
 import io.baton.tls.Directories;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -63,11 +63,11 @@ final class VoteFile {
   /**
    * Restores an emptied original; before Ratis starts.
    *
-   * @throws RefusedDirectoryException it is missing, or there is no copy
+   * @throws UnusableDirectoryException it is missing, or there is no copy
    */
   void check() throws IOException {
     if (!Files.exists(original)) {
-      throw new RefusedDirectoryException(
+      throw new UnusableDirectoryException(
           original
               + ", which holds this coordinator's vote, is missing. "
               + DataDirectory.rejoin());
@@ -80,7 +80,7 @@ final class VoteFile {
 
   private void restore() throws IOException {
     if (!Files.exists(copy)) {
-      throw new RefusedDirectoryException(
+      throw new UnusableDirectoryException(
           original
               + ", which holds this coordinator's vote, is empty and has no copy. "
               + DataDirectory.rejoin());
@@ -90,9 +90,10 @@ final class VoteFile {
             + termIn(Files.readAllBytes(copy))
                 .orElseThrow(
                     () ->
-                        new RefusedDirectoryException(
+                        new UnusableDirectoryException(
                             original
-                                + ", which holds this coordinator's vote, is empty and its copy is damaged. "
+                                + ", which holds this coordinator's vote, is empty and its copy is"
+                                + " damaged. "
                                 + DataDirectory.rejoin()));
     String restored = "term=" + term + "\nvotedFor=" + self + "\n";
     DurableFiles.write(original, restored.getBytes(StandardCharsets.UTF_8));

@@ -1,13 +1,20 @@
 package io.baton.coordinator.rpc;
 
-import io.baton.coordinator.service.Api;
-import io.baton.coordinator.service.Membership;
-import io.baton.coordinator.service.View;
-import io.baton.coordinator.state.Access;
-import io.baton.coordinator.state.Account;
-import io.baton.coordinator.state.Coordinator;
-import io.baton.coordinator.state.Outcome;
-import io.baton.coordinator.state.Request;
+import io.baton.coordinator.rpc.auth.AccessIndex;
+import io.baton.coordinator.rpc.auth.AuthInterceptor;
+import io.baton.coordinator.rpc.auth.Caller;
+import io.baton.coordinator.rpc.auth.PortAccessLists;
+import io.baton.coordinator.rpc.codec.AccountCodec;
+import io.baton.coordinator.rpc.codec.InvalidRequestException;
+import io.baton.coordinator.rpc.codec.RequestCodec;
+import io.baton.coordinator.service.CoordinatorApi;
+import io.baton.coordinator.service.StateView;
+import io.baton.coordinator.service.VoterChanges;
+import io.baton.coordinator.state.command.CommandRequest;
+import io.baton.coordinator.state.command.Outcome;
+import io.baton.coordinator.state.model.AccessControl;
+import io.baton.coordinator.state.model.Account;
+import io.baton.coordinator.state.model.CoordinatorInfo;
 import io.baton.proto.v1.AccessServiceGrpc;
 import io.baton.proto.v1.ChangeAccessRequest;
 import io.baton.proto.v1.ChangeAccessResponse;
@@ -22,14 +29,16 @@ import java.util.Optional;
 /** Serves admins who list and change accounts, and agents who guard their ports by them. */
 final class AccessEndpoint extends AccessServiceGrpc.AccessServiceImplBase {
   private static final String PLAINTEXT =
-      "roles protect nothing while a Raft port takes plaintext: set tls.mode to require everywhere first";
+      "roles protect nothing while a Raft port takes plaintext: set tls.mode to require everywhere"
+          + " first";
 
-  private final Api api;
+  private final CoordinatorApi api;
   private final CoreQueue core;
-  private final AccessGate gate;
-  private final Membership membership;
+  private final AuthInterceptor gate;
+  private final VoterChanges membership;
 
-  AccessEndpoint(Api api, CoreQueue core, AccessGate gate, Membership membership) {
+  AccessEndpoint(
+      CoordinatorApi api, CoreQueue core, AuthInterceptor gate, VoterChanges membership) {
     this.membership = membership;
     this.api = api;
     this.core = core;
@@ -38,11 +47,11 @@ final class AccessEndpoint extends AccessServiceGrpc.AccessServiceImplBase {
 
   @Override
   public void getAccess(GetAccessRequest request, StreamObserver<GetAccessResponse> out) {
-    enqueue(out, () -> api.read(true, AccessEndpoint::list, Answer.to(out)));
+    enqueue(out, () -> api.read(true, AccessEndpoint::list, UnaryResponse.to(out)));
   }
 
-  private static GetAccessResponse list(View view) {
-    Access access = view.state().access();
+  private static GetAccessResponse list(StateView view) {
+    AccessControl access = view.state().access();
     return GetAccessResponse.newBuilder()
         .setRevision(view.state().revision())
         .setEnforced(access.enforced())
@@ -52,9 +61,9 @@ final class AccessEndpoint extends AccessServiceGrpc.AccessServiceImplBase {
 
   @Override
   public void getAudience(GetAudienceRequest request, StreamObserver<GetAudienceResponse> out) {
-    Caller caller = AccessGate.caller();
+    Caller caller = AuthInterceptor.caller();
     if (gate.doubts(caller)) {
-      out.onError(AccessGate.notCaughtUp());
+      out.onError(AuthInterceptor.notCaughtUp());
       return;
     }
     AccessIndex now = gate.index();
@@ -63,18 +72,18 @@ final class AccessEndpoint extends AccessServiceGrpc.AccessServiceImplBase {
     if (now.access().enforced() && !answer.getVersion().equals(request.getVersion())) {
       List<String> groups = caller.account(now.access()).map(Account::groups).orElse(List.of());
       answer.setEnforced(true);
-      Audiences.of(now.access(), gate.trust().coordinatorNames(), groups)
+      PortAccessLists.of(now.access(), gate.trust().coordinatorNames(), groups)
           .forEach(account -> answer.addAccounts(AccountCodec.encode(account)));
     }
-    Answer.send(out, answer.build());
+    UnaryResponse.send(out, answer.build());
   }
 
   @Override
   public void changeAccess(ChangeAccessRequest request, StreamObserver<ChangeAccessResponse> out) {
-    Caller caller = AccessGate.caller();
+    Caller caller = AuthInterceptor.caller();
     try {
-      Request change =
-          new Request(
+      CommandRequest change =
+          new CommandRequest(
               RequestCodec.id(request.getId()),
               RequestCodec.actor(request.getActor()),
               AccountCodec.command(request));
@@ -84,17 +93,17 @@ final class AccessEndpoint extends AccessServiceGrpc.AccessServiceImplBase {
               api.read(
                   true,
                   view -> look(view, caller, request),
-                  Answer.then(out, look -> decide(look, change, out))));
-    } catch (InvalidRequest invalid) {
-      out.onError(Errors.of(invalid));
+                  UnaryResponse.then(out, look -> decide(look, change, out))));
+    } catch (InvalidRequestException invalid) {
+      out.onError(GrpcErrors.of(invalid));
     }
   }
 
   /** What the state has against a change, and the coordinators that have to require TLS for it. */
-  private record Precheck(Optional<String> obstacle, List<Coordinator> toAsk) {}
+  private record Precheck(Optional<String> obstacle, List<CoordinatorInfo> toAsk) {}
 
-  private Precheck look(View view, Caller caller, ChangeAccessRequest request) {
-    Access access = view.state().access();
+  private Precheck look(StateView view, Caller caller, ChangeAccessRequest request) {
+    AccessControl access = view.state().access();
     return new Precheck(
         obstacle(access, caller, request),
         request.getEnforce() && !access.enforced()
@@ -102,7 +111,8 @@ final class AccessEndpoint extends AccessServiceGrpc.AccessServiceImplBase {
             : List.of());
   }
 
-  private void decide(Precheck look, Request change, StreamObserver<ChangeAccessResponse> out) {
+  private void decide(
+      Precheck look, CommandRequest change, StreamObserver<ChangeAccessResponse> out) {
     if (look.obstacle().isPresent()) {
       refuse(look.obstacle().get(), out);
       return;
@@ -121,23 +131,24 @@ final class AccessEndpoint extends AccessServiceGrpc.AccessServiceImplBase {
                 core);
   }
 
-  private void submit(Request change, StreamObserver<ChangeAccessResponse> out) {
+  private void submit(CommandRequest change, StreamObserver<ChangeAccessResponse> out) {
     api.submit(
         change,
-        Answer.applied(
+        UnaryResponse.applied(
             out,
             applied ->
-                Answer.send(
+                UnaryResponse.send(
                     out,
                     ChangeAccessResponse.newBuilder().setRevision(applied.revision()).build())));
   }
 
   private static void refuse(String why, StreamObserver<?> out) {
-    out.onError(Errors.of(new Outcome.Rejected(Outcome.Code.PRECONDITION, "", why)));
+    out.onError(GrpcErrors.of(new Outcome.Rejected(Outcome.Code.PRECONDITION, "", why)));
   }
 
   /** An account that just anybody has made would outlast the time in which anybody could. */
-  private Optional<String> obstacle(Access access, Caller caller, ChangeAccessRequest request) {
+  private Optional<String> obstacle(
+      AccessControl access, Caller caller, ChangeAccessRequest request) {
     if (!caller.isProven()) {
       return Optional.of("accounts are changed only by who proves a name: set up TLS first");
     }
@@ -161,7 +172,7 @@ final class AccessEndpoint extends AccessServiceGrpc.AccessServiceImplBase {
 
   private void enqueue(StreamObserver<?> out, Runnable work) {
     if (!core.offer(work)) {
-      out.onError(Errors.overloaded());
+      out.onError(GrpcErrors.overloaded());
     }
   }
 }

@@ -1,11 +1,21 @@
 package io.baton.coordinator.rpc;
 
-import io.baton.coordinator.service.Api;
-import io.baton.coordinator.service.Membership;
-import io.baton.coordinator.service.View;
-import io.baton.coordinator.state.GroupCommand;
-import io.baton.coordinator.state.Outcome;
-import io.baton.coordinator.state.Request;
+import io.baton.coordinator.rpc.codec.InvalidRequestException;
+import io.baton.coordinator.rpc.codec.RequestCodec;
+import io.baton.coordinator.rpc.query.ClusterQueries;
+import io.baton.coordinator.rpc.query.EventQueries;
+import io.baton.coordinator.rpc.query.ExplainQuery;
+import io.baton.coordinator.rpc.query.GroupQueries;
+import io.baton.coordinator.rpc.query.LeaseQueries;
+import io.baton.coordinator.rpc.query.LocalRead;
+import io.baton.coordinator.rpc.query.LockQueries;
+import io.baton.coordinator.rpc.query.MemberQueries;
+import io.baton.coordinator.service.CoordinatorApi;
+import io.baton.coordinator.service.StateView;
+import io.baton.coordinator.service.VoterChanges;
+import io.baton.coordinator.state.command.CommandRequest;
+import io.baton.coordinator.state.command.GroupCommand;
+import io.baton.coordinator.state.command.Outcome;
 import io.baton.proto.v1.AbortHandoverRequest;
 import io.baton.proto.v1.AbortHandoverResponse;
 import io.baton.proto.v1.AcknowledgeRequest;
@@ -69,19 +79,24 @@ import java.util.function.Function;
  * waits. Long, since it has a method for every call of the API.
  */
 final class AdminEndpoint extends AdminServiceGrpc.AdminServiceImplBase {
-  private final Api api;
+  private final CoordinatorApi api;
   private final CoreQueue core;
   private final ClusterQueries cluster;
   private final GroupQueries groups;
   private final MemberQueries members;
   private final LeaseQueries leases;
   private final CoordinatorChanges coordinators;
-  private final LevelRaise level;
+  private final FeatureLevelUpgrade level;
   private final GroupLimit limit;
-  private final RateLimit walks = new RateLimit(Duration.ofSeconds(1), System::nanoTime);
+  private final MinIntervalLimiter walks =
+      new MinIntervalLimiter(Duration.ofSeconds(1), System::nanoTime);
 
   AdminEndpoint(
-      Api api, CoreQueue core, Membership membership, ClusterQueries cluster, int mostGroups) {
+      CoordinatorApi api,
+      CoreQueue core,
+      VoterChanges membership,
+      ClusterQueries cluster,
+      int mostGroups) {
     this.limit = new GroupLimit(api, mostGroups);
     this.api = api;
     this.core = core;
@@ -90,20 +105,20 @@ final class AdminEndpoint extends AdminServiceGrpc.AdminServiceImplBase {
     this.members = new MemberQueries(cluster.safeTtlMillis());
     this.leases = new LeaseQueries();
     this.coordinators = new CoordinatorChanges(api, core, membership, cluster);
-    this.level = new LevelRaise(api, core, membership);
+    this.level = new FeatureLevelUpgrade(api, core, membership);
   }
 
   // ------------------------------------------------------------------ the cluster
 
   @Override
   public void hello(HelloRequest request, StreamObserver<HelloResponse> out) {
-    enqueue(out, () -> api.read(false, cluster::hello, Answer.to(out)));
+    enqueue(out, () -> api.read(false, cluster::hello, UnaryResponse.to(out)));
   }
 
   @Override
   public void getStatus(GetStatusRequest request, StreamObserver<GetStatusResponse> out) {
     if (request.getWithStateHash() && !walks.allowed()) {
-      out.onError(Errors.overloaded());
+      out.onError(GrpcErrors.overloaded());
       return;
     }
     read(request.getLocal(), cluster.status(request), out);
@@ -144,12 +159,14 @@ final class AdminEndpoint extends AdminServiceGrpc.AdminServiceImplBase {
     parse(
         out,
         () -> {
-          Function<View, Optional<GetGroupResponse>> query = groups.get(request);
+          Function<StateView, Optional<GetGroupResponse>> query = groups.get(request);
           enqueue(
               out,
               () ->
                   api.read(
-                      !request.getLocal(), query, Answer.found(out, "name", request.getName())));
+                      !request.getLocal(),
+                      query,
+                      UnaryResponse.found(out, "name", request.getName())));
         });
   }
 
@@ -158,7 +175,7 @@ final class AdminEndpoint extends AdminServiceGrpc.AdminServiceImplBase {
     parse(
         out,
         () -> {
-          Request create = RequestCodec.create(request);
+          CommandRequest create = RequestCodec.create(request);
           if (request.getValidateOnly()) {
             enqueue(out, () -> tryToCreate(create, out));
             return;
@@ -172,14 +189,14 @@ final class AdminEndpoint extends AdminServiceGrpc.AdminServiceImplBase {
                         .setRevision(applied.revision())
                         .setSpecRevision(GroupUpdate.specRevision(applied));
                 withGroup(request.getName(), response::setGroup);
-                Answer.send(out, response.build());
+                UnaryResponse.send(out, response.build());
               });
         });
   }
 
-  private void tryToCreate(Request request, StreamObserver<CreateGroupResponse> out) {
+  private void tryToCreate(CommandRequest request, StreamObserver<CreateGroupResponse> out) {
     GroupCommand.CreateGroup create = (GroupCommand.CreateGroup) request.command();
-    GroupTrial.run(
+    GroupDryRun.run(
         api,
         groups,
         create,
@@ -204,7 +221,8 @@ final class AdminEndpoint extends AdminServiceGrpc.AdminServiceImplBase {
     parse(
         out,
         () -> {
-          GroupsApply apply = new GroupsApply(limit, cluster.safeTtlMillis(), request, out);
+          GroupBatchUpdate apply =
+              new GroupBatchUpdate(limit, cluster.safeTtlMillis(), request, out);
           enqueue(out, apply::start);
         });
   }
@@ -218,7 +236,7 @@ final class AdminEndpoint extends AdminServiceGrpc.AdminServiceImplBase {
                 RequestCodec.delete(request),
                 out,
                 applied ->
-                    Answer.send(
+                    UnaryResponse.send(
                         out,
                         DeleteGroupResponse.newBuilder().setRevision(applied.revision()).build())));
   }
@@ -228,15 +246,16 @@ final class AdminEndpoint extends AdminServiceGrpc.AdminServiceImplBase {
     parse(
         out,
         () -> {
-          Request asked = RequestCodec.switchover(request);
+          CommandRequest asked = RequestCodec.switchover(request);
           // Below feature level 3 every switchover revokes at once, and the flag cannot be logged.
-          Request plain = RequestCodec.switchover(request.toBuilder().clearForce().build());
+          CommandRequest plain = RequestCodec.switchover(request.toBuilder().clearForce().build());
           enqueue(
               out,
               () ->
                   limit.submit(
                       !request.getForce() || hasReleases() ? asked : plain,
-                      Answer.applied(out, applied -> Answer.send(out, switchedOver(applied)))));
+                      UnaryResponse.applied(
+                          out, applied -> UnaryResponse.send(out, switchedOver(applied)))));
         });
   }
 
@@ -254,7 +273,7 @@ final class AdminEndpoint extends AdminServiceGrpc.AdminServiceImplBase {
                 RequestCodec.force(request),
                 out,
                 applied ->
-                    Answer.send(
+                    UnaryResponse.send(
                         out,
                         ForceHandoverResponse.newBuilder()
                             .setRevision(applied.revision())
@@ -272,7 +291,7 @@ final class AdminEndpoint extends AdminServiceGrpc.AdminServiceImplBase {
                 RequestCodec.abort(request),
                 out,
                 applied ->
-                    Answer.send(
+                    UnaryResponse.send(
                         out,
                         AbortHandoverResponse.newBuilder()
                             .setRevision(applied.revision())
@@ -293,7 +312,7 @@ final class AdminEndpoint extends AdminServiceGrpc.AdminServiceImplBase {
                 RequestCodec.failover(request),
                 out,
                 applied ->
-                    Answer.send(
+                    UnaryResponse.send(
                         out,
                         FailoverResponse.newBuilder().setRevision(applied.revision()).build())));
   }
@@ -304,7 +323,9 @@ final class AdminEndpoint extends AdminServiceGrpc.AdminServiceImplBase {
         out,
         () ->
             submit(
-                RequestCodec.revoke(request), out, applied -> Answer.send(out, revoked(applied))));
+                RequestCodec.revoke(request),
+                out,
+                applied -> UnaryResponse.send(out, revoked(applied))));
   }
 
   private static RevokeResponse revoked(Outcome.Applied applied) {
@@ -324,7 +345,7 @@ final class AdminEndpoint extends AdminServiceGrpc.AdminServiceImplBase {
                 RequestCodec.drain(request),
                 out,
                 applied ->
-                    Answer.send(
+                    UnaryResponse.send(
                         out, DrainResponse.newBuilder().setRevision(applied.revision()).build())));
   }
 
@@ -337,7 +358,7 @@ final class AdminEndpoint extends AdminServiceGrpc.AdminServiceImplBase {
                 RequestCodec.pause(request),
                 out,
                 applied ->
-                    Answer.send(
+                    UnaryResponse.send(
                         out, PauseResponse.newBuilder().setRevision(applied.revision()).build())));
   }
 
@@ -350,7 +371,7 @@ final class AdminEndpoint extends AdminServiceGrpc.AdminServiceImplBase {
                 RequestCodec.acknowledge(request),
                 out,
                 applied ->
-                    Answer.send(
+                    UnaryResponse.send(
                         out,
                         AcknowledgeResponse.newBuilder().setRevision(applied.revision()).build())));
   }
@@ -360,12 +381,14 @@ final class AdminEndpoint extends AdminServiceGrpc.AdminServiceImplBase {
     parse(
         out,
         () -> {
-          Function<View, ExplainQuery.Explained> query = ExplainQuery.of(request);
+          Function<StateView, ExplainQuery.Explained> query = ExplainQuery.of(request);
           enqueue(
               out,
               () ->
                   api.read(
-                      !request.getLocal(), query, Answer.then(out, result -> result.send(out))));
+                      !request.getLocal(),
+                      query,
+                      UnaryResponse.then(out, result -> result.send(out))));
         });
   }
 
@@ -389,12 +412,14 @@ final class AdminEndpoint extends AdminServiceGrpc.AdminServiceImplBase {
     parse(
         out,
         () -> {
-          Function<View, Optional<ListMembersResponse>> query = members.list(request);
+          Function<StateView, Optional<ListMembersResponse>> query = members.list(request);
           enqueue(
               out,
               () ->
                   api.read(
-                      !request.getLocal(), query, Answer.found(out, "group", request.getGroup())));
+                      !request.getLocal(),
+                      query,
+                      UnaryResponse.found(out, "group", request.getGroup())));
         });
   }
 
@@ -412,8 +437,8 @@ final class AdminEndpoint extends AdminServiceGrpc.AdminServiceImplBase {
   }
 
   private <T> void readOfGroup(
-      boolean local, String group, Function<View, Optional<T>> query, StreamObserver<T> out) {
-    enqueue(out, () -> api.read(!local, query, Answer.found(out, "group", group)));
+      boolean local, String group, Function<StateView, Optional<T>> query, StreamObserver<T> out) {
+    enqueue(out, () -> api.read(!local, query, UnaryResponse.found(out, "group", group)));
   }
 
   @Override
@@ -427,23 +452,24 @@ final class AdminEndpoint extends AdminServiceGrpc.AdminServiceImplBase {
   private static void parse(StreamObserver<?> out, Runnable call) {
     try {
       call.run();
-    } catch (InvalidRequest invalid) {
-      out.onError(Errors.of(invalid));
+    } catch (InvalidRequestException invalid) {
+      out.onError(GrpcErrors.of(invalid));
     }
   }
 
   private void enqueue(StreamObserver<?> out, Runnable work) {
     if (!core.offer(work)) {
-      out.onError(Errors.overloaded());
+      out.onError(GrpcErrors.overloaded());
     }
   }
 
-  private <R> void read(boolean local, Function<View, R> query, StreamObserver<R> out) {
-    enqueue(out, () -> api.read(!local, query, Answer.to(out)));
+  private <R> void read(boolean local, Function<StateView, R> query, StreamObserver<R> out) {
+    enqueue(out, () -> api.read(!local, query, UnaryResponse.to(out)));
   }
 
-  private void submit(Request request, StreamObserver<?> out, Consumer<Outcome.Applied> taken) {
-    enqueue(out, () -> limit.submit(request, Answer.applied(out, taken)));
+  private void submit(
+      CommandRequest request, StreamObserver<?> out, Consumer<Outcome.Applied> taken) {
+    enqueue(out, () -> limit.submit(request, UnaryResponse.applied(out, taken)));
   }
 
   /** The group as it is now that the command is applied; it may be gone again already. */

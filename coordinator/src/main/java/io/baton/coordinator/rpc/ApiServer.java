@@ -1,8 +1,10 @@
 package io.baton.coordinator.rpc;
 
-import io.baton.coordinator.service.Api;
-import io.baton.coordinator.service.Backups;
-import io.baton.coordinator.service.Membership;
+import io.baton.coordinator.rpc.auth.AuthInterceptor;
+import io.baton.coordinator.rpc.query.ClusterQueries;
+import io.baton.coordinator.service.BackupSource;
+import io.baton.coordinator.service.CoordinatorApi;
+import io.baton.coordinator.service.VoterChanges;
 import io.baton.coordinator.state.ClusterState;
 import io.baton.proto.v1.AdminServiceGrpc;
 import io.baton.proto.v1.SessionServiceGrpc;
@@ -44,13 +46,16 @@ public final class ApiServer implements AutoCloseable {
   private static final long SMALLEST_CLIENT_KEEPALIVE_MILLIS = 500;
 
   private final ExecutorService threads;
-  private final StartingGate gate;
-  private final AccessGate access;
+  private final StartupInterceptor gate;
+  private final AuthInterceptor access;
   private final HealthStatusManager health = new HealthStatusManager();
   private final Server server;
 
   private ApiServer(
-      ExecutorService threads, StartingGate gate, AccessGate access, NettyServerBuilder builder) {
+      ExecutorService threads,
+      StartupInterceptor gate,
+      AuthInterceptor access,
+      NettyServerBuilder builder) {
     this.access = access;
     this.threads = threads;
     this.gate = gate;
@@ -68,17 +73,17 @@ public final class ApiServer implements AutoCloseable {
    */
   public static ApiServer start(
       InetSocketAddress bind,
-      Identity identity,
-      AccessGate access,
-      Api api,
+      CoordinatorIdentity identity,
+      AuthInterceptor access,
+      CoordinatorApi api,
       CoreQueue core,
-      Membership membership,
-      Backups backups,
+      VoterChanges membership,
+      BackupSource backups,
       LongSupplier wallMillis,
       Function<ClusterState, String> stateHash,
       List<BindableService> unguarded)
       throws IOException {
-    StartingGate gate = new StartingGate();
+    StartupInterceptor gate = new StartupInterceptor();
     ExecutorService threads = Executors.newFixedThreadPool(THREADS, ApiServer::thread);
     ClusterQueries cluster = new ClusterQueries(identity, wallMillis, stateHash);
     NettyServerBuilder builder =
@@ -86,7 +91,7 @@ public final class ApiServer implements AutoCloseable {
             .addTransportFilter(access)
             .intercept(access)
             .directExecutor()
-            .intercept(new ShortRefusals())
+            .intercept(new StatusTruncator())
             .callExecutor(new Blocking(threads))
             .maxInboundMessageSize(MAX_MESSAGE_BYTES)
             .handshakeTimeout(5, TimeUnit.SECONDS)

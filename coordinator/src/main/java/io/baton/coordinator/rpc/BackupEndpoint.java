@@ -1,10 +1,12 @@
 package io.baton.coordinator.rpc;
 
 import com.google.protobuf.ByteString;
-import io.baton.coordinator.service.Api;
-import io.baton.coordinator.service.Backups;
+import io.baton.coordinator.rpc.auth.AuthInterceptor;
+import io.baton.coordinator.rpc.auth.Caller;
+import io.baton.coordinator.service.BackupSource;
+import io.baton.coordinator.service.CoordinatorApi;
 import io.baton.coordinator.service.LeaderHint;
-import io.baton.coordinator.service.Refusal;
+import io.baton.coordinator.service.RequestFailure;
 import io.baton.proto.v1.BackupServiceGrpc;
 import io.baton.proto.v1.SaveBackupRequest;
 import io.baton.proto.v1.SaveBackupResponse;
@@ -23,13 +25,13 @@ final class BackupEndpoint extends BackupServiceGrpc.BackupServiceImplBase {
   private static final int PART_BYTES = 64 << 10;
   private static final long STUCK_SECONDS = 60;
 
-  private final Api api;
+  private final CoordinatorApi api;
   private final CoreQueue core;
-  private final AccessGate gate;
-  private final Backups backups;
+  private final AuthInterceptor gate;
+  private final BackupSource backups;
   private final Semaphore turns = new Semaphore(AT_ONCE);
 
-  BackupEndpoint(Api api, CoreQueue core, AccessGate gate, Backups backups) {
+  BackupEndpoint(CoordinatorApi api, CoreQueue core, AuthInterceptor gate, BackupSource backups) {
     this.api = api;
     this.core = core;
     this.gate = gate;
@@ -38,25 +40,25 @@ final class BackupEndpoint extends BackupServiceGrpc.BackupServiceImplBase {
 
   @Override
   public void saveBackup(SaveBackupRequest request, StreamObserver<SaveBackupResponse> out) {
-    Caller caller = AccessGate.caller();
+    Caller caller = AuthInterceptor.caller();
     Download download = new Download((ServerCallStreamObserver<SaveBackupResponse>) out);
     if (gate.doubts(caller)) {
-      out.onError(AccessGate.notCaughtUp());
+      out.onError(AuthInterceptor.notCaughtUp());
     } else if (!core.offer(
         () ->
             api.read(
                 !request.getLocal(),
                 backups::freeze,
-                Answer.then(out, frozen -> begin(frozen, caller, download))))) {
-      out.onError(Errors.overloaded());
+                UnaryResponse.then(out, frozen -> begin(frozen, caller, download))))) {
+      out.onError(GrpcErrors.overloaded());
     }
   }
 
-  private void begin(Backups.Frozen frozen, Caller caller, Download download) {
+  private void begin(BackupSource.Frozen frozen, Caller caller, Download download) {
     if (frozen.revision() == 0) {
-      download.call.onError(Errors.of(new Refusal.NotLeader(LeaderHint.NONE)));
+      download.call.onError(GrpcErrors.of(new RequestFailure.NotLeader(LeaderHint.NONE)));
     } else if (!turns.tryAcquire()) {
-      download.call.onError(Errors.overloaded());
+      download.call.onError(GrpcErrors.overloaded());
     } else {
       gate.allowed(caller, "save a backup of revision " + frozen.revision());
       Thread thread = new Thread(() -> download.send(frozen), "baton-backup-sender");
@@ -76,7 +78,7 @@ final class BackupEndpoint extends BackupServiceGrpc.BackupServiceImplBase {
       call.setOnCancelHandler(news::release);
     }
 
-    void send(Backups.Frozen frozen) {
+    void send(BackupSource.Frozen frozen) {
       revision = frozen.revision();
       try {
         OutputStream parts = new BufferedOutputStream(this, PART_BYTES);

@@ -1,11 +1,14 @@
 package io.baton.coordinator.rpc;
 
-import io.baton.coordinator.service.Api;
-import io.baton.coordinator.service.Membership;
-import io.baton.coordinator.service.Refusal;
-import io.baton.coordinator.service.View;
-import io.baton.coordinator.state.Actor;
-import io.baton.coordinator.state.Coordinator;
+import io.baton.coordinator.rpc.codec.FieldValidation;
+import io.baton.coordinator.rpc.codec.RequestCodec;
+import io.baton.coordinator.rpc.query.ClusterQueries;
+import io.baton.coordinator.service.CoordinatorApi;
+import io.baton.coordinator.service.RequestFailure;
+import io.baton.coordinator.service.StateView;
+import io.baton.coordinator.service.VoterChanges;
+import io.baton.coordinator.state.model.Actor;
+import io.baton.coordinator.state.model.CoordinatorInfo;
 import io.baton.proto.v1.AddCoordinatorRequest;
 import io.baton.proto.v1.AddCoordinatorResponse;
 import io.baton.proto.v1.RemoveCoordinatorRequest;
@@ -21,12 +24,13 @@ import org.jspecify.annotations.Nullable;
 
 /** Adds and removes coordinators. A linearizable read first finds out whether this one leads. */
 final class CoordinatorChanges {
-  private final Api api;
+  private final CoordinatorApi api;
   private final CoreQueue core;
-  private final Membership membership;
+  private final VoterChanges membership;
   private final ClusterQueries cluster;
 
-  CoordinatorChanges(Api api, CoreQueue core, Membership membership, ClusterQueries cluster) {
+  CoordinatorChanges(
+      CoordinatorApi api, CoreQueue core, VoterChanges membership, ClusterQueries cluster) {
     this.api = api;
     this.core = core;
     this.membership = membership;
@@ -34,29 +38,30 @@ final class CoordinatorChanges {
   }
 
   void add(AddCoordinatorRequest request, StreamObserver<AddCoordinatorResponse> out) {
-    Coordinator coordinator = RequestCodec.coordinator(request);
+    CoordinatorInfo coordinator = RequestCodec.coordinator(request);
     Actor actor = RequestCodec.actor(request.getActor());
     change(
         out,
         now -> membership.add(coordinator, now.level(), now.guarded(), actor),
         all ->
-            Answer.send(out, AddCoordinatorResponse.newBuilder().addAllCoordinators(all).build()));
+            UnaryResponse.send(
+                out, AddCoordinatorResponse.newBuilder().addAllCoordinators(all).build()));
   }
 
   void remove(RemoveCoordinatorRequest request, StreamObserver<RemoveCoordinatorResponse> out) {
-    String id = Checks.name("id", request.getId());
+    String id = FieldValidation.name("id", request.getId());
     Actor actor = RequestCodec.actor(request.getActor());
     change(
         out,
         now -> membership.remove(id, request.getAllowShrink(), actor),
         all ->
-            Answer.send(
+            UnaryResponse.send(
                 out, RemoveCoordinatorResponse.newBuilder().addAllCoordinators(all).build()));
   }
 
   /** What the cluster asks of a coordinator. */
   private record Demands(int level, boolean guarded) {
-    static Demands of(View view) {
+    static Demands of(StateView view) {
       return new Demands(view.state().cluster().featureLevel(), view.state().access().enforced());
     }
   }
@@ -70,9 +75,10 @@ final class CoordinatorChanges {
           CompletableFuture<Void> unused =
               change.apply(now).whenCompleteAsync((nothing, e) -> answer(out, e, done), core);
         };
-    boolean taken = core.offer(() -> api.read(true, Demands::of, Answer.then(out, whereItLeads)));
+    boolean taken =
+        core.offer(() -> api.read(true, Demands::of, UnaryResponse.then(out, whereItLeads)));
     if (!taken) {
-      out.onError(Errors.overloaded());
+      out.onError(GrpcErrors.overloaded());
     }
   }
 
@@ -81,7 +87,7 @@ final class CoordinatorChanges {
       @Nullable Throwable failure,
       Consumer<List<io.baton.proto.v1.Coordinator>> done) {
     if (failure == null) {
-      api.read(false, cluster::coordinators, Answer.then(out, done));
+      api.read(false, cluster::coordinators, UnaryResponse.then(out, done));
     } else {
       out.onError(error(failure));
     }
@@ -90,8 +96,8 @@ final class CoordinatorChanges {
   /** What failed for any other reason than a refusal may have happened. */
   private static StatusRuntimeException error(Throwable failure) {
     Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
-    return cause instanceof Membership.MembershipException refused
-        ? Errors.of(refused.rejection())
-        : Errors.of(new Refusal.OutcomeUnknown());
+    return cause instanceof VoterChanges.MembershipException refused
+        ? GrpcErrors.of(refused.rejection())
+        : GrpcErrors.of(new RequestFailure.OutcomeUnknown());
   }
 }

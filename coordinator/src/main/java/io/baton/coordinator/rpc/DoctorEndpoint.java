@@ -1,11 +1,11 @@
 package io.baton.coordinator.rpc;
 
 import com.google.protobuf.ByteString;
-import io.baton.coordinator.service.Api;
-import io.baton.coordinator.service.Checkup;
-import io.baton.coordinator.service.ReplyTo;
-import io.baton.coordinator.service.View;
-import io.baton.coordinator.state.Coordinator;
+import io.baton.coordinator.service.CoordinatorApi;
+import io.baton.coordinator.service.Diagnostics;
+import io.baton.coordinator.service.ResponseHandler;
+import io.baton.coordinator.service.StateView;
+import io.baton.coordinator.state.model.CoordinatorInfo;
 import io.baton.proto.v1.DiskExamination;
 import io.baton.proto.v1.DoctorServiceGrpc;
 import io.baton.proto.v1.ExamineRequest;
@@ -27,13 +27,14 @@ import java.util.concurrent.TimeUnit;
 public final class DoctorEndpoint extends DoctorServiceGrpc.DoctorServiceImplBase {
   private static final long CORE_MILLIS = 500;
 
-  private final Identity identity;
-  private final Api api;
+  private final CoordinatorIdentity identity;
+  private final CoordinatorApi api;
   private final CoreQueue core;
-  private final Checkup checkup;
+  private final Diagnostics checkup;
 
   /** Measures nothing before it is asked. */
-  public DoctorEndpoint(Identity identity, Api api, CoreQueue core, Checkup checkup) {
+  public DoctorEndpoint(
+      CoordinatorIdentity identity, CoordinatorApi api, CoreQueue core, Diagnostics checkup) {
     this.identity = identity;
     this.api = api;
     this.core = core;
@@ -42,7 +43,7 @@ public final class DoctorEndpoint extends DoctorServiceGrpc.DoctorServiceImplBas
 
   @Override
   public void readClocks(ReadClocksRequest request, StreamObserver<ReadClocksResponse> out) {
-    Answer.send(
+    UnaryResponse.send(
         out,
         ReadClocksResponse.newBuilder()
             .setWallMillis(System.currentTimeMillis())
@@ -59,7 +60,7 @@ public final class DoctorEndpoint extends DoctorServiceGrpc.DoctorServiceImplBas
             .whenComplete(
                 (response, failure) -> {
                   if (failure == null) {
-                    Answer.send(out, response);
+                    UnaryResponse.send(out, response);
                   } else {
                     out.onError(failure);
                   }
@@ -67,9 +68,9 @@ public final class DoctorEndpoint extends DoctorServiceGrpc.DoctorServiceImplBas
   }
 
   /** None, where the state can't be asked who the others are. */
-  private CompletableFuture<List<Checkup.Way>> ways() {
-    CompletableFuture<List<Coordinator>> known = new CompletableFuture<>();
-    if (!core.offer(() -> api.read(false, DoctorEndpoint::present, ReplyTo.into(known)))) {
+  private CompletableFuture<List<Diagnostics.Way>> ways() {
+    CompletableFuture<List<CoordinatorInfo>> known = new CompletableFuture<>();
+    if (!core.offer(() -> api.read(false, DoctorEndpoint::present, ResponseHandler.into(known)))) {
       return CompletableFuture.completedFuture(List.of());
     }
     return known
@@ -78,12 +79,12 @@ public final class DoctorEndpoint extends DoctorServiceGrpc.DoctorServiceImplBas
         .exceptionally(busy -> List.of());
   }
 
-  private static List<Coordinator> present(View view) {
+  private static List<CoordinatorInfo> present(StateView view) {
     return view.state().coordinators().values().stream().filter(each -> !each.retired()).toList();
   }
 
-  private ExamineResponse response(Checkup.Disk disk, List<Checkup.Way> ways) {
-    Checkup.Setup setup = checkup.setup();
+  private ExamineResponse response(Diagnostics.Disk disk, List<Diagnostics.Way> ways) {
+    Diagnostics.Setup setup = checkup.setup();
     DiskExamination.Builder ofDisk =
         DiskExamination.newBuilder()
             .addAllFsyncMicros(disk.fsyncMicros())
@@ -104,7 +105,7 @@ public final class DoctorEndpoint extends DoctorServiceGrpc.DoctorServiceImplBas
         .build();
   }
 
-  private static WayExamination encode(Checkup.Way way) {
+  private static WayExamination encode(Diagnostics.Way way) {
     return WayExamination.newBuilder()
         .setCoordinatorId(way.id())
         .setApiAddress(way.apiAddress())

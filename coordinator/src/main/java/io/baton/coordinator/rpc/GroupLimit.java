@@ -1,22 +1,24 @@
 package io.baton.coordinator.rpc;
 
-import io.baton.coordinator.service.Api;
-import io.baton.coordinator.service.ReplyTo;
-import io.baton.coordinator.state.GroupCommand;
-import io.baton.coordinator.state.Outcome;
-import io.baton.coordinator.state.Request;
+import io.baton.coordinator.rpc.auth.ClientQuotas;
+import io.baton.coordinator.rpc.query.LocalRead;
+import io.baton.coordinator.service.CoordinatorApi;
+import io.baton.coordinator.service.ResponseHandler;
+import io.baton.coordinator.state.command.CommandRequest;
+import io.baton.coordinator.state.command.GroupCommand;
+import io.baton.coordinator.state.command.Outcome;
 
 /** Refuses a new group where the cluster has as many as it takes. Owned by the core thread. */
-record GroupLimit(Api api, int most) {
-  /** As {@link Api#submit}. Groups that are on their way do not count yet. */
-  void submit(Request request, ReplyTo<Outcome> reply) {
+record GroupLimit(CoordinatorApi api, int most) {
+  /** As {@link CoordinatorApi#submit}. Groups that are on their way do not count yet. */
+  void submit(CommandRequest request, ResponseHandler<Outcome> reply) {
     if (request.command() instanceof GroupCommand.CreateGroup create
         && LocalRead.of(
             api,
             view ->
                 view.state().groups().size() >= most && view.state().group(create.group()) == null,
             false)) {
-      reply.answer(Quotas.reached("groups", most, "groups"));
+      reply.answer(ClientQuotas.reached("groups", most, "groups"));
     } else {
       api.submit(request, reply);
     }

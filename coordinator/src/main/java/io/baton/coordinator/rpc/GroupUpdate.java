@@ -1,14 +1,19 @@
 package io.baton.coordinator.rpc;
 
 import com.google.protobuf.UnknownFieldSet;
-import io.baton.coordinator.service.Api;
-import io.baton.coordinator.service.View;
+import io.baton.coordinator.rpc.codec.FieldValidation;
+import io.baton.coordinator.rpc.codec.InvalidRequestException;
+import io.baton.coordinator.rpc.codec.RequestCodec;
+import io.baton.coordinator.rpc.query.GroupQueries;
+import io.baton.coordinator.rpc.query.LocalRead;
+import io.baton.coordinator.service.CoordinatorApi;
+import io.baton.coordinator.service.StateView;
 import io.baton.coordinator.state.Group;
-import io.baton.coordinator.state.GroupCommand;
-import io.baton.coordinator.state.GroupInfo;
-import io.baton.coordinator.state.GroupSpec;
-import io.baton.coordinator.state.Outcome;
-import io.baton.coordinator.state.Request;
+import io.baton.coordinator.state.command.CommandRequest;
+import io.baton.coordinator.state.command.GroupCommand;
+import io.baton.coordinator.state.command.Outcome;
+import io.baton.coordinator.state.model.GroupInfo;
+import io.baton.coordinator.state.spec.GroupSpec;
 import io.baton.proto.v1.UpdateGroupRequest;
 import io.baton.proto.v1.UpdateGroupResponse;
 import io.grpc.stub.ServerCallStreamObserver;
@@ -30,14 +35,14 @@ final class GroupUpdate {
   /** No spec has it: of a group that is made meanwhile nothing is known yet. */
   private static final long NONE = Long.MAX_VALUE;
 
-  private final Api api;
+  private final CoordinatorApi api;
   private final GroupQueries groups;
   private final UpdateGroupRequest request;
   private final StreamObserver<UpdateGroupResponse> out;
 
-  /** Throws {@link InvalidRequest} where no present spec could make the request good. */
+  /** Throws {@link InvalidRequestException} where no present spec could make the request good. */
   GroupUpdate(
-      Api api,
+      CoordinatorApi api,
       GroupQueries groups,
       UpdateGroupRequest request,
       StreamObserver<UpdateGroupResponse> out) {
@@ -45,7 +50,7 @@ final class GroupUpdate {
     this.groups = groups;
     this.request = request;
     this.out = out;
-    Checks.number("if_revision", request.getIfRevision());
+    FieldValidation.number("if_revision", request.getIfRevision());
     RequestCodec.update(withoutUnknown(request), GroupSpec.DEFAULT, 0);
   }
 
@@ -60,12 +65,12 @@ final class GroupUpdate {
   void start() {
     // A revision that the client names may be one that is not applied here yet.
     boolean named = request.getValidateOnly() || request.getIfRevision() != 0;
-    api.read(named, this::present, Answer.then(out, this::store));
+    api.read(named, this::present, UnaryResponse.then(out, this::store));
   }
 
   private record PresentSpec(GroupSpec spec, long revision) {}
 
-  private PresentSpec present(View view) {
+  private PresentSpec present(StateView view) {
     Group group = view.state().group(request.getName());
     if (group == null) {
       return new PresentSpec(GroupSpec.DEFAULT, NONE);
@@ -78,17 +83,17 @@ final class GroupUpdate {
 
   private void store(PresentSpec present) {
     long given = request.getIfRevision();
-    Request update;
+    CommandRequest update;
     try {
       update =
           RequestCodec.update(request, present.spec(), given == 0 ? present.revision() : given);
-    } catch (InvalidRequest invalid) {
-      out.onError(Errors.of(invalid));
+    } catch (InvalidRequestException invalid) {
+      out.onError(GrpcErrors.of(invalid));
       return;
     }
     if (request.getValidateOnly()) {
       GroupCommand.UpdateGroup command = (GroupCommand.UpdateGroup) update.command();
-      GroupTrial.run(
+      GroupDryRun.run(
           api,
           groups,
           command,
@@ -98,18 +103,18 @@ final class GroupUpdate {
           out);
       return;
     }
-    api.submit(update, Answer.then(out, this::stored));
+    api.submit(update, UnaryResponse.then(out, this::stored));
   }
 
   private void stored(Outcome outcome) {
     if (outcome instanceof Outcome.Applied applied) {
-      Answer.send(out, response(applied));
+      UnaryResponse.send(out, response(applied));
     } else if (outcome instanceof Outcome.Rejected rejected) {
       boolean overtaken = rejected.code() == Outcome.Code.CONFLICT && request.getIfRevision() == 0;
       if (overtaken && !isCancelled()) {
         start();
       } else {
-        out.onError(Errors.of(rejected));
+        out.onError(GrpcErrors.of(rejected));
       }
     }
   }

@@ -1,14 +1,16 @@
 package io.baton.coordinator.rpc;
 
-import io.baton.coordinator.service.Api;
-import io.baton.coordinator.service.GroupNews;
-import io.baton.coordinator.service.Refusal;
+import io.baton.coordinator.rpc.codec.GroupViewCodec;
+import io.baton.coordinator.service.CoordinatorApi;
+import io.baton.coordinator.service.GroupViewUpdate;
+import io.baton.coordinator.service.RequestFailure;
 import io.baton.proto.v1.ErrorCode;
 import io.baton.proto.v1.WatchGroupResponse;
 import io.grpc.stub.ServerCallStreamObserver;
 
 /** One watch of a group's picture. Owned by the core thread. */
-final class GroupWatchCall extends SubscribedCall<WatchGroupResponse> implements Api.GroupSink {
+final class GroupWatchCall extends SubscribedCall<WatchGroupResponse>
+    implements CoordinatorApi.GroupSink {
   private final String group;
   private final long fromRevision;
   private final String clusterId;
@@ -26,29 +28,29 @@ final class GroupWatchCall extends SubscribedCall<WatchGroupResponse> implements
   }
 
   @Override
-  Api.Subscription subscribe(Api api) {
+  CoordinatorApi.Subscription subscribe(CoordinatorApi api) {
     return api.watchGroup(group, fromRevision, clusterId, this);
   }
 
   @Override
-  public void deliver(GroupNews news) {
-    send(GroupNewsCodec.encode(news));
+  public void deliver(GroupViewUpdate news) {
+    send(GroupViewCodec.encode(news));
   }
 
   @Override
   public void compacted(long compactedRevision) {
-    fail(Errors.compacted("from_revision", compactedRevision));
+    fail(GrpcErrors.compacted("from_revision", compactedRevision));
   }
 
   @Override
-  public void refuse(Refusal why) {
+  public void refuse(RequestFailure why) {
     fail(
-        why instanceof Refusal.WrongCluster other
-            ? Errors.of(
-                Errors.detail(
+        why instanceof RequestFailure.WrongCluster other
+            ? GrpcErrors.of(
+                GrpcErrors.detail(
                     ErrorCode.ERROR_CODE_WRONG_CLUSTER,
                     "cluster_id",
                     "this is cluster " + other.clusterId() + ": check the endpoints"))
-            : Errors.of(why));
+            : GrpcErrors.of(why));
   }
 }

@@ -1,5 +1,8 @@
 package io.baton.coordinator.rpc;
 
+import io.baton.coordinator.rpc.auth.AuthInterceptor;
+import io.baton.coordinator.rpc.auth.Caller;
+import io.baton.coordinator.rpc.auth.Permissions;
 import io.baton.proto.v1.AdminServiceGrpc;
 import io.baton.proto.v1.SwitchoverRequest;
 import io.baton.proto.v1.WatchRequest;
@@ -29,7 +32,7 @@ import javax.net.ssl.SSLSession;
  * be answered on the core thread. Thread-safe; nothing blocks.
  */
 public final class InProcessApi {
-  private final AccessGate gate;
+  private final AuthInterceptor gate;
   private final List<ServerServiceDefinition> services;
 
   /**
@@ -44,7 +47,7 @@ public final class InProcessApi {
     }
   }
 
-  InProcessApi(AccessGate gate, List<ServerServiceDefinition> services) {
+  InProcessApi(AuthInterceptor gate, List<ServerServiceDefinition> services) {
     this.gate = gate;
     this.services = services;
   }
@@ -81,7 +84,7 @@ public final class InProcessApi {
     CompletableFuture<Pass> pass = new CompletableFuture<>();
     CompletableFuture<Status> ended = new CompletableFuture<>();
     BiConsumer<ServerCall<WatchRequest, WatchResponse>, WatchRequest> take =
-        (call, admitted) -> pass.complete(new Pass(call, AccessGate.caller(), ended));
+        (call, admitted) -> pass.complete(new Pass(call, AuthInterceptor.caller(), ended));
     var unused =
         gated(
                 visitor,

@@ -1,9 +1,13 @@
 package io.baton.coordinator.rpc;
 
-import io.baton.coordinator.logs.LevelSwitch;
+import io.baton.coordinator.logs.LogComponent;
+import io.baton.coordinator.logs.LogLevelController;
 import io.baton.coordinator.logs.LogLevels;
-import io.baton.coordinator.logs.LogPart;
-import io.baton.coordinator.state.Limits;
+import io.baton.coordinator.rpc.auth.AuthInterceptor;
+import io.baton.coordinator.rpc.auth.Caller;
+import io.baton.coordinator.rpc.codec.FieldValidation;
+import io.baton.coordinator.rpc.codec.InvalidRequestException;
+import io.baton.coordinator.state.spec.StateLimits;
 import io.baton.proto.v1.GetLogLevelsRequest;
 import io.baton.proto.v1.LogLevelsResponse;
 import io.baton.proto.v1.LoggingServiceGrpc;
@@ -16,11 +20,11 @@ public final class LoggingEndpoint extends LoggingServiceGrpc.LoggingServiceImpl
   private static final Duration LONGEST = Duration.ofDays(365);
 
   private final String id;
-  private final AccessGate gate;
-  private final LevelSwitch levels;
+  private final AuthInterceptor gate;
+  private final LogLevelController levels;
 
   /** Of the coordinator with that id. */
-  public LoggingEndpoint(String id, AccessGate gate, LevelSwitch levels) {
+  public LoggingEndpoint(String id, AuthInterceptor gate, LogLevelController levels) {
     this.id = id;
     this.gate = gate;
     this.levels = levels;
@@ -33,43 +37,45 @@ public final class LoggingEndpoint extends LoggingServiceGrpc.LoggingServiceImpl
 
   @Override
   public void setLogLevels(SetLogLevelsRequest request, StreamObserver<LogLevelsResponse> out) {
-    Caller caller = AccessGate.caller();
+    Caller caller = AuthInterceptor.caller();
     if (gate.doubts(caller)) {
-      out.onError(AccessGate.notCaughtUp());
+      out.onError(AuthInterceptor.notCaughtUp());
       return;
     }
     try {
-      LevelSwitch.InForce now = levels.set(wanted(request), lasting(request));
+      LogLevelController.InForce now = levels.set(wanted(request), lasting(request));
       gate.allowed(caller, "set the log levels to " + now.levels().text());
       answer(now, out);
-    } catch (InvalidRequest invalid) {
-      out.onError(Errors.of(invalid));
+    } catch (InvalidRequestException invalid) {
+      out.onError(GrpcErrors.of(invalid));
     }
   }
 
   private static LogLevels wanted(SetLogLevelsRequest request) {
     try {
-      return LogLevels.parse(Checks.text("levels", request.getLevels(), Limits.MAX_TEXT_CHARS));
+      return LogLevels.parse(
+          FieldValidation.text("levels", request.getLevels(), StateLimits.MAX_TEXT_CHARS));
     } catch (IllegalArgumentException unknown) {
-      throw InvalidRequest.field("levels", String.valueOf(unknown.getMessage()));
+      throw InvalidRequestException.field("levels", String.valueOf(unknown.getMessage()));
     }
   }
 
   private static Duration lasting(SetLogLevelsRequest request) {
-    Duration lasting = Duration.ofMillis(Checks.number("for_millis", request.getForMillis()));
+    Duration lasting =
+        Duration.ofMillis(FieldValidation.number("for_millis", request.getForMillis()));
     if (lasting.compareTo(LONGEST) > 0) {
-      throw InvalidRequest.field("for_millis", "is more than a year");
+      throw InvalidRequestException.field("for_millis", "is more than a year");
     }
     return lasting;
   }
 
-  private void answer(LevelSwitch.InForce now, StreamObserver<LogLevelsResponse> out) {
+  private void answer(LogLevelController.InForce now, StreamObserver<LogLevelsResponse> out) {
     out.onNext(
         LogLevelsResponse.newBuilder()
             .setCoordinatorId(id)
-            .setBaton(now.levels().of(LogPart.BATON))
-            .setRaft(now.levels().of(LogPart.RAFT))
-            .setGrpc(now.levels().of(LogPart.GRPC))
+            .setBaton(now.levels().of(LogComponent.BATON))
+            .setRaft(now.levels().of(LogComponent.RAFT))
+            .setGrpc(now.levels().of(LogComponent.GRPC))
             .setLeftMillis(now.left().toMillis())
             .build());
     out.onCompleted();

@@ -1,6 +1,9 @@
 package io.baton.coordinator.rpc;
 
-import io.baton.coordinator.service.Api;
+import io.baton.coordinator.rpc.auth.AuthInterceptor;
+import io.baton.coordinator.rpc.auth.SessionAuthorizer;
+import io.baton.coordinator.rpc.codec.CoordinatorMessageCodec;
+import io.baton.coordinator.service.CoordinatorApi;
 import io.baton.proto.v1.AgentMessage;
 import io.baton.proto.v1.CoordinatorMessage;
 import io.baton.proto.v1.LeaderHint;
@@ -11,12 +14,12 @@ import io.grpc.stub.StreamObserver;
 
 /** Serves agents. Any thread; what it starts goes on on the core thread. */
 final class SessionEndpoint extends SessionServiceGrpc.SessionServiceImplBase {
-  private final Api api;
+  private final CoordinatorApi api;
   private final CoreQueue core;
-  private final AccessGate gate;
+  private final AuthInterceptor gate;
   private final CoordinatorMessageCodec codec;
 
-  SessionEndpoint(Api api, CoreQueue core, AccessGate gate, boolean devCluster) {
+  SessionEndpoint(CoordinatorApi api, CoreQueue core, AuthInterceptor gate, boolean devCluster) {
     this.gate = gate;
     this.api = api;
     this.core = core;
@@ -27,10 +30,10 @@ final class SessionEndpoint extends SessionServiceGrpc.SessionServiceImplBase {
   public StreamObserver<AgentMessage> session(StreamObserver<CoordinatorMessage> out) {
     ServerCallStreamObserver<CoordinatorMessage> call =
         (ServerCallStreamObserver<CoordinatorMessage>) out;
-    AgentOutbound outbound = new AgentOutbound(call, codec);
-    AgentInbound inbound =
-        new AgentInbound(
-            api, core, call, outbound, new SessionGuard(api, gate, AccessGate.caller()));
+    AgentStreamWriter outbound = new AgentStreamWriter(call, codec);
+    AgentStreamReader inbound =
+        new AgentStreamReader(
+            api, core, call, outbound, new SessionAuthorizer(api, gate, AuthInterceptor.caller()));
     call.disableAutoRequest();
     call.setOnReadyHandler(outbound::ready);
     call.setOnCancelHandler(inbound::end);
@@ -41,7 +44,8 @@ final class SessionEndpoint extends SessionServiceGrpc.SessionServiceImplBase {
 
   @Override
   public void watchLeader(WatchLeaderRequest request, StreamObserver<LeaderHint> out) {
-    LeaderCall call = new LeaderCall((ServerCallStreamObserver<LeaderHint>) out, core, codec);
+    LeaderWatchCall call =
+        new LeaderWatchCall((ServerCallStreamObserver<LeaderHint>) out, core, codec);
     call.start(api);
   }
 }

@@ -1,6 +1,6 @@
 package io.baton.coordinator.rpc;
 
-import io.baton.coordinator.service.Api;
+import io.baton.coordinator.service.CoordinatorApi;
 import io.grpc.StatusRuntimeException;
 import io.grpc.stub.ServerCallStreamObserver;
 import org.jspecify.annotations.Nullable;
@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 abstract class SubscribedCall<T> {
   private final ServerCallStreamObserver<T> call;
   private final CoreQueue core;
-  private Api.@Nullable Subscription subscription;
+  private CoordinatorApi.@Nullable Subscription subscription;
   private boolean ended;
 
   SubscribedCall(ServerCallStreamObserver<T> call, CoreQueue core) {
@@ -21,18 +21,18 @@ abstract class SubscribedCall<T> {
   }
 
   /** Core thread. */
-  abstract Api.Subscription subscribe(Api api);
+  abstract CoordinatorApi.Subscription subscribe(CoordinatorApi api);
 
   /** gRPC thread, within the call's method: handlers can't be set later. */
-  final void start(Api api) {
+  final void start(CoordinatorApi api) {
     call.setOnCancelHandler(() -> core.execute(this::end));
     call.setOnReadyHandler(() -> core.execute(this::resume));
     if (!core.offer(() -> begin(api))) {
-      call.onError(Errors.overloaded());
+      call.onError(GrpcErrors.overloaded());
     }
   }
 
-  private void begin(Api api) {
+  private void begin(CoordinatorApi api) {
     if (ended) {
       return;
     }

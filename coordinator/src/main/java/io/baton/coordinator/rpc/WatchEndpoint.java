@@ -1,7 +1,10 @@
 package io.baton.coordinator.rpc;
 
-import io.baton.coordinator.service.Api;
-import io.baton.coordinator.state.Limits;
+import io.baton.coordinator.rpc.codec.EncodedEventCache;
+import io.baton.coordinator.rpc.codec.FieldValidation;
+import io.baton.coordinator.rpc.codec.InvalidRequestException;
+import io.baton.coordinator.service.CoordinatorApi;
+import io.baton.coordinator.state.spec.StateLimits;
 import io.baton.proto.v1.WatchGroupRequest;
 import io.baton.proto.v1.WatchGroupResponse;
 import io.baton.proto.v1.WatchRequest;
@@ -12,11 +15,11 @@ import io.grpc.stub.StreamObserver;
 
 /** Serves watches, on any coordinator. */
 final class WatchEndpoint extends WatchServiceGrpc.WatchServiceImplBase {
-  private final Api api;
+  private final CoordinatorApi api;
   private final CoreQueue core;
-  private final EncodedEvents encoded = new EncodedEvents();
+  private final EncodedEventCache encoded = new EncodedEventCache();
 
-  WatchEndpoint(Api api, CoreQueue core) {
+  WatchEndpoint(CoordinatorApi api, CoreQueue core) {
     this.api = api;
     this.core = core;
   }
@@ -24,26 +27,27 @@ final class WatchEndpoint extends WatchServiceGrpc.WatchServiceImplBase {
   @Override
   public void watch(WatchRequest request, StreamObserver<WatchResponse> out) {
     try {
-      long from = Checks.number("from_revision", request.getFromRevision());
-      String group = Checks.nameOrEmpty("group", request.getGroup());
-      new WatchCall((ServerCallStreamObserver<WatchResponse>) out, core, encoded, from, group)
+      long from = FieldValidation.number("from_revision", request.getFromRevision());
+      String group = FieldValidation.nameOrEmpty("group", request.getGroup());
+      new EventWatchCall((ServerCallStreamObserver<WatchResponse>) out, core, encoded, from, group)
           .start(api);
-    } catch (InvalidRequest invalid) {
-      out.onError(Errors.of(invalid));
+    } catch (InvalidRequestException invalid) {
+      out.onError(GrpcErrors.of(invalid));
     }
   }
 
   @Override
   public void watchGroup(WatchGroupRequest request, StreamObserver<WatchGroupResponse> out) {
     try {
-      String group = Checks.name("group", request.getGroup());
-      long from = Checks.number("from_revision", request.getFromRevision());
-      String cluster = Checks.text("cluster_id", request.getClusterId(), Limits.MAX_TEXT_CHARS);
+      String group = FieldValidation.name("group", request.getGroup());
+      long from = FieldValidation.number("from_revision", request.getFromRevision());
+      String cluster =
+          FieldValidation.text("cluster_id", request.getClusterId(), StateLimits.MAX_TEXT_CHARS);
       new GroupWatchCall(
               (ServerCallStreamObserver<WatchGroupResponse>) out, core, group, from, cluster)
           .start(api);
-    } catch (InvalidRequest invalid) {
-      out.onError(Errors.of(invalid));
+    } catch (InvalidRequestException invalid) {
+      out.onError(GrpcErrors.of(invalid));
     }
   }
 }

@@ -1,11 +1,11 @@
 package io.baton.coordinator.service;
 
 import io.baton.coordinator.state.ClusterState;
-import io.baton.coordinator.state.Explanation;
 import io.baton.coordinator.state.Group;
-import io.baton.coordinator.state.HistoryEvent;
-import io.baton.coordinator.state.Lease;
-import io.baton.coordinator.state.Member;
+import io.baton.coordinator.state.model.HistoryEvent;
+import io.baton.coordinator.state.model.Lease;
+import io.baton.coordinator.state.model.Member;
+import io.baton.coordinator.state.policy.PlacementExplanation;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
@@ -54,11 +54,11 @@ final class AffectedParts {
    *
    * @param more whether the picture is not whole after the last of them
    */
-  List<GroupNews.Update> news(boolean more) {
+  List<GroupViewUpdate.Update> news(boolean more) {
     if (group == null) {
       return outline ? List.of(deleted(more)) : List.of();
     }
-    List<GroupNews.Update> parts = new ArrayList<>();
+    List<GroupViewUpdate.Update> parts = new ArrayList<>();
     Iterator<Integer> nextSlot = slots.iterator();
     Iterator<String> nextMember = members.iterator();
     boolean untold = outline;
@@ -78,22 +78,22 @@ final class AffectedParts {
   }
 
   /** Its leases and members had ended before. */
-  private GroupNews.Update deleted(boolean more) {
-    return new GroupNews.Update(
+  private GroupViewUpdate.Update deleted(boolean more) {
+    return new GroupViewUpdate.Update(
         state.revision(),
         more,
         true,
-        new GroupNews.Things(null, List.of(), List.of()),
+        new GroupViewUpdate.Things(null, List.of(), List.of()),
         List.of(),
         List.of());
   }
 
   private final class Part {
     private final Group from;
-    private final PartRoom room = new PartRoom();
+    private final ViewChunkBudget room = new ViewChunkBudget();
     private final List<Lease> actives = new ArrayList<>();
     private final List<Integer> free = new ArrayList<>();
-    private final List<GroupNews.Present> present = new ArrayList<>();
+    private final List<GroupViewUpdate.Present> present = new ArrayList<>();
     private final List<String> gone = new ArrayList<>();
 
     Part(Group from) {
@@ -117,16 +117,17 @@ final class AffectedParts {
         room.takeSmall();
       } else {
         room.take(member);
-        present.add(new GroupNews.Present(member, Explanation.drained(state, from, member)));
+        present.add(
+            new GroupViewUpdate.Present(member, PlacementExplanation.drained(state, from, member)));
       }
     }
 
-    GroupNews.Update news(boolean withOutline, boolean more) {
-      return new GroupNews.Update(
+    GroupViewUpdate.Update news(boolean withOutline, boolean more) {
+      return new GroupViewUpdate.Update(
           state.revision(),
           more,
           false,
-          new GroupNews.Things(withOutline ? from.info() : null, actives, present),
+          new GroupViewUpdate.Things(withOutline ? from.info() : null, actives, present),
           free,
           gone);
     }

@@ -9,5 +9,5 @@ public interface AgentStream {
   void send(ToAgent message);
 
   /** Ends the stream; the agent opens another. */
-  void close(Refusal why);
+  void close(RequestFailure why);
 }

@@ -1,11 +1,11 @@
 package io.baton.coordinator.service;
 
-import io.baton.coordinator.state.AgentCommand;
-import io.baton.coordinator.state.Cause;
-import io.baton.coordinator.state.LockCommand;
-import io.baton.coordinator.state.Progress;
-import io.baton.coordinator.state.Readiness;
-import io.baton.coordinator.state.Site;
+import io.baton.coordinator.state.command.AgentCommand;
+import io.baton.coordinator.state.command.LockCommand;
+import io.baton.coordinator.state.model.Cause;
+import io.baton.coordinator.state.model.MemberLocation;
+import io.baton.coordinator.state.model.Readiness;
+import io.baton.coordinator.state.model.ReplicationProgress;
 import java.util.List;
 import java.util.Map;
 
@@ -19,7 +19,7 @@ public sealed interface FromAgent {
    *
    * @param progress how far its members are, by group; what is absent has not changed
    */
-  record KeepAlive(long number, Map<String, Progress> progress) implements FromAgent {}
+  record KeepAlive(long number, Map<String, ReplicationProgress> progress) implements FromAgent {}
 
   /** Asks for a membership; {@code joinId} is echoed. */
   record Join(
@@ -31,7 +31,7 @@ public sealed interface FromAgent {
       List<String> deadIncarnations,
       String address,
       Map<String, String> metadata,
-      Site site,
+      MemberLocation site,
       boolean sharesOut,
       boolean runsChecks,
       Readiness readiness,
@@ -49,7 +49,7 @@ public sealed interface FromAgent {
         List<String> deadIncarnations,
         String address,
         Map<String, String> metadata,
-        Site site,
+        MemberLocation site,
         boolean sharesOut,
         boolean runsChecks,
         Readiness readiness,

@@ -1,7 +1,7 @@
 package io.baton.coordinator.service;
 
 import io.baton.coordinator.state.ClusterState;
-import io.baton.coordinator.state.HistoryEvent;
+import io.baton.coordinator.state.model.HistoryEvent;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
@@ -13,17 +13,17 @@ import java.util.function.LongFunction;
  * events since its place say which slots and members to look at, and the state says what they are:
  * so changes that a reader was too slow for become one.
  */
-final class GroupFeed implements Watches.Cursor {
+final class GroupFeed implements WatchRegistry.Cursor {
   /** The rest of what there is to tell waits for the next pump: others want the thread, too. */
   private static final int STEPS_A_PUMP = 10;
 
   private static final long BOOKMARK_NANOS = TimeUnit.SECONDS.toNanos(1);
 
   private final String group;
-  private final Api.GroupSink sink;
+  private final CoordinatorApi.GroupSink sink;
   private final LongFunction<List<HistoryEvent>> historyFrom;
   private final BooleanSupplier leaderKnown;
-  private final PictureWalk walk;
+  private final GroupViewCursor walk;
   private boolean walking;
   private boolean begun;
 
@@ -43,7 +43,7 @@ final class GroupFeed implements Watches.Cursor {
   GroupFeed(
       String group,
       long from,
-      Api.GroupSink sink,
+      CoordinatorApi.GroupSink sink,
       LongFunction<List<HistoryEvent>> historyFrom,
       BooleanSupplier leaderKnown,
       long nowNanos) {
@@ -52,7 +52,7 @@ final class GroupFeed implements Watches.Cursor {
     this.sink = sink;
     this.historyFrom = historyFrom;
     this.leaderKnown = leaderKnown;
-    this.walk = new PictureWalk(group);
+    this.walk = new GroupViewCursor(group);
     this.walking = from == 0;
     this.lastNanos = nowNanos - BOOKMARK_NANOS;
   }
@@ -73,7 +73,7 @@ final class GroupFeed implements Watches.Cursor {
     }
     boolean due = unfinished || nowNanos - lastNanos >= BOOKMARK_NANOS;
     if (due && !isBehind(state) && isWanted()) {
-      deliver(new GroupNews.Bookmark(state.revision(), leaderKnown.getAsBoolean()), nowNanos);
+      deliver(new GroupViewUpdate.Bookmark(state.revision(), leaderKnown.getAsBoolean()), nowNanos);
       unfinished = false;
     }
     return !ended;
@@ -98,11 +98,13 @@ final class GroupFeed implements Watches.Cursor {
       begun = true;
       next = state.revision() + 1;
     }
-    GroupNews.Things part = walk.next(state);
+    GroupViewUpdate.Things part = walk.next(state);
     walking = !walk.ended();
     unfinished = isBehind(state);
     String cluster = begins ? state.cluster().id() : "";
-    deliver(new GroupNews.Snapshot(state.revision(), unfinished, begins, cluster, part), nowNanos);
+    deliver(
+        new GroupViewUpdate.Snapshot(state.revision(), unfinished, begins, cluster, part),
+        nowNanos);
   }
 
   private void goOn(ClusterState state, long nowNanos) {
@@ -110,14 +112,14 @@ final class GroupFeed implements Watches.Cursor {
     long reached = events.isEmpty() ? state.revision() : events.get(events.size() - 1).revision();
     next = reached + 1;
     boolean more = isBehind(state);
-    List<GroupNews.Update> parts = new AffectedParts(state, group, events).news(more);
-    for (GroupNews.Update part : parts) {
+    List<GroupViewUpdate.Update> parts = new AffectedParts(state, group, events).news(more);
+    for (GroupViewUpdate.Update part : parts) {
       unfinished = part.more();
       deliver(part, nowNanos);
     }
   }
 
-  private void deliver(GroupNews news, long nowNanos) {
+  private void deliver(GroupViewUpdate news, long nowNanos) {
     if (!ended) {
       lastNanos = nowNanos;
       sink.deliver(news);

@@ -1,8 +1,8 @@
 package io.baton.coordinator.service;
 
 import io.baton.coordinator.state.ClusterState;
-import io.baton.coordinator.state.Round;
-import io.baton.coordinator.state.RoundId;
+import io.baton.coordinator.state.command.Round;
+import io.baton.coordinator.state.command.RoundId;
 
 /**
  * What the log tells the service. Every method is called on the core thread, in the log's order.

@@ -1,17 +1,17 @@
 package io.baton.coordinator.service;
 
-import io.baton.coordinator.state.AgentCommand;
-import io.baton.coordinator.state.Agreement;
-import io.baton.coordinator.state.Cause;
 import io.baton.coordinator.state.ClusterState;
-import io.baton.coordinator.state.Command;
-import io.baton.coordinator.state.FeatureLevel;
 import io.baton.coordinator.state.Group;
-import io.baton.coordinator.state.Lease;
-import io.baton.coordinator.state.Member;
 import io.baton.coordinator.state.Session;
-import io.baton.coordinator.state.Stop;
-import io.baton.coordinator.state.Wait;
+import io.baton.coordinator.state.command.AgentCommand;
+import io.baton.coordinator.state.command.Command;
+import io.baton.coordinator.state.model.Cause;
+import io.baton.coordinator.state.model.Lease;
+import io.baton.coordinator.state.model.Member;
+import io.baton.coordinator.state.model.PeerAgreement;
+import io.baton.coordinator.state.model.PendingDelay;
+import io.baton.coordinator.state.model.StopRecord;
+import io.baton.coordinator.state.spec.FeatureLevel;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class ReportedCommands {
   private final @Nullable Group group;
-  private final @Nullable Agreement agreement;
+  private final @Nullable PeerAgreement agreement;
   private final @Nullable Member member;
   private final long session;
   private final ClusterState state;
@@ -108,13 +108,13 @@ final class ReportedCommands {
   }
 
   /** An older agent cannot report a forced stop, so its stops are not known to be clean. */
-  private @Nullable Stop stop(FromAgent.Releases releases, FromAgent.SlotEpoch stopped) {
+  private @Nullable StopRecord stop(FromAgent.Releases releases, FromAgent.SlotEpoch stopped) {
     String reason = releases.forced().get(stopped);
     if (reason != null) {
-      return Stop.forcedBecause(reason);
+      return StopRecord.forcedBecause(reason);
     }
     return releases.handlesRequests() || (member != null && member.handlesReleaseRequests())
-        ? Stop.CLEAN
+        ? StopRecord.CLEAN
         : null;
   }
 
@@ -123,7 +123,7 @@ final class ReportedCommands {
     return state.cluster().featureLevel() >= FeatureLevel.SECOND
         && group != null
         && group.info().spec().mode().sharesOut()
-        && state.waitOf(Wait.keyOf(name, Wait.Kind.RETURN, session)) == null;
+        && state.waitOf(PendingDelay.keyOf(name, PendingDelay.Kind.RETURN, session)) == null;
   }
 
   /** Who worked on by its peers' word has stopped, after its lease had ended. */

@@ -1,14 +1,14 @@
 package io.baton.coordinator.service;
 
-import io.baton.coordinator.state.AccessCommand;
-import io.baton.coordinator.state.AgentCommand;
-import io.baton.coordinator.state.ClusterCommand;
-import io.baton.coordinator.state.Command;
-import io.baton.coordinator.state.GroupCommand;
-import io.baton.coordinator.state.GroupSpec;
-import io.baton.coordinator.state.LockCommand;
-import io.baton.coordinator.state.Renewal;
-import io.baton.coordinator.state.Request;
+import io.baton.coordinator.state.command.AccessCommand;
+import io.baton.coordinator.state.command.AgentCommand;
+import io.baton.coordinator.state.command.ClusterCommand;
+import io.baton.coordinator.state.command.Command;
+import io.baton.coordinator.state.command.CommandRequest;
+import io.baton.coordinator.state.command.GroupCommand;
+import io.baton.coordinator.state.command.LockCommand;
+import io.baton.coordinator.state.command.Renewal;
+import io.baton.coordinator.state.spec.GroupSpec;
 
 /** Estimates what takes how many bytes in a round, from above for all but exotic text. */
 final class RequestSize {
@@ -18,7 +18,7 @@ final class RequestSize {
 
   private RequestSize() {}
 
-  static int of(Request request) {
+  static int of(CommandRequest request) {
     int text = request.actor().name().length() + request.actor().reason().length();
     return FIXED + 3 * (text + textOf(request.command()));
   }

@@ -1,8 +1,8 @@
 package io.baton.coordinator.service;
 
 import io.baton.coordinator.state.ClusterState;
-import io.baton.coordinator.state.Entity;
-import io.baton.coordinator.state.GroupInfo;
+import io.baton.coordinator.state.model.Entity;
+import io.baton.coordinator.state.model.GroupInfo;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;

@@ -1,12 +1,12 @@
 package io.baton.coordinator.service;
 
-import io.baton.coordinator.state.Cause;
-import io.baton.coordinator.state.Claim;
-import io.baton.coordinator.state.ClaimRef;
-import io.baton.coordinator.state.FailoverPolicy;
-import io.baton.coordinator.state.GroupCheck;
-import io.baton.coordinator.state.Outcome;
-import io.baton.coordinator.state.PeerList;
+import io.baton.coordinator.state.command.ClaimRef;
+import io.baton.coordinator.state.command.Outcome;
+import io.baton.coordinator.state.model.Cause;
+import io.baton.coordinator.state.model.LockClaimState;
+import io.baton.coordinator.state.model.PeerList;
+import io.baton.coordinator.state.spec.FailoverPolicy;
+import io.baton.coordinator.state.spec.GroupCheck;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -34,7 +34,8 @@ public sealed interface ToAgent {
    * @param claim null: the session has no such claim
    * @param refused why it has none, if it has just asked
    */
-  record ClaimState(ClaimRef ref, @Nullable Claim claim, Outcome.@Nullable Rejected refused)
+  record ClaimState(
+      ClaimRef ref, @Nullable LockClaimState claim, Outcome.@Nullable Rejected refused)
       implements ToAgent {}
 
   /**

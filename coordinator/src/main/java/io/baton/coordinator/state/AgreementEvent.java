@@ -1,22 +1,26 @@
 package io.baton.coordinator.state;
 
+import io.baton.coordinator.state.model.Cause;
+import io.baton.coordinator.state.model.HistoryEvent;
+import io.baton.coordinator.state.model.Peer;
+import io.baton.coordinator.state.model.PeerAgreement;
 import java.util.List;
 
 /** A change of the peers by whose word an active may work on. */
-sealed interface AgreementEvent extends Event {
+public sealed interface AgreementEvent extends Event {
   /** Changes the state by it. */
   void change(AgreementChanges changes);
 
   @Override
-  default void change(Evolution evolution) {
+  default void change(EventApplier evolution) {
     change(evolution.agreements());
   }
 
   record PeersOffered(String group, long epoch, Peer holder, List<Peer> peers)
       implements AgreementEvent {
     @Override
-    public HistoryLine line(ClusterState before) {
-      return HistoryLine.of(HistoryEvent.Type.PEERS_OFFERED)
+    public HistoryEventBuilder line(ClusterState before) {
+      return HistoryEventBuilder.of(HistoryEvent.Type.PEERS_OFFERED)
           .group(group)
           .member(holder.member())
           .lease(0, epoch)
@@ -31,9 +35,9 @@ sealed interface AgreementEvent extends Event {
 
   record PeersAcknowledged(String group, String member) implements AgreementEvent {
     @Override
-    public HistoryLine line(ClusterState before) {
-      Agreement agreement = before.agreement(group);
-      return HistoryLine.of(HistoryEvent.Type.PEERS_ACKNOWLEDGED)
+    public HistoryEventBuilder line(ClusterState before) {
+      PeerAgreement agreement = before.agreement(group);
+      return HistoryEventBuilder.of(HistoryEvent.Type.PEERS_ACKNOWLEDGED)
           .group(group)
           .member(member)
           .lease(0, agreement == null ? 0 : agreement.epoch())
@@ -48,8 +52,8 @@ sealed interface AgreementEvent extends Event {
 
   record PeerSucceeded(String group, Peer dead, Peer next) implements AgreementEvent {
     @Override
-    public HistoryLine line(ClusterState before) {
-      return HistoryLine.of(HistoryEvent.Type.PEER_SUCCEEDED)
+    public HistoryEventBuilder line(ClusterState before) {
+      return HistoryEventBuilder.of(HistoryEvent.Type.PEER_SUCCEEDED)
           .group(group)
           .member(next.member())
           .cause(Cause.PROVEN_DEAD);
@@ -63,8 +67,8 @@ sealed interface AgreementEvent extends Event {
 
   record AgreementEnded(String group, String member, Cause cause) implements AgreementEvent {
     @Override
-    public HistoryLine line(ClusterState before) {
-      return HistoryLine.of(HistoryEvent.Type.AGREEMENT_ENDED)
+    public HistoryEventBuilder line(ClusterState before) {
+      return HistoryEventBuilder.of(HistoryEvent.Type.AGREEMENT_ENDED)
           .group(group)
           .member(member)
           .cause(cause);

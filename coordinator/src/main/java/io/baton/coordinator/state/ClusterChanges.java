@@ -1,13 +1,22 @@
 package io.baton.coordinator.state;
 
+import io.baton.coordinator.state.model.AccessControl;
+import io.baton.coordinator.state.model.ClusterInfo;
+import io.baton.coordinator.state.model.CoordinatorInfo;
+import io.baton.coordinator.state.model.DrainRecord;
+import io.baton.coordinator.state.model.HostDrain;
+import io.baton.coordinator.state.model.PauseRecord;
+import io.baton.coordinator.state.model.PendingDelay;
+
 /** Changes what belongs to the cluster as a whole. */
 final class ClusterChanges {
   private final ClusterState state;
-  private final Changes changes;
+  private final RoundChanges changes;
   private final LockChanges locks;
   private final ReleaseChanges releases;
 
-  ClusterChanges(ClusterState state, Changes changes, LockChanges locks, ReleaseChanges releases) {
+  ClusterChanges(
+      ClusterState state, RoundChanges changes, LockChanges locks, ReleaseChanges releases) {
     this.state = state;
     this.changes = changes;
     this.locks = locks;
@@ -31,7 +40,7 @@ final class ClusterChanges {
   }
 
   void coordinatorRetired(ClusterEvent.CoordinatorRetired event) {
-    Coordinator known = state.coordinators().get(event.id());
+    CoordinatorInfo known = state.coordinators().get(event.id());
     if (known != null) {
       state.put(known.retire());
       changes.touch(known.key());
@@ -43,18 +52,19 @@ final class ClusterChanges {
   }
 
   void clusterPaused(ClusterEvent.ClusterPaused event) {
-    state.cluster(state.cluster().pause(new PauseNote(state.revision(), changes.actor())));
+    state.cluster(state.cluster().pause(new PauseRecord(state.revision(), changes.actor())));
     changes.paused("", event.millis());
   }
 
   void clusterResumed(ClusterEvent.ClusterResumed event) {
     state.cluster(state.cluster().pause(null));
-    changes.endWait(Wait.keyOf("", Wait.Kind.PAUSE, 0));
+    changes.endWait(PendingDelay.keyOf("", PendingDelay.Kind.PAUSE, 0));
     changes.unsettleAllGroups();
   }
 
   void hostDrained(ClusterEvent.HostDrained event) {
-    HostDrain drain = new HostDrain(event.host(), new Drain(state.revision(), changes.actor()));
+    HostDrain drain =
+        new HostDrain(event.host(), new DrainRecord(state.revision(), changes.actor()));
     state.put(drain);
     changes.touch(drain.key());
     state.groups().values().forEach(locks::dropWaitingOfDrained);
@@ -87,12 +97,12 @@ final class ClusterChanges {
                 event.clusterId(), info.maxTtlMillis(), info.defaultTtlMillis(), info.revision())
             .compactedAt(info.revision() - 1)
             .answersFrom(info.revision()));
-    changes.beginWait("", Wait.Kind.RESTORE, 0, event.holdMillis());
+    changes.beginWait("", PendingDelay.Kind.RESTORE, 0, event.holdMillis());
   }
 
   void oldCopyNoticed(ClusterEvent.OldCopyNoticed event) {
     for (String group : event.groups()) {
-      changes.beginWait(group, Wait.Kind.OLD_COPY, 0, Wait.FOR_EVER_MILLIS);
+      changes.beginWait(group, PendingDelay.Kind.OLD_COPY, 0, PendingDelay.FOR_EVER_MILLIS);
       locks.dropWaiting(state.locks().claimsIn(group));
     }
   }
@@ -106,10 +116,10 @@ final class ClusterChanges {
   }
 
   void accessSwitched(ClusterEvent.AccessSwitched event) {
-    put(new Access(event.enforced(), state.access().accounts()));
+    put(new AccessControl(event.enforced(), state.access().accounts()));
   }
 
-  private void put(Access access) {
+  private void put(AccessControl access) {
     state.put(access);
     changes.touch(access.key());
   }

@@ -1,14 +1,19 @@
 package io.baton.coordinator.state;
 
+import io.baton.coordinator.state.model.Account;
+import io.baton.coordinator.state.model.Cause;
+import io.baton.coordinator.state.model.CoordinatorInfo;
+import io.baton.coordinator.state.model.HistoryEvent;
+import io.baton.coordinator.state.model.HistoryRetention;
 import java.util.List;
 
 /** A change of the cluster itself. */
-sealed interface ClusterEvent extends Event {
+public sealed interface ClusterEvent extends Event {
   /** Changes the state by it. */
   void change(ClusterChanges changes);
 
   @Override
-  default void change(Evolution evolution) {
+  default void change(EventApplier evolution) {
     change(evolution.cluster());
   }
 
@@ -16,8 +21,8 @@ sealed interface ClusterEvent extends Event {
       String clusterId, long maxTtlMillis, long defaultTtlMillis, long firstRevision)
       implements ClusterEvent {
     @Override
-    public HistoryLine line(ClusterState before) {
-      return HistoryLine.of(HistoryEvent.Type.CLUSTER_FOUNDED)
+    public HistoryEventBuilder line(ClusterState before) {
+      return HistoryEventBuilder.of(HistoryEvent.Type.CLUSTER_FOUNDED)
           .cause(Cause.CLUSTER_FORMED)
           .detail("cluster_id", clusterId);
     }
@@ -28,10 +33,10 @@ sealed interface ClusterEvent extends Event {
     }
   }
 
-  record CoordinatorRegistered(Coordinator coordinator) implements ClusterEvent {
+  record CoordinatorRegistered(CoordinatorInfo coordinator) implements ClusterEvent {
     @Override
-    public HistoryLine line(ClusterState before) {
-      return HistoryLine.of(HistoryEvent.Type.COORDINATOR_REGISTERED)
+    public HistoryEventBuilder line(ClusterState before) {
+      return HistoryEventBuilder.of(HistoryEvent.Type.COORDINATOR_REGISTERED)
           .cause(Cause.REQUESTED)
           .detail("coordinator", coordinator.id())
           .detail("address", coordinator.apiAddress())
@@ -46,8 +51,8 @@ sealed interface ClusterEvent extends Event {
 
   record CoordinatorRetired(String id) implements ClusterEvent {
     @Override
-    public HistoryLine line(ClusterState before) {
-      return HistoryLine.of(HistoryEvent.Type.COORDINATOR_RETIRED)
+    public HistoryEventBuilder line(ClusterState before) {
+      return HistoryEventBuilder.of(HistoryEvent.Type.COORDINATOR_RETIRED)
           .cause(Cause.REQUESTED)
           .detail("coordinator", id);
     }
@@ -61,8 +66,8 @@ sealed interface ClusterEvent extends Event {
   record LeaderSuspectedItself(String coordinator, long term, int lost, int renewed)
       implements ClusterEvent {
     @Override
-    public HistoryLine line(ClusterState before) {
-      return HistoryLine.of(HistoryEvent.Type.LEADER_SUSPECTED_ITSELF)
+    public HistoryEventBuilder line(ClusterState before) {
+      return HistoryEventBuilder.of(HistoryEvent.Type.LEADER_SUSPECTED_ITSELF)
           .cause(Cause.SELF_SUSPICION)
           .detail("coordinator", coordinator)
           .detail("lost", Integer.toString(lost))
@@ -78,8 +83,8 @@ sealed interface ClusterEvent extends Event {
 
   record ClusterPaused(long millis) implements ClusterEvent {
     @Override
-    public HistoryLine line(ClusterState before) {
-      return HistoryLine.of(HistoryEvent.Type.CLUSTER_PAUSED)
+    public HistoryEventBuilder line(ClusterState before) {
+      return HistoryEventBuilder.of(HistoryEvent.Type.CLUSTER_PAUSED)
           .cause(Cause.REQUESTED)
           .detail("millis", millis == 0 ? "" : Long.toString(millis));
     }
@@ -92,8 +97,8 @@ sealed interface ClusterEvent extends Event {
 
   record ClusterResumed(Cause cause) implements ClusterEvent {
     @Override
-    public HistoryLine line(ClusterState before) {
-      return HistoryLine.of(HistoryEvent.Type.CLUSTER_RESUMED).cause(cause);
+    public HistoryEventBuilder line(ClusterState before) {
+      return HistoryEventBuilder.of(HistoryEvent.Type.CLUSTER_RESUMED).cause(cause);
     }
 
     @Override
@@ -104,8 +109,8 @@ sealed interface ClusterEvent extends Event {
 
   record HostDrained(String host) implements ClusterEvent {
     @Override
-    public HistoryLine line(ClusterState before) {
-      return HistoryLine.of(HistoryEvent.Type.HOST_DRAINED)
+    public HistoryEventBuilder line(ClusterState before) {
+      return HistoryEventBuilder.of(HistoryEvent.Type.HOST_DRAINED)
           .cause(Cause.REQUESTED)
           .detail("host", host);
     }
@@ -118,8 +123,8 @@ sealed interface ClusterEvent extends Event {
 
   record HostUndrained(String host) implements ClusterEvent {
     @Override
-    public HistoryLine line(ClusterState before) {
-      return HistoryLine.of(HistoryEvent.Type.HOST_UNDRAINED)
+    public HistoryEventBuilder line(ClusterState before) {
+      return HistoryEventBuilder.of(HistoryEvent.Type.HOST_UNDRAINED)
           .cause(Cause.REQUESTED)
           .detail("host", host);
     }
@@ -133,10 +138,10 @@ sealed interface ClusterEvent extends Event {
   /** The oldest page of what lasts of a history. */
   record HistoryForgotten(String group) implements ClusterEvent {
     @Override
-    public HistoryLine line(ClusterState before) {
-      Chronicle chronicle = before.chronicles().get(group);
+    public HistoryEventBuilder line(ClusterState before) {
+      HistoryRetention chronicle = before.chronicles().get(group);
       long oldest = chronicle == null ? 0 : chronicle.oldest().revision();
-      return HistoryLine.of(HistoryEvent.Type.HISTORY_FORGOTTEN)
+      return HistoryEventBuilder.of(HistoryEvent.Type.HISTORY_FORGOTTEN)
           .group(group)
           .cause(Cause.DEADLINE_PASSED)
           .detail("from_revision", Long.toString(oldest));
@@ -151,8 +156,8 @@ sealed interface ClusterEvent extends Event {
   record ClusterRestored(String clusterId, long firstRevision, long holdMillis)
       implements ClusterEvent {
     @Override
-    public HistoryLine line(ClusterState before) {
-      return HistoryLine.of(HistoryEvent.Type.CLUSTER_RESTORED)
+    public HistoryEventBuilder line(ClusterState before) {
+      return HistoryEventBuilder.of(HistoryEvent.Type.CLUSTER_RESTORED)
           .cause(Cause.REQUESTED)
           .detail("from_revision", Long.toString(before.revision()))
           .detail("millis", Long.toString(holdMillis));
@@ -166,8 +171,8 @@ sealed interface ClusterEvent extends Event {
 
   record OldCopyNoticed(long witnessed, List<String> groups) implements ClusterEvent {
     @Override
-    public HistoryLine line(ClusterState before) {
-      return HistoryLine.of(HistoryEvent.Type.OLD_COPY_NOTICED)
+    public HistoryEventBuilder line(ClusterState before) {
+      return HistoryEventBuilder.of(HistoryEvent.Type.OLD_COPY_NOTICED)
           .detail("witnessed", Long.toString(witnessed))
           .detail("groups", groups.contains("") ? "all" : Integer.toString(groups.size()));
     }
@@ -180,8 +185,8 @@ sealed interface ClusterEvent extends Event {
 
   record AccessGranted(Account account) implements ClusterEvent {
     @Override
-    public HistoryLine line(ClusterState before) {
-      return HistoryLine.of(HistoryEvent.Type.ACCESS_GRANTED)
+    public HistoryEventBuilder line(ClusterState before) {
+      return HistoryEventBuilder.of(HistoryEvent.Type.ACCESS_GRANTED)
           .cause(Cause.REQUESTED)
           .detail("account", account.name())
           .detail("role", account.role().word())
@@ -203,8 +208,8 @@ sealed interface ClusterEvent extends Event {
 
   record AccessRevoked(String name) implements ClusterEvent {
     @Override
-    public HistoryLine line(ClusterState before) {
-      return HistoryLine.of(HistoryEvent.Type.ACCESS_REVOKED)
+    public HistoryEventBuilder line(ClusterState before) {
+      return HistoryEventBuilder.of(HistoryEvent.Type.ACCESS_REVOKED)
           .cause(Cause.REQUESTED)
           .detail("account", name);
     }
@@ -217,8 +222,8 @@ sealed interface ClusterEvent extends Event {
 
   record AccessSwitched(boolean enforced) implements ClusterEvent {
     @Override
-    public HistoryLine line(ClusterState before) {
-      return HistoryLine.of(HistoryEvent.Type.ACCESS_SWITCHED)
+    public HistoryEventBuilder line(ClusterState before) {
+      return HistoryEventBuilder.of(HistoryEvent.Type.ACCESS_SWITCHED)
           .cause(Cause.REQUESTED)
           .detail("to", enforced ? "on" : "off");
     }
@@ -231,8 +236,8 @@ sealed interface ClusterEvent extends Event {
 
   record LevelRaised(int level, String version) implements ClusterEvent {
     @Override
-    public HistoryLine line(ClusterState before) {
-      return HistoryLine.of(HistoryEvent.Type.LEVEL_RAISED)
+    public HistoryEventBuilder line(ClusterState before) {
+      return HistoryEventBuilder.of(HistoryEvent.Type.LEVEL_RAISED)
           .cause(Cause.REQUESTED)
           .detail("level", Integer.toString(level))
           .detail("version", version);

@@ -1,5 +1,37 @@
 package io.baton.coordinator.state;
 
+import io.baton.coordinator.state.command.AgentCommand;
+import io.baton.coordinator.state.command.ClaimRef;
+import io.baton.coordinator.state.command.Command;
+import io.baton.coordinator.state.command.CommandRequest;
+import io.baton.coordinator.state.command.Outcome;
+import io.baton.coordinator.state.command.Renewal;
+import io.baton.coordinator.state.command.RenewalResult;
+import io.baton.coordinator.state.command.RequestId;
+import io.baton.coordinator.state.command.Round;
+import io.baton.coordinator.state.command.RoundResult;
+import io.baton.coordinator.state.decision.AccessDecisions;
+import io.baton.coordinator.state.decision.AgentDecisions;
+import io.baton.coordinator.state.decision.ClusterDecisions;
+import io.baton.coordinator.state.decision.Decision;
+import io.baton.coordinator.state.decision.FollowUpDecisions;
+import io.baton.coordinator.state.decision.GroupDecisions;
+import io.baton.coordinator.state.decision.LeaderDecisions;
+import io.baton.coordinator.state.decision.LockDecisions;
+import io.baton.coordinator.state.decision.OperatorDecisions;
+import io.baton.coordinator.state.model.AccessControl;
+import io.baton.coordinator.state.model.Actor;
+import io.baton.coordinator.state.model.ClusterInfo;
+import io.baton.coordinator.state.model.CoordinatorInfo;
+import io.baton.coordinator.state.model.Entity;
+import io.baton.coordinator.state.model.HistoryRetention;
+import io.baton.coordinator.state.model.HostDrain;
+import io.baton.coordinator.state.model.LockClaimState;
+import io.baton.coordinator.state.model.LockEpoch;
+import io.baton.coordinator.state.model.Member;
+import io.baton.coordinator.state.model.PeerAgreement;
+import io.baton.coordinator.state.model.PendingDelay;
+import io.baton.coordinator.state.model.StoredResponse;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -16,21 +48,21 @@ import org.jspecify.annotations.Nullable;
  * rounds in the same order and so has the same state.
  *
  * <p>A command is taken in two steps: a decider reads the state and returns events or a refusal,
- * and {@link Evolution} changes the state by those events and never refuses. What follows from the
- * new state by itself ({@link Consequences}) is found and applied in the same round.
+ * and {@link EventApplier} changes the state by those events and never refuses. What follows from
+ * the new state by itself ({@link FollowUpDecisions}) is found and applied in the same round.
  *
  * <p>Not thread-safe: one thread, the apply thread, owns it; others look at it only within a query
  * that runs there. Long, since it has a short method for each kind of entity.
  */
 public final class ClusterState {
-  private final TreeMap<String, Coordinator> coordinators = new TreeMap<>();
+  private final TreeMap<String, CoordinatorInfo> coordinators = new TreeMap<>();
   private final TreeMap<String, Group> groups = new TreeMap<>();
   private final TreeMap<Long, Session> sessions = new TreeMap<>();
-  private final Answers answers = new Answers();
-  private final TreeMap<Entity.Key, Wait> waits = new TreeMap<>();
+  private final ResponseCache answers = new ResponseCache();
+  private final TreeMap<Entity.Key, PendingDelay> waits = new TreeMap<>();
   private final TreeMap<String, HostDrain> hostDrains = new TreeMap<>();
-  private final TreeMap<String, Agreement> agreements = new TreeMap<>();
-  private final TreeMap<String, Chronicle> chronicles = new TreeMap<>();
+  private final TreeMap<String, PeerAgreement> agreements = new TreeMap<>();
+  private final TreeMap<String, HistoryRetention> chronicles = new TreeMap<>();
   private final LockTable locks = new LockTable();
   private final Command.Handlers<Decision> deciders =
       new Command.Handlers<>(
@@ -38,12 +70,12 @@ public final class ClusterState {
           new GroupDecisions(this),
           new OperatorDecisions(this),
           new AgentDecisions(this),
-          new DutyDecisions(this),
+          new LeaderDecisions(this),
           new AccessDecisions(this),
           new LockDecisions(this));
-  private final Consequences consequences = new Consequences(this);
+  private final FollowUpDecisions consequences = new FollowUpDecisions(this);
   private ClusterInfo cluster = ClusterInfo.UNFOUNDED;
-  private Access access = Access.NONE;
+  private AccessControl access = AccessControl.NONE;
 
   private ClusterState() {}
 
@@ -55,18 +87,18 @@ public final class ClusterState {
   /** The state whose entities these are, in canonical order. */
   public static ClusterState restore(Stream<Entity> entities) {
     ClusterState state = new ClusterState();
-    new Image(state).restore(entities);
+    new StateImage(state).restore(entities);
     return state;
   }
 
   /** All entities, in the canonical order of their keys. */
   public Stream<Entity> entities() {
-    return new Image(this).entities();
+    return new StateImage(this).entities();
   }
 
   /** All entities, in no order: quicker, for a snapshot that is taken while others wait. */
   public Stream<Entity> unorderedEntities() {
-    return new Image(this).unordered();
+    return new StateImage(this).unordered();
   }
 
   /** The sessions' images; the only entities that change without being reported as touched. */
@@ -79,7 +111,7 @@ public final class ClusterState {
    * changes nothing.
    */
   public RoundResult apply(Round round) {
-    Evolution evolution = new Evolution(this, round.atMillis());
+    EventApplier evolution = new EventApplier(this, round.atMillis());
     List<RenewalResult> renewals = new ArrayList<>(round.renewals().size());
     for (Renewal renewal : round.renewals()) {
       renewals.add(renew(renewal, evolution));
@@ -87,11 +119,11 @@ public final class ClusterState {
     evolution.begin(Actor.SYSTEM);
     evolution.settle(consequences);
     List<Outcome> outcomes = new ArrayList<>(round.requests().size());
-    for (Request request : round.requests()) {
+    for (CommandRequest request : round.requests()) {
       outcomes.add(apply(request, evolution));
     }
     evolution.compact();
-    Changes changes = evolution.changes();
+    RoundChanges changes = evolution.changes();
     return new RoundResult(
         round,
         renewals,
@@ -108,7 +140,7 @@ public final class ClusterState {
    * Rule 5: the session's next renewal number, or the answer that it is gone. No event, no
    * revision.
    */
-  private RenewalResult renew(Renewal renewal, Evolution evolution) {
+  private RenewalResult renew(Renewal renewal, EventApplier evolution) {
     Session session = sessions.get(renewal.session());
     if (session == null || session.superseded()) {
       return new RenewalResult(renewal.session(), renewal.keepalive(), 0);
@@ -124,10 +156,10 @@ public final class ClusterState {
     return new RenewalResult(renewal.session(), renewal.keepalive(), session.renew());
   }
 
-  private Outcome apply(Request request, Evolution evolution) {
+  private Outcome apply(CommandRequest request, EventApplier evolution) {
     RequestId id = request.id();
     if (id != null) {
-      StoredAnswer first = answers.find(id);
+      StoredResponse first = answers.find(id);
       if (first != null) {
         return first.answer();
       }
@@ -152,7 +184,7 @@ public final class ClusterState {
     }
     Decision.Accept accepted = (Decision.Accept) decision;
     evolution.begin(request.actor());
-    for (LockStep step : accepted.locks()) {
+    for (LockEvent step : accepted.locks()) {
       step.change(evolution.locks());
     }
     for (Event event : accepted.events()) {
@@ -190,7 +222,7 @@ public final class ClusterState {
   }
 
   /** Who may do what. */
-  public Access access() {
+  public AccessControl access() {
     return access;
   }
 
@@ -200,7 +232,7 @@ public final class ClusterState {
   }
 
   /** Coordinators that are or were registered, by id. */
-  public SortedMap<String, Coordinator> coordinators() {
+  public SortedMap<String, CoordinatorInfo> coordinators() {
     return Collections.unmodifiableSortedMap(coordinators);
   }
 
@@ -225,7 +257,7 @@ public final class ClusterState {
   }
 
   /** What waits for a time to pass, in the order of their keys. */
-  public Collection<Wait> waits() {
+  public Collection<PendingDelay> waits() {
     return Collections.unmodifiableCollection(waits.values());
   }
 
@@ -235,22 +267,22 @@ public final class ClusterState {
   }
 
   /** On whom actives may rely, by group; of groups that are gone, too. */
-  public SortedMap<String, Agreement> agreements() {
+  public SortedMap<String, PeerAgreement> agreements() {
     return Collections.unmodifiableSortedMap(agreements);
   }
 
   /** On whom the active of a group of that name may rely, or null. */
-  public @Nullable Agreement agreement(String group) {
+  public @Nullable PeerAgreement agreement(String group) {
     return agreements.get(group);
   }
 
   /** How far back lasting history reaches, by group; of groups that are gone, too. */
-  public SortedMap<String, Chronicle> chronicles() {
+  public SortedMap<String, HistoryRetention> chronicles() {
     return Collections.unmodifiableSortedMap(chronicles);
   }
 
   /** The wait under a key, or null. */
-  public @Nullable Wait waitOf(Entity.Key key) {
+  public @Nullable PendingDelay waitOf(Entity.Key key) {
     return waits.get(key);
   }
 
@@ -260,14 +292,14 @@ public final class ClusterState {
   }
 
   /** A claim that is still its session's, or null. */
-  public @Nullable Claim claim(ClaimRef ref) {
+  public @Nullable LockClaimState claim(ClaimRef ref) {
     Session session = sessions.get(ref.session());
     Long epoch = session == null ? null : session.claimsIn(ref.group()).get(ref.number());
     return epoch == null ? null : locks.claim(epoch);
   }
 
   /** What a session holds and waits for in a group. */
-  public List<Claim> claims(Session session, String group) {
+  public List<LockClaimState> claims(Session session, String group) {
     return session.claimsIn(group).values().stream()
         .map(epoch -> Objects.requireNonNull(locks.claim(epoch)))
         .toList();
@@ -276,7 +308,7 @@ public final class ClusterState {
   // ------------------------------------------------------------------ for this package
 
   /** That very membership, if it lives. */
-  @Nullable Member member(long sessionId, String groupName, long joinRevision) {
+  public @Nullable Member member(long sessionId, String groupName, long joinRevision) {
     Session session = sessions.get(sessionId);
     Group group = groups.get(groupName);
     if (session == null || session.superseded() || group == null) {
@@ -287,15 +319,15 @@ public final class ClusterState {
     return member != null && member.joinRevision() == joinRevision ? member : null;
   }
 
-  void put(Access next) {
+  void put(AccessControl next) {
     access = next;
   }
 
-  void put(Wait wait) {
+  void put(PendingDelay wait) {
     waits.put(wait.key(), wait);
   }
 
-  @Nullable Wait removeWait(Entity.Key key) {
+  @Nullable PendingDelay removeWait(Entity.Key key) {
     return waits.remove(key);
   }
 
@@ -307,7 +339,7 @@ public final class ClusterState {
     hostDrains.remove(host);
   }
 
-  void put(Agreement agreement) {
+  void put(PeerAgreement agreement) {
     agreements.put(agreement.group(), agreement);
   }
 
@@ -315,7 +347,7 @@ public final class ClusterState {
     agreements.remove(group);
   }
 
-  void put(Chronicle chronicle) {
+  void put(HistoryRetention chronicle) {
     chronicles.put(chronicle.group(), chronicle);
   }
 
@@ -323,7 +355,7 @@ public final class ClusterState {
     chronicles.remove(group);
   }
 
-  Group groupThatExists(String name) {
+  public Group groupThatExists(String name) {
     Group group = groups.get(name);
     if (group == null) {
       throw new IllegalStateException("no group " + name);
@@ -331,7 +363,7 @@ public final class ClusterState {
     return group;
   }
 
-  Session sessionThatExists(long id) {
+  public Session sessionThatExists(long id) {
     Session session = sessions.get(id);
     if (session == null) {
       throw new IllegalStateException("no session " + id);
@@ -343,7 +375,7 @@ public final class ClusterState {
     cluster = next;
   }
 
-  void put(Coordinator coordinator) {
+  void put(CoordinatorInfo coordinator) {
     coordinators.put(coordinator.id(), coordinator);
   }
 
@@ -363,7 +395,7 @@ public final class ClusterState {
     sessions.remove(id);
   }
 
-  Answers answers() {
+  ResponseCache answers() {
     return answers;
   }
 
@@ -385,7 +417,7 @@ public final class ClusterState {
       case WAIT -> waits.get(key);
       case HOST_DRAIN -> hostDrains.get(key.name());
       case AGREEMENT -> agreements.get(key.name());
-      case ACCESS -> access.equals(Access.NONE) ? null : access;
+      case ACCESS -> access.equals(AccessControl.NONE) ? null : access;
       case CHRONICLE -> chronicles.get(key.name());
       case CLAIM -> locks.claim(key.number());
       case LOCK_EPOCH -> locks.epoch().equals(LockEpoch.NONE) ? null : locks.epoch();

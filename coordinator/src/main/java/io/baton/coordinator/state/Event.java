@@ -5,10 +5,10 @@ package io.baton.coordinator.state;
  * is named by its revision (a session, a membership, an epoch), the name is the revision at which
  * the event stands.
  */
-sealed interface Event
+public sealed interface Event
     permits ClusterEvent, GroupEvent, MemberEvent, LeaseEvent, ReleaseEvent, AgreementEvent {
   /** How history tells it. Reads the state as it was before the event. */
-  HistoryLine line(ClusterState before);
+  HistoryEventBuilder line(ClusterState before);
 
   /** The revision that it gets at least. */
   default long firstRevision() {
@@ -16,5 +16,5 @@ sealed interface Event
   }
 
   /** Leads it to the changes of its family. */
-  void change(Evolution evolution);
+  void change(EventApplier evolution);
 }

@@ -1,5 +1,11 @@
 package io.baton.coordinator.state;
 
+import io.baton.coordinator.state.model.GroupInfo;
+import io.baton.coordinator.state.model.Lease;
+import io.baton.coordinator.state.model.Member;
+import io.baton.coordinator.state.model.Readiness;
+import io.baton.coordinator.state.model.Slot;
+import io.baton.coordinator.state.spec.StateLimits;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -40,7 +46,7 @@ public final class Group {
   }
 
   /** Those of them that are not on their way to be ready: of the others none is a candidate. */
-  Collection<Member> awake() {
+  public Collection<Member> awake() {
     return awake.values();
   }
 
@@ -61,7 +67,7 @@ public final class Group {
   }
 
   /** The lease of a slot if it is exactly this one. */
-  @Nullable Lease lease(int slot, long session, long epoch) {
+  public @Nullable Lease lease(int slot, long session, long epoch) {
     Lease lease = lease(slot);
     return lease != null && lease.is(session, epoch) ? lease : null;
   }
@@ -110,13 +116,13 @@ public final class Group {
     }
   }
 
-  @Nullable Member goneMember(String id) {
+  public @Nullable Member goneMember(String id) {
     return gone.get(id);
   }
 
   /** Forgets the member that has been gone longest, if more are kept than are wanted. */
   @Nullable Member forgetOneGone() {
-    if (gone.size() <= Limits.GONE_MEMBERS_KEPT) {
+    if (gone.size() <= StateLimits.GONE_MEMBERS_KEPT) {
       return null;
     }
     Member oldest = gone.values().iterator().next();

@@ -1,15 +1,24 @@
 package io.baton.coordinator.state;
 
+import io.baton.coordinator.state.model.GroupInfo;
+import io.baton.coordinator.state.model.Member;
+import io.baton.coordinator.state.model.OperatingState;
+import io.baton.coordinator.state.model.PauseRecord;
+import io.baton.coordinator.state.model.PendingDelay;
+import io.baton.coordinator.state.model.Slot;
+import io.baton.coordinator.state.spec.GroupSetting;
+import io.baton.coordinator.state.spec.GroupSpec;
 import java.util.List;
 
 /** Changes groups, and how they are run. */
 final class GroupChanges {
   private final ClusterState state;
-  private final Changes changes;
+  private final RoundChanges changes;
   private final LockChanges locks;
   private final ReleaseChanges releases;
 
-  GroupChanges(ClusterState state, Changes changes, LockChanges locks, ReleaseChanges releases) {
+  GroupChanges(
+      ClusterState state, RoundChanges changes, LockChanges locks, ReleaseChanges releases) {
     this.state = state;
     this.changes = changes;
     this.locks = locks;
@@ -30,8 +39,8 @@ final class GroupChanges {
     Group group = new Group(info);
     state.put(group);
     changes.touch(info.key());
-    if (Restoration.isOldCopy(state, "")) {
-      changes.beginWait(event.group(), Wait.Kind.OLD_COPY, 0, Wait.FOR_EVER_MILLIS);
+    if (StateRestorer.isOldCopy(state, "")) {
+      changes.beginWait(event.group(), PendingDelay.Kind.OLD_COPY, 0, PendingDelay.FOR_EVER_MILLIS);
     }
     addSlots(group);
   }
@@ -44,8 +53,10 @@ final class GroupChanges {
     if (event.spec().failover().kind() != before.failover().kind()) {
       changes.forgetWithheld(group, slot -> true);
     }
-    shortenWaits(event.group(), Wait.Kind.GATHER, Setting.GATHER, before, event.spec());
-    shortenWaits(event.group(), Wait.Kind.RETURN, Setting.RETURN_GRACE, before, event.spec());
+    shortenWaits(
+        event.group(), PendingDelay.Kind.GATHER, GroupSetting.GATHER, before, event.spec());
+    shortenWaits(
+        event.group(), PendingDelay.Kind.RETURN, GroupSetting.RETURN_GRACE, before, event.spec());
     releases.specChanged(group, before);
     addSlots(group);
     dropFreeSlots(group);
@@ -57,9 +68,13 @@ final class GroupChanges {
 
   /** A wait that is to be shorter from now on begins anew. */
   private void shortenWaits(
-      String group, Wait.Kind kind, Setting setting, GroupSpec before, GroupSpec after) {
+      String group,
+      PendingDelay.Kind kind,
+      GroupSetting setting,
+      GroupSpec before,
+      GroupSpec after) {
     long millis = after.setting(setting);
-    for (Wait wait : List.copyOf(state.waits())) {
+    for (PendingDelay wait : List.copyOf(state.waits())) {
       if (wait.group().equals(group) && wait.kind() == kind && millis < before.setting(setting)) {
         changes.endWait(wait.key());
         if (millis > 0) {
@@ -82,7 +97,8 @@ final class GroupChanges {
     for (Slot slot : List.copyOf(group.slots().values())) {
       if (slot.lease() == null && slot.index() >= group.info().spec().slots()) {
         changes.drop(group, slot);
-        changes.endWait(Wait.keyOf(slot.group(), Wait.Kind.SWITCHOVER, slot.index()));
+        changes.endWait(
+            PendingDelay.keyOf(slot.group(), PendingDelay.Kind.SWITCHOVER, slot.index()));
       }
     }
   }
@@ -106,7 +122,7 @@ final class GroupChanges {
     changes.touch(group.info().key());
     group.slots().values().forEach(s -> changes.touch(s.key()));
     group.gone().forEach(m -> changes.touch(m.key()));
-    for (Wait wait : List.copyOf(state.waits())) {
+    for (PendingDelay wait : List.copyOf(state.waits())) {
       if (wait.group().equals(event.group())) {
         changes.endWait(wait.key());
       }
@@ -118,13 +134,13 @@ final class GroupChanges {
 
   void groupPaused(GroupEvent.GroupPaused event) {
     changes.operating(
-        event.group(), s -> s.pause(new PauseNote(state.revision(), changes.actor())));
+        event.group(), s -> s.pause(new PauseRecord(state.revision(), changes.actor())));
     changes.paused(event.group(), event.millis());
   }
 
   void groupResumed(GroupEvent.GroupResumed event) {
     changes.operating(event.group(), s -> s.pause(null));
-    changes.endWait(Wait.keyOf(event.group(), Wait.Kind.PAUSE, 0));
+    changes.endWait(PendingDelay.keyOf(event.group(), PendingDelay.Kind.PAUSE, 0));
   }
 
   void groupFlapping(GroupEvent.GroupFlapping event) {
@@ -134,26 +150,26 @@ final class GroupChanges {
   void groupAcknowledged(GroupEvent.GroupAcknowledged event) {
     Group group = state.groupThatExists(event.group());
     for (long failover : group.info().operating().failovers()) {
-      changes.endWait(Wait.keyOf(event.group(), Wait.Kind.FLAP, failover));
+      changes.endWait(PendingDelay.keyOf(event.group(), PendingDelay.Kind.FLAP, failover));
     }
-    changes.endWait(Wait.keyOf(event.group(), Wait.Kind.OLD_COPY, 0));
-    changes.endWait(Wait.keyOf("", Wait.Kind.OLD_COPY, 0));
+    changes.endWait(PendingDelay.keyOf(event.group(), PendingDelay.Kind.OLD_COPY, 0));
+    changes.endWait(PendingDelay.keyOf("", PendingDelay.Kind.OLD_COPY, 0));
     changes.operating(event.group(), OperatingState::acknowledge);
   }
 
   void waitPassed(GroupEvent.WaitPassed event) {
-    Wait wait = event.passed();
+    PendingDelay wait = event.passed();
     changes.endWait(wait.key());
-    if (wait.kind() == Wait.Kind.LOCK_DELAY) {
+    if (wait.kind() == PendingDelay.Kind.LOCK_DELAY) {
       changes.hostMayBeLeft();
     }
-    if (wait.kind() == Wait.Kind.FLAP) {
+    if (wait.kind() == PendingDelay.Kind.FLAP) {
       changes.operating(wait.group(), s -> s.discount(wait.number()));
     }
-    if (wait.kind() == Wait.Kind.CALM) {
+    if (wait.kind() == PendingDelay.Kind.CALM) {
       changes.operating(wait.group(), OperatingState::calm);
     }
-    if (wait.kind() == Wait.Kind.RESTORE) {
+    if (wait.kind() == PendingDelay.Kind.RESTORE) {
       changes.unsettleAllGroups();
     }
     changes.unsettle(wait.group());

@@ -1,19 +1,25 @@
 package io.baton.coordinator.state;
 
+import io.baton.coordinator.state.model.Cause;
+import io.baton.coordinator.state.model.HistoryEvent;
+import io.baton.coordinator.state.model.OperatingState;
+import io.baton.coordinator.state.model.PendingDelay;
+import io.baton.coordinator.state.spec.GroupSpec;
+
 /** A change of a group, or of how it is run. */
-sealed interface GroupEvent extends Event {
+public sealed interface GroupEvent extends Event {
   /** Changes the state by it. */
   void change(GroupChanges changes);
 
   @Override
-  default void change(Evolution evolution) {
+  default void change(EventApplier evolution) {
     change(evolution.groups());
   }
 
   record GroupCreated(String group, GroupSpec spec) implements GroupEvent {
     @Override
-    public HistoryLine line(ClusterState before) {
-      return described(HistoryLine.of(HistoryEvent.Type.GROUP_CREATED).group(group), spec);
+    public HistoryEventBuilder line(ClusterState before) {
+      return described(HistoryEventBuilder.of(HistoryEvent.Type.GROUP_CREATED).group(group), spec);
     }
 
     @Override
@@ -24,8 +30,8 @@ sealed interface GroupEvent extends Event {
 
   record GroupChanged(String group, GroupSpec spec) implements GroupEvent {
     @Override
-    public HistoryLine line(ClusterState before) {
-      return described(HistoryLine.of(HistoryEvent.Type.GROUP_CHANGED).group(group), spec);
+    public HistoryEventBuilder line(ClusterState before) {
+      return described(HistoryEventBuilder.of(HistoryEvent.Type.GROUP_CHANGED).group(group), spec);
     }
 
     @Override
@@ -36,8 +42,8 @@ sealed interface GroupEvent extends Event {
 
   record TtlSettled(String group, long specRevision) implements GroupEvent {
     @Override
-    public HistoryLine line(ClusterState before) {
-      return HistoryLine.of(HistoryEvent.Type.TTL_SETTLED)
+    public HistoryEventBuilder line(ClusterState before) {
+      return HistoryEventBuilder.of(HistoryEvent.Type.TTL_SETTLED)
           .group(group)
           .detail("spec_revision", Long.toString(specRevision));
     }
@@ -50,8 +56,10 @@ sealed interface GroupEvent extends Event {
 
   record GroupDeleted(String group) implements GroupEvent {
     @Override
-    public HistoryLine line(ClusterState before) {
-      return HistoryLine.of(HistoryEvent.Type.GROUP_DELETED).group(group).cause(Cause.REQUESTED);
+    public HistoryEventBuilder line(ClusterState before) {
+      return HistoryEventBuilder.of(HistoryEvent.Type.GROUP_DELETED)
+          .group(group)
+          .cause(Cause.REQUESTED);
     }
 
     @Override
@@ -62,8 +70,8 @@ sealed interface GroupEvent extends Event {
 
   record GroupRemoved(String group) implements GroupEvent {
     @Override
-    public HistoryLine line(ClusterState before) {
-      return HistoryLine.of(HistoryEvent.Type.GROUP_REMOVED)
+    public HistoryEventBuilder line(ClusterState before) {
+      return HistoryEventBuilder.of(HistoryEvent.Type.GROUP_REMOVED)
           .group(group)
           .cause(Cause.GROUP_DELETED);
     }
@@ -76,8 +84,8 @@ sealed interface GroupEvent extends Event {
 
   record GroupPaused(String group, long millis) implements GroupEvent {
     @Override
-    public HistoryLine line(ClusterState before) {
-      return HistoryLine.of(HistoryEvent.Type.GROUP_PAUSED)
+    public HistoryEventBuilder line(ClusterState before) {
+      return HistoryEventBuilder.of(HistoryEvent.Type.GROUP_PAUSED)
           .group(group)
           .cause(Cause.REQUESTED)
           .detail("millis", millis == 0 ? "" : Long.toString(millis));
@@ -91,8 +99,8 @@ sealed interface GroupEvent extends Event {
 
   record GroupResumed(String group, Cause cause) implements GroupEvent {
     @Override
-    public HistoryLine line(ClusterState before) {
-      return HistoryLine.of(HistoryEvent.Type.GROUP_RESUMED).group(group).cause(cause);
+    public HistoryEventBuilder line(ClusterState before) {
+      return HistoryEventBuilder.of(HistoryEvent.Type.GROUP_RESUMED).group(group).cause(cause);
     }
 
     @Override
@@ -103,9 +111,9 @@ sealed interface GroupEvent extends Event {
 
   record GroupFlapping(String group) implements GroupEvent {
     @Override
-    public HistoryLine line(ClusterState before) {
+    public HistoryEventBuilder line(ClusterState before) {
       OperatingState operating = before.groupThatExists(group).info().operating();
-      return HistoryLine.of(HistoryEvent.Type.GROUP_FLAPPING)
+      return HistoryEventBuilder.of(HistoryEvent.Type.GROUP_FLAPPING)
           .group(group)
           .cause(Cause.FLAPPING)
           .detail("failovers", Integer.toString(operating.failovers().size()));
@@ -119,8 +127,8 @@ sealed interface GroupEvent extends Event {
 
   record GroupAcknowledged(String group) implements GroupEvent {
     @Override
-    public HistoryLine line(ClusterState before) {
-      return HistoryLine.of(HistoryEvent.Type.GROUP_ACKNOWLEDGED)
+    public HistoryEventBuilder line(ClusterState before) {
+      return HistoryEventBuilder.of(HistoryEvent.Type.GROUP_ACKNOWLEDGED)
           .group(group)
           .cause(Cause.REQUESTED);
     }
@@ -131,10 +139,10 @@ sealed interface GroupEvent extends Event {
     }
   }
 
-  record WaitPassed(Wait passed) implements GroupEvent {
+  record WaitPassed(PendingDelay passed) implements GroupEvent {
     @Override
-    public HistoryLine line(ClusterState before) {
-      return HistoryLine.of(HistoryEvent.Type.WAIT_PASSED)
+    public HistoryEventBuilder line(ClusterState before) {
+      return HistoryEventBuilder.of(HistoryEvent.Type.WAIT_PASSED)
           .group(passed.group())
           .detail("wait", passed.kind().name())
           .detail("millis", Long.toString(passed.millis()));
@@ -146,7 +154,7 @@ sealed interface GroupEvent extends Event {
     }
   }
 
-  private static HistoryLine described(HistoryLine line, GroupSpec spec) {
+  private static HistoryEventBuilder described(HistoryEventBuilder line, GroupSpec spec) {
     return line.cause(Cause.REQUESTED)
         .detail("mode", spec.mode().name())
         .detail("slots", Integer.toString(spec.slots()))

@@ -1,19 +1,32 @@
 package io.baton.coordinator.state;
 
+import io.baton.coordinator.state.decision.MoveInitiators;
+import io.baton.coordinator.state.model.Actor;
+import io.baton.coordinator.state.model.Cause;
+import io.baton.coordinator.state.model.GracefulRelease;
+import io.baton.coordinator.state.model.HandoverRecord;
+import io.baton.coordinator.state.model.Lease;
+import io.baton.coordinator.state.model.Member;
+import io.baton.coordinator.state.model.PendingDelay;
+import io.baton.coordinator.state.model.Readiness;
+import io.baton.coordinator.state.model.Slot;
+import io.baton.coordinator.state.policy.FailoverCounter;
+import io.baton.coordinator.state.spec.FailoverPolicy;
+import io.baton.coordinator.state.spec.GroupSpec;
 import org.jspecify.annotations.Nullable;
 
 /** Changes leases, and keeps of each that ended what its successor, and whoever asks why, needs. */
 final class LeaseChanges {
   private final ClusterState state;
-  private final Changes changes;
-  private final Failovers failovers;
+  private final RoundChanges changes;
+  private final FailoverCounter failovers;
   private final AgreementChanges agreements;
   private final ReleaseChanges releases;
 
   LeaseChanges(
       ClusterState state,
-      Changes changes,
-      Failovers failovers,
+      RoundChanges changes,
+      FailoverCounter failovers,
       AgreementChanges agreements,
       ReleaseChanges releases) {
     this.state = state;
@@ -54,7 +67,7 @@ final class LeaseChanges {
       failovers.count(group, slot);
     }
     changes.put(group, slot.grant(lease));
-    changes.endWait(Wait.keyOf(event.group(), Wait.Kind.SWITCHOVER, event.slot()));
+    changes.endWait(PendingDelay.keyOf(event.group(), PendingDelay.Kind.SWITCHOVER, event.slot()));
     state.sessionThatExists(member.session()).hold(event.group(), event.slot());
     changes.changed(lease);
   }
@@ -81,13 +94,13 @@ final class LeaseChanges {
     Lease revoked = lease.revoke(revocation(group, lease, event));
     changes.put(group, slot.leave(revoked));
     releases.endTimers(lease);
-    changes.endWait(Wait.keyOf(event.group(), Wait.Kind.SWITCHOVER, event.slot()));
+    changes.endWait(PendingDelay.keyOf(event.group(), PendingDelay.Kind.SWITCHOVER, event.slot()));
     changes.changed(revoked);
   }
 
   /** A revocation that continues a graceful release keeps its start time and its operator. */
   private Lease.Revocation revocation(Group group, Lease lease, LeaseEvent.LeaseRevoked event) {
-    Release release = event.trigger() == null ? null : lease.release();
+    GracefulRelease release = event.trigger() == null ? null : lease.release();
     return new Lease.Revocation(
         state.revision(),
         release == null ? changes.atMillis() : release.atMillis(),
@@ -96,7 +109,7 @@ final class LeaseChanges {
         event.detail(),
         release == null ? detectedMillis(group, event) : release.atMillis(),
         release == null
-            ? Orderers.of(state, lease, event.cause(), event.target(), changes.actor())
+            ? MoveInitiators.of(state, lease, event.cause(), event.target(), changes.actor())
             : release.orderedBy(),
         event.trigger());
   }
@@ -123,7 +136,7 @@ final class LeaseChanges {
     } else {
       changes.put(group, slot.free(handover(slot, lease, event)));
     }
-    changes.endWait(Wait.keyOf(event.group(), Wait.Kind.SWITCHOVER, event.slot()));
+    changes.endWait(PendingDelay.keyOf(event.group(), PendingDelay.Kind.SWITCHOVER, event.slot()));
     releases.endTimers(lease);
     beginLockDelay(group, event);
     agreements.ended(lease, event.cause());
@@ -145,7 +158,8 @@ final class LeaseChanges {
   private void unsettleNewGroups(Session session) {
     if (changes.looksFurther()) {
       session.memberships().keySet().stream()
-          .filter(group -> state.waitOf(Wait.keyOf(group, Wait.Kind.GATHER, 0)) != null)
+          .filter(
+              group -> state.waitOf(PendingDelay.keyOf(group, PendingDelay.Kind.GATHER, 0)) != null)
           .forEach(changes::unsettle);
     }
   }
@@ -166,7 +180,8 @@ final class LeaseChanges {
       boolean lives =
           cause == Cause.LAPSED || cause == Cause.PROMOTION_FAILED || cause == Cause.SERVICE_FAILED;
       changes.operating(event.group(), s -> s.fail(lease.member(), lives ? 2 : 1));
-      changes.beginWait(event.group(), Wait.Kind.CALM, 0, spec.failover().flapWindowMillis());
+      changes.beginWait(
+          event.group(), PendingDelay.Kind.CALM, 0, spec.failover().flapWindowMillis());
     }
   }
 
@@ -223,7 +238,7 @@ final class LeaseChanges {
   private void beginLockDelay(Group group, LeaseEvent.LeaseEnded event) {
     long millis = group.info().spec().failover().lockDelayMillis();
     if (millis > 0 && event.cause() != Cause.STOPPED) {
-      changes.beginWait(event.group(), Wait.Kind.LOCK_DELAY, event.slot(), millis);
+      changes.beginWait(event.group(), PendingDelay.Kind.LOCK_DELAY, event.slot(), millis);
     }
   }
 
@@ -235,14 +250,14 @@ final class LeaseChanges {
         state.groupThatExists(event.group()),
         slot.plan(
             new Slot.Planned(event.target(), state.revision(), changes.actor(), event.force())));
-    changes.endWait(Wait.keyOf(event.group(), Wait.Kind.SWITCHOVER, event.slot()));
-    changes.beginWait(event.group(), Wait.Kind.SWITCHOVER, event.slot(), event.millis());
+    changes.endWait(PendingDelay.keyOf(event.group(), PendingDelay.Kind.SWITCHOVER, event.slot()));
+    changes.beginWait(event.group(), PendingDelay.Kind.SWITCHOVER, event.slot(), event.millis());
   }
 
   void switchoverDropped(LeaseEvent.SwitchoverDropped event) {
     changes.put(
         state.groupThatExists(event.group()), changes.slot(event.group(), event.slot()).plan(null));
-    changes.endWait(Wait.keyOf(event.group(), Wait.Kind.SWITCHOVER, event.slot()));
+    changes.endWait(PendingDelay.keyOf(event.group(), PendingDelay.Kind.SWITCHOVER, event.slot()));
   }
 
   void failoverApproved(LeaseEvent.FailoverApproved event) {

@@ -1,15 +1,21 @@
 package io.baton.coordinator.state;
 
+import io.baton.coordinator.state.model.Candidate;
+import io.baton.coordinator.state.model.Cause;
+import io.baton.coordinator.state.model.HistoryEvent;
+import io.baton.coordinator.state.model.Lease;
+import io.baton.coordinator.state.model.Member;
+import io.baton.coordinator.state.model.StopRecord;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** A change of a lease, or of where it goes next. */
-sealed interface LeaseEvent extends Event {
+public sealed interface LeaseEvent extends Event {
   /** Changes the state by it. */
   void change(LeaseChanges changes);
 
   @Override
-  default void change(Evolution evolution) {
+  default void change(EventApplier evolution) {
     change(evolution.leases());
   }
 
@@ -29,9 +35,9 @@ sealed interface LeaseEvent extends Event {
       @Nullable Lease regained)
       implements LeaseEvent {
     @Override
-    public HistoryLine line(ClusterState before) {
+    public HistoryEventBuilder line(ClusterState before) {
       Member known = before.groupThatExists(group).member(member);
-      return HistoryLine.of(HistoryEvent.Type.LEASE_GRANTED)
+      return HistoryEventBuilder.of(HistoryEvent.Type.LEASE_GRANTED)
           .group(group)
           .member(member)
           .lease(slot, 0)
@@ -49,8 +55,8 @@ sealed interface LeaseEvent extends Event {
 
   record LeaseStarted(String group, int slot, String member, long epoch) implements LeaseEvent {
     @Override
-    public HistoryLine line(ClusterState before) {
-      return HistoryLine.of(HistoryEvent.Type.LEASE_STARTED)
+    public HistoryEventBuilder line(ClusterState before) {
+      return HistoryEventBuilder.of(HistoryEvent.Type.LEASE_STARTED)
           .group(group)
           .member(member)
           .lease(slot, epoch)
@@ -79,8 +85,8 @@ sealed interface LeaseEvent extends Event {
       @Nullable Cause trigger)
       implements LeaseEvent {
     @Override
-    public HistoryLine line(ClusterState before) {
-      return HistoryLine.of(HistoryEvent.Type.LEASE_REVOKED)
+    public HistoryEventBuilder line(ClusterState before) {
+      return HistoryEventBuilder.of(HistoryEvent.Type.LEASE_REVOKED)
           .group(group)
           .member(member)
           .lease(slot, epoch)
@@ -109,11 +115,11 @@ sealed interface LeaseEvent extends Event {
       long epoch,
       Cause cause,
       long silentMillis,
-      @Nullable Stop stop)
+      @Nullable StopRecord stop)
       implements LeaseEvent {
     @Override
-    public HistoryLine line(ClusterState before) {
-      return HistoryLine.of(HistoryEvent.Type.LEASE_ENDED)
+    public HistoryEventBuilder line(ClusterState before) {
+      return HistoryEventBuilder.of(HistoryEvent.Type.LEASE_ENDED)
           .group(group)
           .member(member)
           .lease(slot, epoch)
@@ -133,8 +139,8 @@ sealed interface LeaseEvent extends Event {
       String group, int slot, String member, long epoch, String target, long millis, boolean force)
       implements LeaseEvent {
     @Override
-    public HistoryLine line(ClusterState before) {
-      return HistoryLine.of(HistoryEvent.Type.SWITCHOVER_PLANNED)
+    public HistoryEventBuilder line(ClusterState before) {
+      return HistoryEventBuilder.of(HistoryEvent.Type.SWITCHOVER_PLANNED)
           .group(group)
           .member(member)
           .lease(slot, epoch)
@@ -152,8 +158,8 @@ sealed interface LeaseEvent extends Event {
   record SwitchoverDropped(String group, int slot, String target, Cause cause)
       implements LeaseEvent {
     @Override
-    public HistoryLine line(ClusterState before) {
-      return HistoryLine.of(HistoryEvent.Type.SWITCHOVER_DROPPED)
+    public HistoryEventBuilder line(ClusterState before) {
+      return HistoryEventBuilder.of(HistoryEvent.Type.SWITCHOVER_DROPPED)
           .group(group)
           .lease(slot, 0)
           .cause(cause)
@@ -168,8 +174,8 @@ sealed interface LeaseEvent extends Event {
 
   record FailoverApproved(String group, int slot, String target) implements LeaseEvent {
     @Override
-    public HistoryLine line(ClusterState before) {
-      return HistoryLine.of(HistoryEvent.Type.FAILOVER_APPROVED)
+    public HistoryEventBuilder line(ClusterState before) {
+      return HistoryEventBuilder.of(HistoryEvent.Type.FAILOVER_APPROVED)
           .group(group)
           .lease(slot, 0)
           .cause(Cause.FAILOVER)
@@ -191,8 +197,8 @@ sealed interface LeaseEvent extends Event {
       int candidatesOmitted)
       implements LeaseEvent {
     @Override
-    public HistoryLine line(ClusterState before) {
-      return HistoryLine.of(HistoryEvent.Type.FAILOVER_WITHHELD)
+    public HistoryEventBuilder line(ClusterState before) {
+      return HistoryEventBuilder.of(HistoryEvent.Type.FAILOVER_WITHHELD)
           .group(group)
           .lease(slot, 0)
           .cause(cause)

@@ -1,5 +1,12 @@
 package io.baton.coordinator.state;
 
+import io.baton.coordinator.state.command.ClaimRef;
+import io.baton.coordinator.state.command.LockCommand;
+import io.baton.coordinator.state.decision.LockDecisions;
+import io.baton.coordinator.state.model.LockClaimState;
+import io.baton.coordinator.state.model.LockEpoch;
+import io.baton.coordinator.state.model.Member;
+import io.baton.coordinator.state.policy.MemberRules;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashSet;
@@ -9,24 +16,24 @@ import java.util.Set;
 /** Changes locks, within one round. */
 final class LockChanges {
   private final ClusterState state;
-  private final Changes changes;
+  private final RoundChanges changes;
   private final Set<LockName> unsettled = new LinkedHashSet<>();
   private final List<ClaimRef> news = new ArrayList<>();
 
   private record LockName(String group, String name) {}
 
-  LockChanges(ClusterState state, Changes changes) {
+  LockChanges(ClusterState state, RoundChanges changes) {
     this.state = state;
     this.changes = changes;
   }
 
-  void claimed(LockStep.Claimed step) {
+  void claimed(LockEvent.Claimed step) {
     LockCommand.Acquire asked = step.asked();
     LockEpoch epoch = new LockEpoch(state.locks().epoch().next(changes.atMillis()));
     state.locks().put(epoch);
     changes.touch(epoch.key());
-    Claim claim =
-        new Claim(
+    LockClaimState claim =
+        new LockClaimState(
             asked.group(),
             asked.name(),
             epoch.last(),
@@ -35,18 +42,18 @@ final class LockChanges {
             asked.permits(),
             asked.restMillis(),
             0,
-            Claim.Phase.WAITING);
-    put(step.phase() == Claim.Phase.HELD ? claim.granted(changes.atMillis()) : claim);
+            LockClaimState.Phase.WAITING);
+    put(step.phase() == LockClaimState.Phase.HELD ? claim.granted(changes.atMillis()) : claim);
     state.sessionThatExists(claim.session()).claim(claim);
   }
 
-  void granted(LockStep.Granted step) {
+  void granted(LockEvent.Granted step) {
     put(step.claim().granted(changes.atMillis()));
     tell(step.claim());
   }
 
-  void ended(LockStep.Ended step) {
-    Claim claim = step.claim();
+  void ended(LockEvent.Ended step) {
+    LockClaimState claim = step.claim();
     Session session = state.session(claim.session());
     if (session != null) {
       session.unclaim(claim);
@@ -69,8 +76,8 @@ final class LockChanges {
   }
 
   /** Those that wait will never be granted, and their agents ask again if they still want to. */
-  void dropWaiting(Collection<Claim> claims) {
-    drop(claims, Claim.Phase.WAITING);
+  void dropWaiting(Collection<LockClaimState> claims) {
+    drop(claims, LockClaimState.Phase.WAITING);
   }
 
   /** A drained member gets no lock. */
@@ -85,13 +92,13 @@ final class LockChanges {
 
   /** Their group is about to be gone. */
   void dropResting(String group) {
-    drop(state.locks().claimsIn(group), Claim.Phase.RESTING);
+    drop(state.locks().claimsIn(group), LockClaimState.Phase.RESTING);
   }
 
-  private void drop(Collection<Claim> claims, Claim.Phase phase) {
+  private void drop(Collection<LockClaimState> claims, LockClaimState.Phase phase) {
     claims.stream()
         .filter(claim -> claim.phase() == phase)
-        .forEach(claim -> ended(new LockStep.Ended(claim, 0, false)));
+        .forEach(claim -> ended(new LockEvent.Ended(claim, 0, false)));
   }
 
   /** Grants what has become free; after all else, since that may end more claims. */
@@ -107,12 +114,12 @@ final class LockChanges {
     return news;
   }
 
-  private void put(Claim claim) {
+  private void put(LockClaimState claim) {
     state.locks().put(claim);
     changes.touch(claim.key());
   }
 
-  private void tell(Claim claim) {
+  private void tell(LockClaimState claim) {
     news.add(new ClaimRef(claim.session(), claim.group(), claim.number()));
   }
 }

@@ -1,5 +1,7 @@
 package io.baton.coordinator.state;
 
+import io.baton.coordinator.state.model.LockClaimState;
+import io.baton.coordinator.state.model.LockEpoch;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
@@ -11,8 +13,9 @@ import org.jspecify.annotations.Nullable;
  * All claims, by epoch and by lock. Owned by the apply thread; others see it only within a query.
  */
 public final class LockTable {
-  private final TreeMap<Long, Claim> claims = new TreeMap<>();
-  private final TreeMap<String, TreeMap<String, TreeMap<Long, Claim>>> queues = new TreeMap<>();
+  private final TreeMap<Long, LockClaimState> claims = new TreeMap<>();
+  private final TreeMap<String, TreeMap<String, TreeMap<Long, LockClaimState>>> queues =
+      new TreeMap<>();
   private final TreeMap<String, Count> counts = new TreeMap<>();
   private LockEpoch epoch = LockEpoch.NONE;
 
@@ -21,15 +24,15 @@ public final class LockTable {
    *
    * @param owned those that do not rest
    */
-  record Count(int all, int owned) {}
+  public record Count(int all, int owned) {}
 
   LockTable() {}
 
-  Count count(String group) {
+  public Count count(String group) {
     return counts.getOrDefault(group, new Count(0, 0));
   }
 
-  private void count(@Nullable Claim claim, int step) {
+  private void count(@Nullable LockClaimState claim, int step) {
     if (claim != null) {
       Count was = count(claim.group());
       Count now = new Count(was.all() + step, was.owned() + (claim.session() == 0 ? 0 : step));
@@ -38,12 +41,12 @@ public final class LockTable {
   }
 
   /** The oldest first. */
-  public Collection<Claim> claims() {
+  public Collection<LockClaimState> claims() {
     return Collections.unmodifiableCollection(claims.values());
   }
 
   /** The claim of that epoch, or null. */
-  public @Nullable Claim claim(long epoch) {
+  public @Nullable LockClaimState claim(long epoch) {
     return claims.get(epoch);
   }
 
@@ -56,14 +59,14 @@ public final class LockTable {
   }
 
   /** The claims of a lock, the oldest first: those that wait come after all others. */
-  public Collection<Claim> queue(String group, String name) {
+  public Collection<LockClaimState> queue(String group, String name) {
     var locks = queues.get(group);
     var queue = locks == null ? null : locks.get(name);
     return queue == null ? List.of() : Collections.unmodifiableCollection(queue.values());
   }
 
   /** The claims of all locks of a group. */
-  List<Claim> claimsIn(String group) {
+  List<LockClaimState> claimsIn(String group) {
     return names(group).stream().flatMap(name -> queue(group, name).stream()).toList();
   }
 
@@ -75,7 +78,7 @@ public final class LockTable {
     epoch = next;
   }
 
-  void put(Claim claim) {
+  void put(LockClaimState claim) {
     count(claims.put(claim.epoch(), claim), -1);
     count(claim, 1);
     queues
@@ -84,7 +87,7 @@ public final class LockTable {
         .put(claim.epoch(), claim);
   }
 
-  void remove(Claim claim) {
+  void remove(LockClaimState claim) {
     count(claims.remove(claim.epoch()), -1);
     queues.computeIfPresent(
         claim.group(),

@@ -1,17 +1,29 @@
 package io.baton.coordinator.state;
 
+import io.baton.coordinator.state.model.DrainRecord;
+import io.baton.coordinator.state.model.GroupInfo;
+import io.baton.coordinator.state.model.Lease;
+import io.baton.coordinator.state.model.Member;
+import io.baton.coordinator.state.model.PendingDelay;
+import io.baton.coordinator.state.model.Readiness;
+import io.baton.coordinator.state.model.SessionInfo;
+import io.baton.coordinator.state.model.Slot;
+import io.baton.coordinator.state.policy.FailoverCounter;
+import io.baton.coordinator.state.spec.GroupSetting;
+import io.baton.coordinator.state.spec.GroupSpec;
+
 /** Changes sessions and members. */
 final class MemberChanges {
   private final ClusterState state;
-  private final Changes changes;
+  private final RoundChanges changes;
   private final LockChanges locks;
   private final ReleaseChanges releases;
-  private final Failovers failovers;
+  private final FailoverCounter failovers;
 
   MemberChanges(
       ClusterState state,
-      Changes changes,
-      Failovers failovers,
+      RoundChanges changes,
+      FailoverCounter failovers,
       LockChanges locks,
       ReleaseChanges releases) {
     this.state = state;
@@ -70,9 +82,9 @@ final class MemberChanges {
 
   /** The first of all members: the others of a new group are about to come. */
   private void gather(GroupInfo info) {
-    long millis = info.spec().setting(Setting.GATHER);
-    if (changes.looksFurther() && Setting.GATHER.isFor(info.spec().mode()) && millis > 0) {
-      changes.beginWait(info.name(), Wait.Kind.GATHER, 0, millis);
+    long millis = info.spec().setting(GroupSetting.GATHER);
+    if (changes.looksFurther() && GroupSetting.GATHER.isFor(info.spec().mode()) && millis > 0) {
+      changes.beginWait(info.name(), PendingDelay.Kind.GATHER, 0, millis);
     }
   }
 
@@ -84,8 +96,8 @@ final class MemberChanges {
 
   /** Nobody else gets what that session had until return_grace has passed, and so much more. */
   private void awaitReturn(String group, long session, long more) {
-    long millis = state.groupThatExists(group).info().spec().setting(Setting.RETURN_GRACE);
-    changes.beginWait(group, Wait.Kind.RETURN, session, millis + more);
+    long millis = state.groupThatExists(group).info().spec().setting(GroupSetting.RETURN_GRACE);
+    changes.beginWait(group, PendingDelay.Kind.RETURN, session, millis + more);
   }
 
   void memberGone(MemberEvent.MemberGone event) {
@@ -100,7 +112,8 @@ final class MemberChanges {
     if (forgotten != null) {
       changes.touch(forgotten.key());
     }
-    if (state.waitOf(Wait.keyOf(event.group(), Wait.Kind.RETURN, member.session())) != null) {
+    if (state.waitOf(PendingDelay.keyOf(event.group(), PendingDelay.Kind.RETURN, member.session()))
+        != null) {
       awaitReturn(event.group(), member.session(), 0);
     }
     Session session = state.session(member.session());
@@ -130,7 +143,7 @@ final class MemberChanges {
   }
 
   void memberDrained(MemberEvent.MemberDrained event) {
-    Drain drain = new Drain(state.revision(), changes.actor());
+    DrainRecord drain = new DrainRecord(state.revision(), changes.actor());
     changes.operating(event.group(), s -> s.drain(event.member(), drain));
     Group group = state.groupThatExists(event.group());
     locks.dropWaitingOfDrained(group);

@@ -1,21 +1,26 @@
 package io.baton.coordinator.state;
 
+import io.baton.coordinator.state.model.Cause;
+import io.baton.coordinator.state.model.HistoryEvent;
+import io.baton.coordinator.state.model.Member;
+import io.baton.coordinator.state.model.MemberLocation;
+import io.baton.coordinator.state.model.Readiness;
 import java.util.Map;
 
 /** A change of a session or a member. */
-sealed interface MemberEvent extends Event {
+public sealed interface MemberEvent extends Event {
   /** Changes the state by it. */
   void change(MemberChanges changes);
 
   @Override
-  default void change(Evolution evolution) {
+  default void change(EventApplier evolution) {
     change(evolution.members());
   }
 
   record SessionOpened(String agent) implements MemberEvent {
     @Override
-    public HistoryLine line(ClusterState before) {
-      return HistoryLine.of(HistoryEvent.Type.SESSION_OPENED)
+    public HistoryEventBuilder line(ClusterState before) {
+      return HistoryEventBuilder.of(HistoryEvent.Type.SESSION_OPENED)
           .cause(Cause.REQUESTED)
           .detail("agent", agent);
     }
@@ -28,8 +33,8 @@ sealed interface MemberEvent extends Event {
 
   record SessionSuperseded(long session) implements MemberEvent {
     @Override
-    public HistoryLine line(ClusterState before) {
-      return HistoryLine.of(HistoryEvent.Type.SESSION_SUPERSEDED)
+    public HistoryEventBuilder line(ClusterState before) {
+      return HistoryEventBuilder.of(HistoryEvent.Type.SESSION_SUPERSEDED)
           .session(session)
           .cause(Cause.SUPERSEDED);
     }
@@ -42,8 +47,8 @@ sealed interface MemberEvent extends Event {
 
   record SessionEnded(long session, Cause cause) implements MemberEvent {
     @Override
-    public HistoryLine line(ClusterState before) {
-      return HistoryLine.of(HistoryEvent.Type.SESSION_ENDED).session(session).cause(cause);
+    public HistoryEventBuilder line(ClusterState before) {
+      return HistoryEventBuilder.of(HistoryEvent.Type.SESSION_ENDED).session(session).cause(cause);
     }
 
     @Override
@@ -60,13 +65,13 @@ sealed interface MemberEvent extends Event {
       String directory,
       String address,
       Map<String, String> metadata,
-      Site site,
+      MemberLocation site,
       Readiness readiness,
       boolean handlesReleaseRequests)
       implements MemberEvent {
     @Override
-    public HistoryLine line(ClusterState before) {
-      return HistoryLine.of(HistoryEvent.Type.MEMBER_JOINED)
+    public HistoryEventBuilder line(ClusterState before) {
+      return HistoryEventBuilder.of(HistoryEvent.Type.MEMBER_JOINED)
           .group(group)
           .member(member)
           .session(session)
@@ -84,9 +89,9 @@ sealed interface MemberEvent extends Event {
 
   record MemberGone(String group, String member, Cause cause) implements MemberEvent {
     @Override
-    public HistoryLine line(ClusterState before) {
+    public HistoryEventBuilder line(ClusterState before) {
       Member known = before.groupThatExists(group).member(member);
-      return HistoryLine.of(HistoryEvent.Type.MEMBER_GONE)
+      return HistoryEventBuilder.of(HistoryEvent.Type.MEMBER_GONE)
           .group(group)
           .member(member)
           .session(known == null ? 0 : known.session())
@@ -102,8 +107,8 @@ sealed interface MemberEvent extends Event {
   record ReadinessChanged(String group, String member, Readiness readiness, String detail)
       implements MemberEvent {
     @Override
-    public HistoryLine line(ClusterState before) {
-      return HistoryLine.of(HistoryEvent.Type.READINESS_CHANGED)
+    public HistoryEventBuilder line(ClusterState before) {
+      return HistoryEventBuilder.of(HistoryEvent.Type.READINESS_CHANGED)
           .group(group)
           .member(member)
           .detail("readiness", readiness.name())
@@ -118,8 +123,8 @@ sealed interface MemberEvent extends Event {
 
   record MemberReturns(String group, String member, long session) implements MemberEvent {
     @Override
-    public HistoryLine line(ClusterState before) {
-      return HistoryLine.of(HistoryEvent.Type.MEMBER_RETURNS)
+    public HistoryEventBuilder line(ClusterState before) {
+      return HistoryEventBuilder.of(HistoryEvent.Type.MEMBER_RETURNS)
           .group(group)
           .member(member)
           .session(session);
@@ -133,8 +138,8 @@ sealed interface MemberEvent extends Event {
 
   record MemberDrained(String group, String member) implements MemberEvent {
     @Override
-    public HistoryLine line(ClusterState before) {
-      return HistoryLine.of(HistoryEvent.Type.MEMBER_DRAINED)
+    public HistoryEventBuilder line(ClusterState before) {
+      return HistoryEventBuilder.of(HistoryEvent.Type.MEMBER_DRAINED)
           .group(group)
           .member(member)
           .cause(Cause.REQUESTED);
@@ -148,8 +153,8 @@ sealed interface MemberEvent extends Event {
 
   record MemberUndrained(String group, String member) implements MemberEvent {
     @Override
-    public HistoryLine line(ClusterState before) {
-      return HistoryLine.of(HistoryEvent.Type.MEMBER_UNDRAINED)
+    public HistoryEventBuilder line(ClusterState before) {
+      return HistoryEventBuilder.of(HistoryEvent.Type.MEMBER_UNDRAINED)
           .group(group)
           .member(member)
           .cause(Cause.REQUESTED);

@@ -1,13 +1,22 @@
 package io.baton.coordinator.state;
 
+import io.baton.coordinator.state.decision.MoveInitiators;
+import io.baton.coordinator.state.model.Actor;
+import io.baton.coordinator.state.model.GracefulRelease;
+import io.baton.coordinator.state.model.Lease;
+import io.baton.coordinator.state.model.Member;
+import io.baton.coordinator.state.model.PendingDelay;
+import io.baton.coordinator.state.model.Slot;
+import io.baton.coordinator.state.policy.MemberRules;
+import io.baton.coordinator.state.spec.GroupSpec;
 import java.util.function.Predicate;
 
 /** Applies {@link ReleaseEvent}s, and keeps the timers and pins of graceful releases up to date. */
 final class ReleaseChanges {
   private final ClusterState state;
-  private final Changes changes;
+  private final RoundChanges changes;
 
-  ReleaseChanges(ClusterState state, Changes changes) {
+  ReleaseChanges(ClusterState state, RoundChanges changes) {
     this.state = state;
     this.changes = changes;
   }
@@ -15,9 +24,10 @@ final class ReleaseChanges {
   void releaseBegun(ReleaseEvent.ReleaseBegun event) {
     Lease lease = event.lease();
     Group group = state.groupThatExists(lease.group());
-    Actor operator = Orderers.of(state, lease, event.cause(), event.target(), changes.actor());
-    Release release =
-        new Release(
+    Actor operator =
+        MoveInitiators.of(state, lease, event.cause(), event.target(), changes.actor());
+    GracefulRelease release =
+        new GracefulRelease(
             state.revision(),
             changes.atMillis(),
             event.cause(),
@@ -25,11 +35,14 @@ final class ReleaseChanges {
             event.detail(),
             operator);
     changes.put(group, slot(lease).leave(lease.beginRelease(release)));
-    changes.endWait(Wait.keyOf(lease.group(), Wait.Kind.SWITCHOVER, lease.slot()));
+    changes.endWait(PendingDelay.keyOf(lease.group(), PendingDelay.Kind.SWITCHOVER, lease.slot()));
     endTimers(lease);
-    if (!Release.isVoluntary(event.cause())) {
+    if (!GracefulRelease.isVoluntary(event.cause())) {
       changes.beginWait(
-          lease.group(), Wait.Kind.RELEASE, lease.slot(), group.info().spec().demoteMillis());
+          lease.group(),
+          PendingDelay.Kind.RELEASE,
+          lease.slot(),
+          group.info().spec().demoteMillis());
     }
     changes.changed(lease);
   }
@@ -67,18 +80,19 @@ final class ReleaseChanges {
 
   /** The checks of a service that has been restarted after an abort get one TTL to pass again. */
   void started(Lease lease) {
-    if (state.waitOf(Wait.keyOf(lease.group(), Wait.Kind.RECOVERY, lease.slot())) != null) {
+    if (state.waitOf(PendingDelay.keyOf(lease.group(), PendingDelay.Kind.RECOVERY, lease.slot()))
+        != null) {
       ignoreHealth(lease, state.groupThatExists(lease.group()).info().spec().ttlMillis());
     }
   }
 
   private void ignoreHealth(Lease lease, long millis) {
-    changes.beginWait(lease.group(), Wait.Kind.RECOVERY, lease.slot(), millis);
+    changes.beginWait(lease.group(), PendingDelay.Kind.RECOVERY, lease.slot(), millis);
   }
 
   void endTimers(Lease lease) {
-    changes.endWait(Wait.keyOf(lease.group(), Wait.Kind.RELEASE, lease.slot()));
-    changes.endWait(Wait.keyOf(lease.group(), Wait.Kind.RECOVERY, lease.slot()));
+    changes.endWait(PendingDelay.keyOf(lease.group(), PendingDelay.Kind.RELEASE, lease.slot()));
+    changes.endWait(PendingDelay.keyOf(lease.group(), PendingDelay.Kind.RECOVERY, lease.slot()));
   }
 
   /**
@@ -90,10 +104,12 @@ final class ReleaseChanges {
     GroupSpec spec = group.info().spec();
     if (spec.demoteMillis() != before.demoteMillis()) {
       for (int slot : group.slots().keySet()) {
-        Wait wait = state.waitOf(Wait.keyOf(group.info().name(), Wait.Kind.RELEASE, slot));
+        PendingDelay wait =
+            state.waitOf(PendingDelay.keyOf(group.info().name(), PendingDelay.Kind.RELEASE, slot));
         if (wait != null) {
           state.put(
-              new Wait(wait.group(), wait.kind(), slot, wait.revision(), spec.demoteMillis()));
+              new PendingDelay(
+                  wait.group(), wait.kind(), slot, wait.revision(), spec.demoteMillis()));
           changes.touch(wait.key());
         }
       }

@@ -1,12 +1,21 @@
 package io.baton.coordinator.state;
 
-/** The beginning or the withdrawal of a graceful {@link Release}. Since feature level 3. */
-sealed interface ReleaseEvent extends Event {
+import io.baton.coordinator.state.decision.MoveInitiators;
+import io.baton.coordinator.state.model.AbortReason;
+import io.baton.coordinator.state.model.Actor;
+import io.baton.coordinator.state.model.Cause;
+import io.baton.coordinator.state.model.GracefulRelease;
+import io.baton.coordinator.state.model.HistoryEvent;
+import io.baton.coordinator.state.model.Lease;
+import io.baton.coordinator.state.model.Member;
+
+/** The beginning or the withdrawal of a graceful {@link GracefulRelease}. Since feature level 3. */
+public sealed interface ReleaseEvent extends Event {
   /** Applies the event. */
   void change(ReleaseChanges changes);
 
   @Override
-  default void change(Evolution evolution) {
+  default void change(EventApplier evolution) {
     change(evolution.releases());
   }
 
@@ -14,9 +23,9 @@ sealed interface ReleaseEvent extends Event {
   record ReleaseBegun(Lease lease, Cause cause, String target, String detail)
       implements ReleaseEvent {
     @Override
-    public HistoryLine line(ClusterState before) {
+    public HistoryEventBuilder line(ClusterState before) {
       Group group = before.groupThatExists(lease.group());
-      Actor operator = Orderers.standing(before, group, lease, cause, target);
+      Actor operator = MoveInitiators.standing(before, group, lease, cause, target);
       return describe(HistoryEvent.Type.LEASE_RELEASE_REQUESTED, lease)
           .cause(cause)
           .detail("target", target)
@@ -33,8 +42,8 @@ sealed interface ReleaseEvent extends Event {
   /** A planned move is called off. If the lease has no release, a drain had not reached it yet. */
   record ReleaseAborted(Lease lease, AbortReason reason) implements ReleaseEvent {
     @Override
-    public HistoryLine line(ClusterState before) {
-      Release release = lease.release();
+    public HistoryEventBuilder line(ClusterState before) {
+      GracefulRelease release = lease.release();
       return describe(HistoryEvent.Type.LEASE_RELEASE_ABORTED, lease)
           .cause(reason.cause())
           .detail("reason", reason.label())
@@ -52,8 +61,8 @@ sealed interface ReleaseEvent extends Event {
   /** Planned moves of this member's leases begin with a release request from now on. */
   record RequestsEnabled(Member member) implements ReleaseEvent {
     @Override
-    public HistoryLine line(ClusterState before) {
-      return HistoryLine.of(HistoryEvent.Type.RELEASE_REQUESTS_ENABLED)
+    public HistoryEventBuilder line(ClusterState before) {
+      return HistoryEventBuilder.of(HistoryEvent.Type.RELEASE_REQUESTS_ENABLED)
           .group(member.group())
           .member(member.id())
           .session(member.session());
@@ -65,8 +74,8 @@ sealed interface ReleaseEvent extends Event {
     }
   }
 
-  private static HistoryLine describe(HistoryEvent.Type type, Lease lease) {
-    return HistoryLine.of(type)
+  private static HistoryEventBuilder describe(HistoryEvent.Type type, Lease lease) {
+    return HistoryEventBuilder.of(type)
         .group(lease.group())
         .member(lease.member())
         .lease(lease.slot(), lease.epoch());

@@ -1,5 +1,8 @@
 package io.baton.coordinator.state;
 
+import io.baton.coordinator.state.model.LockClaimState;
+import io.baton.coordinator.state.model.ReplicationProgress;
+import io.baton.coordinator.state.model.SessionInfo;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.NavigableSet;
@@ -15,7 +18,7 @@ public final class Session {
   private final String agent;
   private final TreeMap<String, String> memberships = new TreeMap<>();
   private final TreeMap<String, TreeSet<Integer>> slots = new TreeMap<>();
-  private final TreeMap<String, Progress> progress = new TreeMap<>();
+  private final TreeMap<String, ReplicationProgress> progress = new TreeMap<>();
   private final TreeMap<String, TreeMap<Long, Long>> claims = new TreeMap<>();
   private long renewalNumber;
   private boolean superseded;
@@ -83,13 +86,13 @@ public final class Session {
   }
 
   /** In how many groups it holds leases, but for that one. */
-  int activeGroupsBut(String group) {
+  public int activeGroupsBut(String group) {
     return slots.size() - (slots.containsKey(group) ? 1 : 0);
   }
 
   /** How far the member is that this session has in a group. */
-  public Progress progress(String group) {
-    return progress.getOrDefault(group, Progress.NONE);
+  public ReplicationProgress progress(String group) {
+    return progress.getOrDefault(group, ReplicationProgress.NONE);
   }
 
   SessionInfo info() {
@@ -127,15 +130,15 @@ public final class Session {
   }
 
   /** Takes in how far a member is, and says whether that is news. */
-  boolean progress(String group, Progress next) {
+  boolean progress(String group, ReplicationProgress next) {
     return memberships.containsKey(group) && !next.equals(progress.put(group, next));
   }
 
-  void claim(Claim claim) {
+  void claim(LockClaimState claim) {
     claims.computeIfAbsent(claim.group(), g -> new TreeMap<>()).put(claim.number(), claim.epoch());
   }
 
-  void unclaim(Claim claim) {
+  void unclaim(LockClaimState claim) {
     TreeMap<Long, Long> own = claims.get(claim.group());
     if (own != null && own.remove(claim.number()) != null && own.isEmpty()) {
       claims.remove(claim.group());

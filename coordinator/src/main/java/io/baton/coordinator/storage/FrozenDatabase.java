@@ -1,9 +1,9 @@
 package io.baton.coordinator.storage;
 
-import io.baton.coordinator.codec.ImageCodec;
+import io.baton.coordinator.codec.EntityCodec;
 import io.baton.coordinator.disk.DurableFiles;
-import io.baton.coordinator.service.Snapshots.Position;
-import io.baton.coordinator.state.Entity;
+import io.baton.coordinator.service.SnapshotStore.Position;
+import io.baton.coordinator.state.model.Entity;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -29,7 +29,7 @@ final class FrozenDatabase {
   private static final Pattern NEEDED = Pattern.compile("CURRENT|MANIFEST-.*|OPTIONS-.*|.*\\.sst");
 
   private final LiveDatabase live;
-  private final History.Unsaved history;
+  private final HistoryStore.Unsaved history;
   private final Position position;
   private final List<Entity> state;
   private long stateBytes;
@@ -40,7 +40,7 @@ final class FrozenDatabase {
    * @param position of the last entry written
    * @param state all of it
    */
-  FrozenDatabase(History history, Position position, List<Entity> state) {
+  FrozenDatabase(HistoryStore history, Position position, List<Entity> state) {
     this.live = history.db;
     this.history = history.draft();
     this.position = position;
@@ -106,7 +106,7 @@ final class FrozenDatabase {
   private boolean copied(LiveDatabase copy) throws RocksDBException {
     Map<ColumnFamilyHandle, ColumnFamilyHandle> families =
         Map.of(live.history, copy.history, live.lasting, copy.lasting);
-    try (Bulk bulk = new Bulk(copy)) {
+    try (BatchWriter bulk = new BatchWriter(copy)) {
       for (Map.Entry<ColumnFamilyHandle, ColumnFamilyHandle> family : families.entrySet()) {
         try (RocksIterator all = live.iterate(family.getKey())) {
           for (all.seekToFirst(); all.isValid() && !live.isClosing(); all.next()) {
@@ -126,12 +126,12 @@ final class FrozenDatabase {
 
   /** False: the live database is being closed. */
   private boolean wroteState(LiveDatabase copy) throws RocksDBException {
-    try (Bulk bulk = new Bulk(copy)) {
+    try (BatchWriter bulk = new BatchWriter(copy)) {
       for (Entity entity : state) {
         if (live.isClosing()) {
           return false;
         }
-        bulk.put(copy.state, ImageCodec.encodeKey(entity.key()), ImageCodec.encode(entity));
+        bulk.put(copy.state, EntityCodec.encodeKey(entity.key()), EntityCodec.encode(entity));
       }
     }
     return true;

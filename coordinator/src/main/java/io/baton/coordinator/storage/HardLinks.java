@@ -16,7 +16,7 @@ interface HardLinks {
 
   /** Whether the file system of a directory has them. Leaves nothing there. */
   default boolean workIn(Path directory) throws IOException {
-    Path file = Files.createTempFile(directory, "link", Checkpoints.DRAFT);
+    Path file = Files.createTempFile(directory, "link", SnapshotDirectory.DRAFT);
     Path name = file.resolveSibling("of-" + file.getFileName());
     try {
       create(name, file);

@@ -1,7 +1,7 @@
 package io.baton.coordinator.storage;
 
 import io.baton.coordinator.disk.DurableFiles;
-import io.baton.coordinator.service.Snapshots.Position;
+import io.baton.coordinator.service.SnapshotStore.Position;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;

@@ -1,8 +1,8 @@
 package io.baton.coordinator.storage;
 
 import io.baton.coordinator.disk.DurableFiles;
-import io.baton.coordinator.disk.FileTrouble;
-import io.baton.coordinator.disk.RefusedDirectoryException;
+import io.baton.coordinator.disk.FileErrors;
+import io.baton.coordinator.disk.UnusableDirectoryException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -37,21 +37,21 @@ final class RocksLibrary {
   /**
    * Loads it, once a process; blocks. Any thread.
    *
-   * @throws RefusedDirectoryException the temporary directory can't take it, or the system refuses
+   * @throws UnusableDirectoryException the temporary directory can't take it, or the system refuses
    *     to run it from there
    */
-  static synchronized void load() throws RefusedDirectoryException {
+  static synchronized void load() throws UnusableDirectoryException {
     Path temporary = Path.of(System.getProperty("java.io.tmpdir"));
     try {
       loadFrom(temporary);
     } catch (IOException e) {
-      throw new RefusedDirectoryException(
+      throw new UnusableDirectoryException(
           "RocksDB's native library (18 MB) can't be unpacked into the temporary directory "
-              + FileTrouble.at(temporary, e)
+              + FileErrors.at(temporary, e)
               + "; make room there, or "
               + ELSEWHERE);
     } catch (UnsatisfiedLinkError e) {
-      throw new RefusedDirectoryException(
+      throw new UnusableDirectoryException(
           "RocksDB's native library can't be loaded from "
               + temporary
               + " ("

@@ -1,15 +1,15 @@
 package io.baton.coordinator.storage;
 
 import io.baton.coordinator.codec.CorruptDataException;
-import io.baton.coordinator.codec.ImageCodec;
-import io.baton.coordinator.disk.DiskSpace;
+import io.baton.coordinator.codec.EntityCodec;
+import io.baton.coordinator.disk.DiskSpaceGuard;
 import io.baton.coordinator.disk.DurableFiles;
+import io.baton.coordinator.service.EventStore;
 import io.baton.coordinator.service.FaultHandler;
-import io.baton.coordinator.service.Snapshots;
-import io.baton.coordinator.service.Store;
+import io.baton.coordinator.service.SnapshotStore;
 import io.baton.coordinator.state.ClusterState;
-import io.baton.coordinator.state.Entity;
-import io.baton.coordinator.state.HistoryEvent;
+import io.baton.coordinator.state.model.Entity;
+import io.baton.coordinator.state.model.HistoryEvent;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -29,24 +29,24 @@ import org.slf4j.LoggerFactory;
  * History in RocksDB, and snapshots of it together with the state, which is in memory alone
  * meanwhile. The live database of the last run is discarded at a start: Ratis replays from the
  * newest snapshot, so that is where the store begins too (trap 26). Owned by the core thread, but
- * for what {@link Snapshots} gives to any thread. Whatever fails goes to the fault handler. Long,
- * since writing, snapshots and restarts are about one database and its life.
+ * for what {@link SnapshotStore} gives to any thread. Whatever fails goes to the fault handler.
+ * Long, since writing, snapshots and restarts are about one database and its life.
  */
-public final class RocksStore implements Store, Snapshots, AutoCloseable {
+public final class RocksStore implements EventStore, SnapshotStore, AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(RocksStore.class);
 
   /** A log that can't shrink takes more. */
   private static final long NEXT_TO_NOTHING = 16 << 20;
 
   private final Path live;
-  private final Checkpoints checkpoints;
+  private final SnapshotDirectory checkpoints;
   private final boolean sharing;
-  private final DiskSpace disk;
+  private final DiskSpaceGuard disk;
   private final FaultHandler faults;
   private volatile @Nullable Position newest;
   private volatile long stateBytes;
   private final AtomicInteger loads = new AtomicInteger();
-  private volatile @Nullable History history;
+  private volatile @Nullable HistoryStore history;
   private @Nullable Position applied;
   private boolean cramped;
 
@@ -58,15 +58,15 @@ public final class RocksStore implements Store, Snapshots, AutoCloseable {
    * @throws IOException the directory can't be read or written, has no room, or RocksDB can't be
    *     loaded
    */
-  public RocksStore(Path directory, DiskSpace disk, FaultHandler faults) throws IOException {
+  public RocksStore(Path directory, DiskSpaceGuard disk, FaultHandler faults) throws IOException {
     this(directory, HardLinks.OF_SYSTEM, disk, faults);
   }
 
-  RocksStore(Path directory, HardLinks links, DiskSpace disk, FaultHandler faults)
+  RocksStore(Path directory, HardLinks links, DiskSpaceGuard disk, FaultHandler faults)
       throws IOException {
     RocksLibrary.load();
     this.live = directory.resolve("live");
-    this.checkpoints = new Checkpoints(directory.resolve("snapshots"), links);
+    this.checkpoints = new SnapshotDirectory(directory.resolve("snapshots"), links);
     this.disk = disk;
     this.faults = faults;
     this.newest = checkpoints.newest().orElse(null);
@@ -119,7 +119,7 @@ public final class RocksStore implements Store, Snapshots, AutoCloseable {
   }
 
   private interface StoreRead {
-    List<HistoryEvent> of(History history) throws RocksDBException, CorruptDataException;
+    List<HistoryEvent> of(HistoryStore history) throws RocksDBException, CorruptDataException;
   }
 
   private List<HistoryEvent> read(StoreRead reading) {
@@ -167,7 +167,7 @@ public final class RocksStore implements Store, Snapshots, AutoCloseable {
       ClusterState state = ClusterState.restore(readEntities(opened).stream());
       stateBytes = opened.stateSize();
       opened.forgetState();
-      return new OpenedSnapshot(from, new History(opened, state), state);
+      return new OpenedSnapshot(from, new HistoryStore(opened, state), state);
     } catch (IOException | RocksDBException e) {
       throw failed(from == null ? "the store can't be opened" : unreadable(from), e);
     }
@@ -175,11 +175,11 @@ public final class RocksStore implements Store, Snapshots, AutoCloseable {
 
   private final class OpenedSnapshot implements Loaded {
     private final @Nullable Position from;
-    private final History opened;
+    private final HistoryStore opened;
     private final ClusterState state;
-    private @Nullable History needless;
+    private @Nullable HistoryStore needless;
 
-    OpenedSnapshot(@Nullable Position from, History opened, ClusterState state) {
+    OpenedSnapshot(@Nullable Position from, HistoryStore opened, ClusterState state) {
       this.from = from;
       this.opened = opened;
       this.state = state;
@@ -205,7 +205,7 @@ public final class RocksStore implements Store, Snapshots, AutoCloseable {
 
     @Override
     public void close() {
-      History discarded = needless;
+      HistoryStore discarded = needless;
       needless = null;
       if (discarded != null) {
         try {
@@ -313,7 +313,7 @@ public final class RocksStore implements Store, Snapshots, AutoCloseable {
     }
     try {
       SnapshotCheck.tryOut(checkpoints.path(position), position, checkpoints.links());
-    } catch (DamagedException e) {
+    } catch (CorruptSnapshotException e) {
       throw failed(unreadable(position), e);
     }
     return Optional.of(new SnapshotTransfer.Reading(checkpoints.path(position), position));
@@ -331,7 +331,7 @@ public final class RocksStore implements Store, Snapshots, AutoCloseable {
 
   @Override
   public void close() {
-    History open = history;
+    HistoryStore open = history;
     history = null;
     if (open != null) {
       open.db.close();
@@ -343,15 +343,15 @@ public final class RocksStore implements Store, Snapshots, AutoCloseable {
     List<Entity> entities = new ArrayList<>();
     try (RocksIterator iterator = db.iterate(db.state)) {
       for (iterator.seekToFirst(); iterator.isValid(); iterator.next()) {
-        entities.add(ImageCodec.decode(iterator.value()));
+        entities.add(EntityCodec.decode(iterator.value()));
       }
       iterator.status();
     }
     return entities;
   }
 
-  History history() {
-    History open = history;
+  HistoryStore history() {
+    HistoryStore open = history;
     if (open == null) {
       throw new IllegalStateException("the store is closed");
     }

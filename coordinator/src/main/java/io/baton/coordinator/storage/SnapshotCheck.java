@@ -1,7 +1,7 @@
 package io.baton.coordinator.storage;
 
 import io.baton.coordinator.disk.DurableFiles;
-import io.baton.coordinator.service.Snapshots.Position;
+import io.baton.coordinator.service.SnapshotStore.Position;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -29,7 +29,7 @@ final class SnapshotCheck {
   /**
    * Reads all of it; blocks for as long as that takes. Any thread.
    *
-   * @throws DamagedException names the file
+   * @throws CorruptSnapshotException names the file
    * @throws IOException it can't be read
    */
   static void verify(Path snapshot) throws IOException {
@@ -45,19 +45,20 @@ final class SnapshotCheck {
    * The same, and opens a copy of it: what is no longer there has no checksum. Blocks for as long
    * as that takes. Any thread; one at a time for one snapshot.
    *
-   * @throws DamagedException also where it holds another position than it should
+   * @throws CorruptSnapshotException also where it holds another position than it should
    * @throws IOException it can't be read or copied
    */
   static void tryOut(Path snapshot, Position position, HardLinks links) throws IOException {
     verify(snapshot);
-    Path copy = snapshot.resolveSibling(snapshot.getFileName() + "-tried" + Checkpoints.DRAFT);
+    Path copy =
+        snapshot.resolveSibling(snapshot.getFileName() + "-tried" + SnapshotDirectory.DRAFT);
     try {
       SnapshotTransfer.cloneInto(snapshot, copy, links);
       try (LiveDatabase database = LiveDatabase.open(copy)) {
         holds(position, database);
       }
     } catch (RocksDBException e) {
-      throw DamagedException.of(snapshot, e);
+      throw CorruptSnapshotException.of(snapshot, e);
     } finally {
       DurableFiles.deleteTree(copy);
     }
@@ -67,23 +68,24 @@ final class SnapshotCheck {
   static void holds(Position position, LiveDatabase database) throws IOException, RocksDBException {
     Position written = database.applied().orElse(null);
     if (!position.equals(written)) {
-      throw new DamagedException("snapshot " + position + " is damaged: it holds " + written);
+      throw new CorruptSnapshotException(
+          "snapshot " + position + " is damaged: it holds " + written);
     }
   }
 
   private static void verifyManifest(Path snapshot) throws IOException {
     Path current = snapshot.resolve("CURRENT");
     if (!Files.exists(current)) {
-      throw new DamagedException(current + " is missing");
+      throw new CorruptSnapshotException(current + " is missing");
     }
     String name = new String(Files.readAllBytes(current), StandardCharsets.ISO_8859_1);
     Path manifest = snapshot.resolve(MANIFEST.matcher(name).matches() ? name.strip() : "MANIFEST");
     if (!Files.exists(manifest)) {
-      throw new DamagedException(current + " is damaged: it names no MANIFEST");
+      throw new CorruptSnapshotException(current + " is damaged: it names no MANIFEST");
     }
     OptionalInt damaged = new ManifestRecords(Files.readAllBytes(manifest)).damaged();
     if (damaged.isPresent()) {
-      throw new DamagedException(manifest + " is damaged at byte " + damaged.getAsInt());
+      throw new CorruptSnapshotException(manifest + " is damaged at byte " + damaged.getAsInt());
     }
   }
 
@@ -92,7 +94,7 @@ final class SnapshotCheck {
       reader.open(table.toString());
       reader.verifyChecksum();
     } catch (RocksDBException e) {
-      throw DamagedException.of(table, e);
+      throw CorruptSnapshotException.of(table, e);
     }
   }
 

@@ -4,7 +4,7 @@ import static java.nio.file.StandardOpenOption.APPEND;
 import static java.nio.file.StandardOpenOption.CREATE;
 
 import io.baton.coordinator.disk.DurableFiles;
-import io.baton.coordinator.service.Snapshots;
+import io.baton.coordinator.service.SnapshotStore;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -26,11 +26,11 @@ final class SnapshotTransfer {
   private SnapshotTransfer() {}
 
   /** Opens every file at once: what is deleted later stays readable. */
-  static final class Reading implements Snapshots.Outgoing {
-    private final Snapshots.Position position;
+  static final class Reading implements SnapshotStore.Outgoing {
+    private final SnapshotStore.Position position;
     private final SortedMap<String, FileChannel> channels = new TreeMap<>();
 
-    Reading(Path snapshot, Snapshots.Position position) throws IOException {
+    Reading(Path snapshot, SnapshotStore.Position position) throws IOException {
       this.position = position;
       try (Stream<Path> files = Files.list(snapshot)) {
         for (Path file : files.toList()) {
@@ -43,7 +43,7 @@ final class SnapshotTransfer {
     }
 
     @Override
-    public Snapshots.Position position() {
+    public SnapshotStore.Position position() {
       return position;
     }
 
@@ -70,12 +70,12 @@ final class SnapshotTransfer {
   }
 
   /** Written into a draft that counts only once it is published. */
-  static class Writing implements Snapshots.Incoming {
-    private final Checkpoints checkpoints;
-    private final Snapshots.Position position;
+  static class Writing implements SnapshotStore.Incoming {
+    private final SnapshotDirectory checkpoints;
+    private final SnapshotStore.Position position;
     private final Path draft;
 
-    Writing(Checkpoints checkpoints, Snapshots.Position position) throws IOException {
+    Writing(SnapshotDirectory checkpoints, SnapshotStore.Position position) throws IOException {
       this.checkpoints = checkpoints;
       this.position = position;
       this.draft = checkpoints.draft(position, "received");

@@ -1,9 +1,9 @@
 package io.baton.coordinator.ui;
 
 import io.baton.coordinator.rpc.InProcessApi.Pass;
-import io.baton.coordinator.security.Trust;
-import io.baton.http.Outlet;
-import io.baton.http.Reply;
+import io.baton.coordinator.security.TrustSettings;
+import io.baton.http.ResponseStream;
+import io.baton.http.RouteResponse;
 import io.grpc.StatusRuntimeException;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -27,9 +27,9 @@ final class LiveFeed implements AutoCloseable {
   /** Between two frames, in durations of the last. */
   private static final int REST = 10;
 
-  private final Supplier<ClusterReader> readers;
-  private final Trust trust;
-  private final Set<Onlooker> onlookers = ConcurrentHashMap.newKeySet();
+  private final Supplier<PageStateReader> readers;
+  private final TrustSettings trust;
+  private final Set<SseSubscriber> onlookers = ConcurrentHashMap.newKeySet();
 
   /** One reads while the other writes. */
   private final ScheduledThreadPoolExecutor threads =
@@ -37,7 +37,7 @@ final class LiveFeed implements AutoCloseable {
 
   private boolean running;
 
-  LiveFeed(Supplier<ClusterReader> readers, Trust trust) {
+  LiveFeed(Supplier<PageStateReader> readers, TrustSettings trust) {
     this.readers = readers;
     this.trust = trust;
     threads.setKeepAliveTime(1, TimeUnit.MINUTES);
@@ -46,13 +46,13 @@ final class LiveFeed implements AutoCloseable {
   }
 
   /** The stream for the holder of that pass, which it closes at its end. */
-  Reply stream(Pass pass) {
-    return Reply.stream("text/event-stream", outlet -> join(pass, outlet))
+  RouteResponse stream(Pass pass) {
+    return RouteResponse.stream("text/event-stream", outlet -> join(pass, outlet))
         .with("x-accel-buffering", "no");
   }
 
-  private synchronized void join(Pass pass, Outlet outlet) {
-    Onlooker onlooker = new Onlooker(pass, outlet, threads);
+  private synchronized void join(Pass pass, ResponseStream outlet) {
+    SseSubscriber onlooker = new SseSubscriber(pass, outlet, threads);
     onlookers.add(onlooker);
     outlet.whenEnded(
         () -> {
@@ -70,22 +70,22 @@ final class LiveFeed implements AutoCloseable {
     return running;
   }
 
-  private void tick(@Nullable ClusterReader earlier) {
+  private void tick(@Nullable PageStateReader earlier) {
     if (!goesOn()) {
       return;
     }
     long began = System.nanoTime();
-    ClusterReader reader = show(earlier);
+    PageStateReader reader = show(earlier);
     long rest = REST * TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - began);
     long pause = Math.max(SHORTEST_PAUSE_MILLIS, Math.min(LONGEST_PAUSE_MILLIS, rest));
     var unused = threads.schedule(() -> tick(reader), pause, TimeUnit.MILLISECONDS);
   }
 
   /** Returns the reader of the next frame. Pages say by themselves that frames have stopped. */
-  private @Nullable ClusterReader show(@Nullable ClusterReader earlier) {
+  private @Nullable PageStateReader show(@Nullable PageStateReader earlier) {
     try {
-      ClusterReader reader = earlier == null ? readers.get() : earlier;
-      Frame frame = reader.next();
+      PageStateReader reader = earlier == null ? readers.get() : earlier;
+      PageState frame = reader.next();
       onlookers.forEach(onlooker -> onlooker.show(frame, trust.credentials().isSecure()));
       return reader;
     } catch (StatusRuntimeException startingOrBusy) {

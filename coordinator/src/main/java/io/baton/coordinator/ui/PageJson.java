@@ -1,7 +1,7 @@
 package io.baton.coordinator.ui;
 
 import com.google.gson.Gson;
-import io.baton.coordinator.state.Cause;
+import io.baton.coordinator.state.model.Cause;
 import io.baton.proto.v1.Event;
 import io.baton.proto.v1.GetStatusResponse;
 import io.baton.proto.v1.Group;
@@ -54,12 +54,12 @@ final class PageJson {
                 "mode", word(group.getSpec().getMode()).replace(' ', '-'),
                 "ttlMillis", group.getSpec().getTtlMillis(),
                 "deleting", group.getDeleting(),
-                "held", GroupConcerns.started(group),
-                "wanted", GroupConcerns.wanted(group),
+                "held", GroupProblems.started(group),
+                "wanted", GroupProblems.wanted(group),
                 "present", group.getMembersPresent(),
                 "members", named,
                 "more", members.size() - named.size(),
-                "concerns", GroupConcerns.of(group, members, atMillis)));
+                "concerns", GroupProblems.of(group, members, atMillis)));
     row.put("releasing", group.getLeasesList().stream().filter(Lease::hasRelease).count());
     return GSON.toJson(row);
   }
@@ -138,7 +138,7 @@ final class PageJson {
                                 "role", one.getRaftRole().toLowerCase(Locale.ROOT),
                                 "http", one.getHttpAddress()))
                     .toList(),
-            "concerns", ClusterConcerns.of(status, coordinators)));
+            "concerns", ClusterProblems.of(status, coordinators)));
   }
 
   static String of(Object plain) {

@@ -32,7 +32,7 @@ final class RecentHandovers {
     }
   }
 
-  void readOlder(LocalLists lists) {
+  void readOlder(LocalStateReader lists) {
     for (int read = 0; read < PAGES_A_FRAME && !isRead(); read++) {
       ListEventsResponse page = lists.events(nextOlder, true);
       page.getEventsList().forEach(this::add);

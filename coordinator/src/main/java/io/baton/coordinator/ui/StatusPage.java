@@ -2,10 +2,10 @@ package io.baton.coordinator.ui;
 
 import com.google.common.base.Suppliers;
 import io.baton.coordinator.rpc.InProcessApi;
-import io.baton.coordinator.security.Trust;
-import io.baton.http.Reply;
-import io.baton.http.Request;
+import io.baton.coordinator.security.TrustSettings;
 import io.baton.http.Route;
+import io.baton.http.RouteRequest;
+import io.baton.http.RouteResponse;
 import io.grpc.Channel;
 import io.grpc.StatusRuntimeException;
 import java.util.List;
@@ -30,8 +30,8 @@ public final class StatusPage implements Route, AutoCloseable {
   private static final int WAITING = 128;
 
   private final InProcessApi api;
-  private final BrowserRules rules;
-  private final Supplier<PageCalls> calls;
+  private final CrossSiteProtection rules;
+  private final Supplier<PageApiHandler> calls;
   private final LiveFeed feed;
   private final ThreadPoolExecutor workers =
       new ThreadPoolExecutor(
@@ -51,13 +51,13 @@ public final class StatusPage implements Route, AutoCloseable {
   public StatusPage(
       InProcessApi api,
       BiFunction<String, String, Channel> peers,
-      Trust trust,
+      TrustSettings trust,
       List<String> hostNames) {
     this.api = api;
-    this.rules = new BrowserRules(hostNames);
-    LeaderRelay leader = new LeaderRelay(api, peers, trust);
-    this.calls = Suppliers.memoize(() -> new PageCalls(api, leader));
-    this.feed = new LiveFeed(() -> new ClusterReader(api, leader), trust);
+    this.rules = new CrossSiteProtection(hostNames);
+    LeaderForwarder leader = new LeaderForwarder(api, peers, trust);
+    this.calls = Suppliers.memoize(() -> new PageApiHandler(api, leader));
+    this.feed = new LiveFeed(() -> new PageStateReader(api, leader), trust);
     workers.allowCoreThreadTimeOut(true);
   }
 
@@ -70,25 +70,25 @@ public final class StatusPage implements Route, AutoCloseable {
   }
 
   @Override
-  public CompletionStage<Reply> answer(Request request) {
+  public CompletionStage<RouteResponse> answer(RouteRequest request) {
     long arrivedNanos = System.nanoTime();
     try {
       return CompletableFuture.supplyAsync(
-          () -> BrowserRules.confine(serve(request, arrivedNanos)), workers);
+          () -> CrossSiteProtection.confine(serve(request, arrivedNanos)), workers);
     } catch (RejectedExecutionException full) {
       return CompletableFuture.completedFuture(
-          Refusals.of(503, "too much is waiting; nothing was done: try again"));
+          HttpErrors.of(503, "too much is waiting; nothing was done: try again"));
     }
   }
 
-  private Reply serve(Request request, long arrivedNanos) {
+  private RouteResponse serve(RouteRequest request, long arrivedNanos) {
     String path = request.uri().getPath();
-    Optional<Reply> refusal = rules.refusal(request, path.startsWith(API));
+    Optional<RouteResponse> refusal = rules.refusal(request, path.startsWith(API));
     if (refusal.isPresent()) {
       return refusal.get();
     }
     if (!path.startsWith(API)) {
-      return PageFiles.answer(request.method(), path);
+      return StaticFiles.answer(request.method(), path);
     }
     InProcessApi.Visitor visitor =
         new InProcessApi.Visitor(
@@ -99,10 +99,10 @@ public final class StatusPage implements Route, AutoCloseable {
         return calls.get().answer(name, request, visitor, arrivedNanos);
       }
       return request.method().equals("GET")
-          ? feed.stream(Patience.await(api.enter(visitor)))
-          : Refusals.only("GET");
+          ? feed.stream(ApiTimeouts.await(api.enter(visitor)))
+          : HttpErrors.only("GET");
     } catch (StatusRuntimeException failed) {
-      return Refusals.of(failed.getStatus());
+      return HttpErrors.of(failed.getStatus());
     }
   }
 

@@ -6,13 +6,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.baton.coordinator.codec.CorruptDataException;
 import io.baton.coordinator.config.BackupConfig;
 import io.baton.coordinator.rpc.FakeApi;
-import io.baton.coordinator.state.AccessCommand;
-import io.baton.coordinator.state.Account;
-import io.baton.coordinator.state.ClusterCommand;
-import io.baton.coordinator.state.GroupCommand;
-import io.baton.coordinator.state.GroupSpec;
-import io.baton.coordinator.state.HistoryEvent;
-import io.baton.coordinator.state.Request;
+import io.baton.coordinator.state.command.AccessCommand;
+import io.baton.coordinator.state.command.ClusterCommand;
+import io.baton.coordinator.state.command.CommandRequest;
+import io.baton.coordinator.state.command.GroupCommand;
+import io.baton.coordinator.state.model.Account;
+import io.baton.coordinator.state.model.HistoryEvent;
+import io.baton.coordinator.state.spec.GroupSpec;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -26,16 +26,16 @@ import org.junit.jupiter.api.io.TempDir;
 
 final class BackupsTest {
   private final FakeApi api = new FakeApi().founded();
-  private final LiveBackups backups = new LiveBackups("prod", api, Runnable::run);
+  private final OnlineBackupSource backups = new OnlineBackupSource("prod", api, Runnable::run);
 
   private void create(String group) {
-    api.apply(Request.of(new GroupCommand.CreateGroup(group, GroupSpec.DEFAULT)));
+    api.apply(CommandRequest.of(new GroupCommand.CreateGroup(group, GroupSpec.DEFAULT)));
   }
 
   private byte[] file() throws IOException {
-    api.apply(Request.of(new ClusterCommand.RaiseLevel(2, "0.2.0")));
+    api.apply(CommandRequest.of(new ClusterCommand.RaiseLevel(2, "0.2.0")));
     api.apply(
-        Request.of(
+        CommandRequest.of(
             new AccessCommand.GrantAccess(
                 new Account("web", Account.Role.AGENT, List.of("w*"), "m*", "00"))));
     create("web");
@@ -70,8 +70,8 @@ final class BackupsTest {
   void theScheduleKeepsItsNewestAndLeavesOtherFilesAlone(@TempDir Path directory)
       throws IOException {
     Files.createFile(directory.resolve("n1-b-19700101T000000Z.backup"));
-    try (BackupSchedule schedule =
-        new BackupSchedule(new BackupConfig(directory, Duration.ofHours(1), 2), "n1-", backups)) {
+    try (BackupScheduler schedule =
+        new BackupScheduler(new BackupConfig(directory, Duration.ofHours(1), 2), "n1-", backups)) {
       for (int half = 0; half <= 6; half++) {
         create("g" + half);
         schedule.saveIfDue(Instant.ofEpochSecond(half * 1_800L));

@@ -2,18 +2,18 @@ package io.baton.coordinator.backup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.baton.coordinator.disk.DiskSpace;
-import io.baton.coordinator.state.ClusterCommand;
+import io.baton.coordinator.disk.DiskSpaceGuard;
 import io.baton.coordinator.state.ClusterState;
-import io.baton.coordinator.state.FeatureLevel;
-import io.baton.coordinator.state.GroupSpec;
-import io.baton.coordinator.state.HistoryEvent;
-import io.baton.coordinator.state.Mode;
-import io.baton.coordinator.state.Outcome;
-import io.baton.coordinator.state.Request;
-import io.baton.coordinator.state.Round;
-import io.baton.coordinator.state.RoundId;
-import io.baton.coordinator.state.Setting;
+import io.baton.coordinator.state.command.ClusterCommand;
+import io.baton.coordinator.state.command.CommandRequest;
+import io.baton.coordinator.state.command.Outcome;
+import io.baton.coordinator.state.command.Round;
+import io.baton.coordinator.state.command.RoundId;
+import io.baton.coordinator.state.model.HistoryEvent;
+import io.baton.coordinator.state.spec.FeatureLevel;
+import io.baton.coordinator.state.spec.GroupMode;
+import io.baton.coordinator.state.spec.GroupSetting;
+import io.baton.coordinator.state.spec.GroupSpec;
 import io.baton.coordinator.storage.RocksStore;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -53,12 +53,13 @@ final class RecordedBackupTest {
       throws IOException {
     Backup backup = BackupFile.read(Files.readAllBytes(FILE));
 
-    Restorer.restore(backup, data, "n1");
+    BackupRestorer.restore(backup, data, "n1");
 
-    try (DiskSpace disk = DiskSpace.of(data, DiskSpace.Bounds.DEFAULT);
-        RocksStore store = new RocksStore(data.resolve("store"), disk, Restorer.THROWING)) {
+    try (DiskSpaceGuard disk = DiskSpaceGuard.of(data, DiskSpaceGuard.Bounds.DEFAULT);
+        RocksStore store = new RocksStore(data.resolve("store"), disk, BackupRestorer.THROWING)) {
       ClusterState state = store.reload();
-      Request restore = Request.of(new ClusterCommand.Restore("restored", 0, List.of()));
+      CommandRequest restore =
+          CommandRequest.of(new ClusterCommand.Restore("restored", 0, List.of()));
       Round first = new Round(new RoundId(new UUID(0, 1), 1), 1_000, List.of(), List.of(restore));
 
       assertThat(state.apply(first).outcomes()).singleElement().isInstanceOf(Outcome.Applied.class);
@@ -79,10 +80,10 @@ final class RecordedBackupTest {
     assertThat(spec(state, "g").ttlMillis()).isEqualTo(10_000);
 
     GroupSpec shards = spec(state, "shards");
-    assertThat(shards.mode()).isEqualTo(Mode.SHARDED);
+    assertThat(shards.mode()).isEqualTo(GroupMode.SHARDED);
     assertThat(shards.slots()).isEqualTo(4);
-    assertThat(shards.setting(Setting.RETURN_GRACE)).isEqualTo(20_000);
-    assertThat(shards.setting(Setting.HISTORY)).isEqualTo(Duration.ofDays(90).toMillis());
+    assertThat(shards.setting(GroupSetting.RETURN_GRACE)).isEqualTo(20_000);
+    assertThat(shards.setting(GroupSetting.HISTORY)).isEqualTo(Duration.ofDays(90).toMillis());
 
     GroupSpec web = spec(state, "web");
     assertThat(web.preference().zones()).containsExactly("north", "south");

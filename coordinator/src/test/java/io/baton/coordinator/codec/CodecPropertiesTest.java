@@ -5,29 +5,29 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 
 import com.google.protobuf.UnknownFieldSet;
-import io.baton.coordinator.state.Candidate;
-import io.baton.coordinator.state.Cause;
-import io.baton.coordinator.state.ClusterCommand;
-import io.baton.coordinator.state.ClusterInfo;
-import io.baton.coordinator.state.Command;
-import io.baton.coordinator.state.Entity;
-import io.baton.coordinator.state.FeatureLevel;
-import io.baton.coordinator.state.GroupInfo;
-import io.baton.coordinator.state.GroupSpec;
-import io.baton.coordinator.state.HistoryEvent;
-import io.baton.coordinator.state.Lease;
-import io.baton.coordinator.state.OperatingState;
-import io.baton.coordinator.state.Outcome;
-import io.baton.coordinator.state.Progress;
-import io.baton.coordinator.state.Renewal;
-import io.baton.coordinator.state.Request;
-import io.baton.coordinator.state.RequestId;
-import io.baton.coordinator.state.Round;
-import io.baton.coordinator.state.RoundId;
-import io.baton.coordinator.state.Rule;
 import io.baton.coordinator.state.SealedRecords;
-import io.baton.coordinator.state.Slot;
-import io.baton.coordinator.state.StoredAnswer;
+import io.baton.coordinator.state.command.ClusterCommand;
+import io.baton.coordinator.state.command.Command;
+import io.baton.coordinator.state.command.CommandRequest;
+import io.baton.coordinator.state.command.Outcome;
+import io.baton.coordinator.state.command.Renewal;
+import io.baton.coordinator.state.command.RequestId;
+import io.baton.coordinator.state.command.Round;
+import io.baton.coordinator.state.command.RoundId;
+import io.baton.coordinator.state.model.Candidate;
+import io.baton.coordinator.state.model.Cause;
+import io.baton.coordinator.state.model.ClusterInfo;
+import io.baton.coordinator.state.model.Entity;
+import io.baton.coordinator.state.model.FailoverRule;
+import io.baton.coordinator.state.model.GroupInfo;
+import io.baton.coordinator.state.model.HistoryEvent;
+import io.baton.coordinator.state.model.Lease;
+import io.baton.coordinator.state.model.OperatingState;
+import io.baton.coordinator.state.model.ReplicationProgress;
+import io.baton.coordinator.state.model.Slot;
+import io.baton.coordinator.state.model.StoredResponse;
+import io.baton.coordinator.state.spec.FeatureLevel;
+import io.baton.coordinator.state.spec.GroupSpec;
 import io.baton.disk.v1.CandidateImage;
 import io.baton.disk.v1.EntityImage;
 import io.baton.disk.v1.EventImage;
@@ -63,12 +63,12 @@ class CodecPropertiesTest {
     if (round.level() >= FeatureLevel.SECOND) {
       return round;
     }
-    List<Request> requests = new ArrayList<>();
-    for (Request request : round.requests()) {
+    List<CommandRequest> requests = new ArrayList<>();
+    for (CommandRequest request : round.requests()) {
       RequestId id = request.id();
       RequestId known =
           id == null ? null : new RequestId(id.client(), id.sequence(), id.baseRevision(), 0);
-      requests.add(new Request(known, request.actor(), request.command()));
+      requests.add(new CommandRequest(known, request.actor(), request.command()));
     }
     return new Round(round.id(), round.atMillis(), round.renewals(), requests, round.level());
   }
@@ -76,9 +76,9 @@ class CodecPropertiesTest {
   /** Quadratic work would take a minute. */
   @Example
   void aRenewalThatSaysMuchIsReadInTimeThatGrowsWithIt() {
-    Map<String, Progress> said = new TreeMap<>();
+    Map<String, ReplicationProgress> said = new TreeMap<>();
     for (int i = 0; i < 50_000; i++) {
-      said.put("group-" + i, new Progress(i, -1));
+      said.put("group-" + i, new ReplicationProgress(i, -1));
     }
     Round round =
         new Round(new RoundId(new UUID(1, 2), 3), 4, List.of(new Renewal(5, 6, said)), List.of());
@@ -101,7 +101,7 @@ class CodecPropertiesTest {
             .build();
 
     assertThat(HistoryCodec.decode(old.toByteArray()).candidates())
-        .containsExactly(new Candidate("m", Rule.NOT_READY, 0));
+        .containsExactly(new Candidate("m", FailoverRule.NOT_READY, 0));
   }
 
   @Example
@@ -119,7 +119,7 @@ class CodecPropertiesTest {
                             .setCause(io.baton.disk.v1.Cause.CAUSE_SESSION_EXPIRED)))
             .build();
 
-    assertThat(((Slot) ImageCodec.decode(old.toByteArray())).handover())
+    assertThat(((Slot) EntityCodec.decode(old.toByteArray())).handover())
         .isEqualTo(
             new Slot.Handover("db-1", 4, 5, Cause.SESSION_EXPIRED, "", 0, false, false, null));
   }
@@ -134,14 +134,14 @@ class CodecPropertiesTest {
             .setGroup(
                 GroupImage.newBuilder()
                     .setName("orders")
-                    .setSpec(SpecTypes.encode(GroupSpec.DEFAULT))
+                    .setSpec(StoredSpecCodec.encode(GroupSpec.DEFAULT))
                     .setSpecRevision(3)
                     .setCreatedRevision(2))
             .build()
             .toByteArray();
 
-    assertThat(ImageCodec.decode(old)).isEqualTo(now);
-    assertThat(ImageCodec.encode(now)).isEqualTo(old);
+    assertThat(EntityCodec.decode(old)).isEqualTo(now);
+    assertThat(EntityCodec.encode(now)).isEqualTo(old);
   }
 
   @Property(tries = 50)
@@ -164,7 +164,7 @@ class CodecPropertiesTest {
         continue; // a lease names its slot again; the next property has one that fits
       }
 
-      assertThat(ImageCodec.decode(ImageCodec.encode(entity))).isEqualTo(entity);
+      assertThat(EntityCodec.decode(EntityCodec.encode(entity))).isEqualTo(entity);
     }
   }
 
@@ -181,18 +181,18 @@ class CodecPropertiesTest {
             records.of(Slot.Planned.class),
             7);
 
-    assertThat(ImageCodec.decode(ImageCodec.encode(slot))).isEqualTo(slot);
+    assertThat(EntityCodec.decode(EntityCodec.encode(slot))).isEqualTo(slot);
   }
 
   @Property(tries = 50)
   void everyStoredResultComesBackAsItWent(@ForAll long seed) throws CorruptDataException {
     RandomRecords records = new RandomRecords(seed);
     for (Class<?> type : Outcome.Result.class.getPermittedSubclasses()) {
-      StoredAnswer stored =
-          new StoredAnswer(
+      StoredResponse stored =
+          new StoredResponse(
               "c", 1, new Outcome.Applied(2, (Outcome.Result) records.of(type)), 3, 4, 5);
 
-      assertThat(ImageCodec.decode(ImageCodec.encode(stored))).isEqualTo(stored);
+      assertThat(EntityCodec.decode(EntityCodec.encode(stored))).isEqualTo(stored);
     }
   }
 
@@ -209,7 +209,7 @@ class CodecPropertiesTest {
     Entity.Key one = records.of(Entity.Key.class);
     Entity.Key other = records.of(Entity.Key.class);
 
-    int bytes = Arrays.compareUnsigned(ImageCodec.encodeKey(one), ImageCodec.encodeKey(other));
+    int bytes = Arrays.compareUnsigned(EntityCodec.encodeKey(one), EntityCodec.encodeKey(other));
 
     assertThat(Integer.signum(bytes)).isEqualTo(Integer.signum(one.compareTo(other)));
   }
@@ -227,7 +227,7 @@ class CodecPropertiesTest {
     byte[] entry = LogEntry.newBuilder().setFormat(FeatureLevel.LATEST + 1).build().toByteArray();
     Round raise = round(new ClusterCommand.RaiseLevel(FeatureLevel.LATEST + 1, "9.1.0"));
     byte[] image =
-        ImageCodec.encode(ClusterInfo.unfounded().raised(FeatureLevel.LATEST + 1, "9.1.0"));
+        EntityCodec.encode(ClusterInfo.unfounded().raised(FeatureLevel.LATEST + 1, "9.1.0"));
 
     assertThatThrownBy(() -> LogCodec.decode(entry))
         .isInstanceOf(CorruptDataException.class)
@@ -235,7 +235,7 @@ class CodecPropertiesTest {
     assertThatThrownBy(() -> LogCodec.decode(LogCodec.encode(raise)))
         .isInstanceOf(CorruptDataException.class)
         .hasMessageContaining("start Baton 9.1.0 or later");
-    assertThatThrownBy(() -> ImageCodec.decode(image))
+    assertThatThrownBy(() -> EntityCodec.decode(image))
         .isInstanceOf(CorruptDataException.class)
         .hasMessageContaining("start Baton 9.1.0 or later");
   }
@@ -245,8 +245,8 @@ class CodecPropertiesTest {
   void theFirstVersionFindsNoClusterInTheImageOfALaterLevel() throws Exception {
     ClusterInfo cluster = ClusterInfo.unfounded();
 
-    assertThat(EntityImage.parseFrom(ImageCodec.encode(cluster)).hasCluster()).isTrue();
-    assertThat(EntityImage.parseFrom(ImageCodec.encode(cluster.raised(2, "0.2.0"))).hasCluster())
+    assertThat(EntityImage.parseFrom(EntityCodec.encode(cluster)).hasCluster()).isTrue();
+    assertThat(EntityImage.parseFrom(EntityCodec.encode(cluster.raised(2, "0.2.0"))).hasCluster())
         .isFalse();
   }
 
@@ -273,7 +273,8 @@ class CodecPropertiesTest {
   }
 
   private static Round round(Command command) {
-    return new Round(new RoundId(new UUID(1, 2), 3), 4, List.of(), List.of(Request.of(command)));
+    return new Round(
+        new RoundId(new UUID(1, 2), 3), 4, List.of(), List.of(CommandRequest.of(command)));
   }
 
   private static byte[] entry(LogRequest request) {

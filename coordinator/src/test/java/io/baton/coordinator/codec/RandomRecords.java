@@ -1,8 +1,8 @@
 package io.baton.coordinator.codec;
 
-import io.baton.coordinator.state.Access;
-import io.baton.coordinator.state.Account;
-import io.baton.coordinator.state.FeatureLevel;
+import io.baton.coordinator.state.model.AccessControl;
+import io.baton.coordinator.state.model.Account;
+import io.baton.coordinator.state.spec.FeatureLevel;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.RecordComponent;
@@ -31,10 +31,10 @@ final class RandomRecords {
 
   /** A record of this type, or of one of the records that a sealed interface permits. */
   <T> T of(Class<T> type) {
-    if (type == Access.class) {
+    if (type == AccessControl.class) {
       Account account = of(Account.class);
       return type.cast(
-          new Access(random.nextBoolean(), new TreeMap<>(Map.of(account.name(), account))));
+          new AccessControl(random.nextBoolean(), new TreeMap<>(Map.of(account.name(), account))));
     }
     if (type.isSealed()) {
       Class<?>[] permitted = type.getPermittedSubclasses();

@@ -8,11 +8,11 @@ public final class TestSources {
   private TestSources() {}
 
   /** With no directory there yet. */
-  public static Sources of(
+  public static ConfigSources of(
       String text, Map<String, String> environment, Map<String, String> flags, String hostname) {
     DataPath.Places places =
         new DataPath.Places(
             Path.of("/home/baton"), Path.of("/etc/baton"), Path.of("/run"), path -> false);
-    return new Sources("baton.yaml", text, environment, flags, hostname, places);
+    return new ConfigSources("baton.yaml", text, environment, flags, hostname, places);
   }
 }

@@ -19,9 +19,9 @@ class DataDirectoryTest {
 
   @Test
   void anEmptyDirectoryIsMarkedWithAnIdThatStays() throws IOException {
-    Marker first = reopen();
+    DirectoryMarker first = reopen();
 
-    assertThat(first.phase()).isEqualTo(Marker.Phase.EMPTY);
+    assertThat(first.phase()).isEqualTo(DirectoryMarker.Phase.EMPTY);
     assertThat(reopen()).isEqualTo(first);
   }
 
@@ -41,7 +41,7 @@ class DataDirectoryTest {
       directory.formatted();
     }
 
-    assertThat(reopen().phase()).isEqualTo(Marker.Phase.MEMBER);
+    assertThat(reopen().phase()).isEqualTo(DirectoryMarker.Phase.MEMBER);
     assertThat(reopen().founders()).isEqualTo(founders);
     assertThat(reopen().group()).isEqualTo(GROUP.toString());
   }
@@ -64,7 +64,7 @@ class DataDirectoryTest {
     Files.writeString(path.resolve("d/baton.marker"), "format=1\nc\\uster=c\n");
 
     assertThatThrownBy(this::reopen)
-        .isInstanceOf(RefusedDirectoryException.class)
+        .isInstanceOf(UnusableDirectoryException.class)
         .hasMessageContaining("can't be read");
   }
 
@@ -73,7 +73,7 @@ class DataDirectoryTest {
     try (DataDirectory held = open("c", "n1")) {
       assertThat(held.path()).exists();
       assertThatThrownBy(() -> open("c", "n1"))
-          .isInstanceOf(RefusedDirectoryException.class)
+          .isInstanceOf(UnusableDirectoryException.class)
           .hasMessageContaining("in use");
     }
   }
@@ -91,7 +91,7 @@ class DataDirectoryTest {
     Files.createDirectories(path.resolve("d/raft"));
 
     assertThatThrownBy(() -> open("c", "n1"))
-        .isInstanceOf(RefusedDirectoryException.class)
+        .isInstanceOf(UnusableDirectoryException.class)
         .hasMessageContaining("raft")
         .hasMessageContaining("To rejoin");
   }
@@ -101,14 +101,14 @@ class DataDirectoryTest {
     reopen();
     Files.writeString(path.resolve("d/baton.marker"), "format=1\n");
 
-    assertThatThrownBy(() -> open("c", "n1")).isInstanceOf(RefusedDirectoryException.class);
+    assertThatThrownBy(() -> open("c", "n1")).isInstanceOf(UnusableDirectoryException.class);
   }
 
   private DataDirectory open(String cluster, String coordinator) throws IOException {
     return DataDirectory.open(path.resolve("d"), cluster, coordinator);
   }
 
-  private Marker reopen() throws IOException {
+  private DirectoryMarker reopen() throws IOException {
     try (DataDirectory directory = open("c", "n1")) {
       return directory.marker();
     }

@@ -3,8 +3,8 @@ package io.baton.coordinator.disk;
 /** Disks for whoever tests something else. */
 public final class Disks {
   /** Never full. */
-  public static final DiskSpace ROOMY =
-      new DiskSpace(() -> Long.MAX_VALUE, DiskSpace.Bounds.DEFAULT);
+  public static final DiskSpaceGuard ROOMY =
+      new DiskSpaceGuard(() -> Long.MAX_VALUE, DiskSpaceGuard.Bounds.DEFAULT);
 
   private Disks() {}
 }

@@ -15,7 +15,7 @@ final class WindowsFileSystemTest {
   void aDataDirectoryIsCreatedAndOpenedAgain() throws IOException {
     try (FileSystem windows = Jimfs.newFileSystem(Configuration.windows())) {
       Path path = windows.getPath("C:\\Temp\\baton-dev-1");
-      Marker created;
+      DirectoryMarker created;
       try (DataDirectory directory = DataDirectory.open(path, "dev", "dev")) {
         created = directory.marker();
         DurableFiles.syncTree(path);

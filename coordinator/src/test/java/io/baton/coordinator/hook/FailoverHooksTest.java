@@ -7,7 +7,7 @@ import static org.awaitility.Awaitility.await;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import io.baton.coordinator.config.HookConfig;
-import io.baton.coordinator.state.Cause;
+import io.baton.coordinator.state.model.Cause;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -84,14 +84,14 @@ final class FailoverHooksTest {
   void aRedirectIsAFailureAndItsMessageHidesThePath() {
     refusals.add(302);
 
-    assertThatThrownBy(() -> new HttpReceiver(url(port()), "", LONG).tell(Notices.of("web", 1)))
+    assertThatThrownBy(() -> new Webhook(url(port()), "", LONG).tell(Notices.of("web", 1)))
         .hasMessage("127.0.0.1 answered 302");
   }
 
   @Test
   void aServerThatSaysNothingIsNotWaitedFor() throws IOException {
     try (ServerSocket mute = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-      HttpReceiver receiver = new HttpReceiver(url(mute.getLocalPort()), "", Duration.ofMillis(50));
+      Webhook receiver = new Webhook(url(mute.getLocalPort()), "", Duration.ofMillis(50));
 
       assertThatThrownBy(() -> receiver.tell(Notices.of("web", 1)))
           .isInstanceOf(IOException.class)

@@ -1,9 +1,9 @@
 package io.baton.coordinator.hook;
 
-import io.baton.coordinator.state.Actor;
-import io.baton.coordinator.state.Cause;
-import io.baton.coordinator.state.HandoverRecord;
-import io.baton.coordinator.state.HistoryEvent;
+import io.baton.coordinator.state.model.Actor;
+import io.baton.coordinator.state.model.Cause;
+import io.baton.coordinator.state.model.HandoverRecord;
+import io.baton.coordinator.state.model.HistoryEvent;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -12,12 +12,13 @@ import java.util.Objects;
 final class Notices {
   private Notices() {}
 
-  static FailoverNotice of(String group, long detectedMillis) {
+  static FailoverNotification of(String group, long detectedMillis) {
     return of(event(group, 0, detectedMillis, Cause.SESSION_EXPIRED));
   }
 
-  static FailoverNotice of(HistoryEvent event) {
-    return new FailoverNotice("prod", event, Objects.requireNonNull(event.handover()), "b is it.");
+  static FailoverNotification of(HistoryEvent event) {
+    return new FailoverNotification(
+        "prod", event, Objects.requireNonNull(event.handover()), "b is it.");
   }
 
   /** Its epoch is the time, and the slot. */

@@ -81,7 +81,7 @@ final class LogSetupTest {
 
   @Test
   void ofAFloodFromGrpcSomeLinesPassEachAsOne() {
-    GrpcLog handler = new GrpcLog(logback, () -> 0);
+    GrpcLogBridge handler = new GrpcLogBridge(logback, () -> 0);
     LogRecord record = new LogRecord(java.util.logging.Level.WARNING, "from {0}");
     record.setLoggerName("io.grpc.Any");
     record.setParameters(new Object[] {"x\ny"});

@@ -3,20 +3,20 @@ package io.baton.coordinator.metrics;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.baton.coordinator.disk.Disks;
-import io.baton.coordinator.state.AgentCommand;
-import io.baton.coordinator.state.Cause;
-import io.baton.coordinator.state.ClusterCommand;
-import io.baton.coordinator.state.DutyCommand;
-import io.baton.coordinator.state.FeatureLevel;
-import io.baton.coordinator.state.GroupCommand;
-import io.baton.coordinator.state.GroupSpec;
-import io.baton.coordinator.state.HandoverRecord;
-import io.baton.coordinator.state.HandoverSelector;
-import io.baton.coordinator.state.Lease;
-import io.baton.coordinator.state.Mode;
-import io.baton.coordinator.state.OperatorCommand;
-import io.baton.coordinator.state.Readiness;
-import io.baton.coordinator.state.Stop;
+import io.baton.coordinator.state.command.AgentCommand;
+import io.baton.coordinator.state.command.ClusterCommand;
+import io.baton.coordinator.state.command.GroupCommand;
+import io.baton.coordinator.state.command.HandoverSelector;
+import io.baton.coordinator.state.command.LeaderCommand;
+import io.baton.coordinator.state.command.OperatorCommand;
+import io.baton.coordinator.state.model.Cause;
+import io.baton.coordinator.state.model.HandoverRecord;
+import io.baton.coordinator.state.model.Lease;
+import io.baton.coordinator.state.model.Readiness;
+import io.baton.coordinator.state.model.StopRecord;
+import io.baton.coordinator.state.spec.FeatureLevel;
+import io.baton.coordinator.state.spec.GroupMode;
+import io.baton.coordinator.state.spec.GroupSpec;
 import io.baton.coordinator.storage.RocksStore;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -60,7 +60,7 @@ class CoordinatorMetersTest {
     node.join(group, "second", Readiness.READY);
     long renewal = Objects.requireNonNull(node.state().session(session)).renewalNumber();
     long spec = Objects.requireNonNull(node.state().group(group)).info().specRevision();
-    node.accept(new DutyCommand.Expire(session, group, renewal, spec, 5_100));
+    node.accept(new LeaderCommand.Expire(session, group, renewal, spec, 5_100));
     node.millis += 300;
     node.start(group, 0);
   }
@@ -91,8 +91,8 @@ class CoordinatorMetersTest {
 
   @Test
   void whereAllWorkTheOthersStandByForOne() {
-    node.accept(new GroupCommand.CreateGroup("all", GroupSpec.of(Mode.ALL_ACTIVE, 0)));
-    node.accept(new GroupCommand.CreateGroup("shards", GroupSpec.of(Mode.SHARDED, 8)));
+    node.accept(new GroupCommand.CreateGroup("all", GroupSpec.of(GroupMode.ALL_ACTIVE, 0)));
+    node.accept(new GroupCommand.CreateGroup("shards", GroupSpec.of(GroupMode.SHARDED, 8)));
     for (String member : List.of("a", "b", "c")) {
       node.join("all", member, Readiness.READY);
       node.join("shards", member, Readiness.READY);
@@ -152,7 +152,7 @@ class CoordinatorMetersTest {
     node.accept(new OperatorCommand.AbortHandover(new HandoverSelector.OfSlot("g", 0)));
     node.accept(
         new AgentCommand.Stopped(
-            lease.session(), "g", 0, lease.epoch(), Stop.forcedBecause("killed")));
+            lease.session(), "g", 0, lease.epoch(), StopRecord.forcedBecause("killed")));
     assertThat(node.page())
         .containsEntry("baton_handovers_waiting", 0.0)
         .containsEntry("baton_handovers_aborted_total{reason=operator}", 1.0)
@@ -168,7 +168,7 @@ class CoordinatorMetersTest {
     node.join("g", "b", Readiness.READY);
     node.accept(
         new AgentCommand.Lapsed(lease.session(), "g", 0, lease.epoch(), Cause.SERVICE_FAILED, ""));
-    node.accept(new AgentCommand.Stopped(lease.session(), "g", 0, lease.epoch(), Stop.CLEAN));
+    node.accept(new AgentCommand.Stopped(lease.session(), "g", 0, lease.epoch(), StopRecord.CLEAN));
     node.start("g", 0);
 
     assertThat(node.page())
@@ -259,7 +259,7 @@ class CoordinatorMetersTest {
 
   @Test
   void ofManyGroupsAllAreCountedAndTheUrgentOnesAreNamed() {
-    int many = Census.PAGE + 1;
+    int many = GroupStatsCollector.PAGE + 1;
     for (int i = 0; i < many; i++) {
       var unused = node.submit(new GroupCommand.CreateGroup("idle-" + i, GroupSpec.DEFAULT));
       unused = node.submit(new OperatorCommand.Pause("idle-" + i, 0));

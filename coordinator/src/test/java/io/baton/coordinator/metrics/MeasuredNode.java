@@ -2,28 +2,28 @@ package io.baton.coordinator.metrics;
 
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 
-import io.baton.coordinator.service.Journal;
-import io.baton.coordinator.service.Log;
+import io.baton.coordinator.service.CoordinatorCore;
+import io.baton.coordinator.service.CoreSettings;
+import io.baton.coordinator.service.EventJournal;
 import io.baton.coordinator.service.LogListener;
 import io.baton.coordinator.service.LogStatus;
-import io.baton.coordinator.service.Node;
-import io.baton.coordinator.service.NodeSettings;
-import io.baton.coordinator.service.ReplyTo;
-import io.baton.coordinator.service.View;
-import io.baton.coordinator.state.AgentCommand;
-import io.baton.coordinator.state.ClusterCommand;
+import io.baton.coordinator.service.ReplicatedLog;
+import io.baton.coordinator.service.ResponseHandler;
+import io.baton.coordinator.service.StateView;
 import io.baton.coordinator.state.ClusterState;
-import io.baton.coordinator.state.Command;
-import io.baton.coordinator.state.Coordinator;
-import io.baton.coordinator.state.Lease;
-import io.baton.coordinator.state.Outcome;
-import io.baton.coordinator.state.Readiness;
-import io.baton.coordinator.state.Request;
-import io.baton.coordinator.state.Round;
-import io.baton.coordinator.state.Site;
-import io.baton.coordinator.storage.RocksFigures;
+import io.baton.coordinator.state.command.AgentCommand;
+import io.baton.coordinator.state.command.ClusterCommand;
+import io.baton.coordinator.state.command.Command;
+import io.baton.coordinator.state.command.CommandRequest;
+import io.baton.coordinator.state.command.Outcome;
+import io.baton.coordinator.state.command.Round;
+import io.baton.coordinator.state.model.CoordinatorInfo;
+import io.baton.coordinator.state.model.Lease;
+import io.baton.coordinator.state.model.MemberLocation;
+import io.baton.coordinator.state.model.Readiness;
+import io.baton.coordinator.storage.RocksStats;
 import io.baton.coordinator.storage.RocksStore;
-import io.baton.metrics.Meters;
+import io.baton.metrics.MeterGroup;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import java.time.Duration;
@@ -36,7 +36,7 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 
 /** A node with its tallies and meters, on a log in memory, in one thread. */
-final class MeasuredNode implements Log {
+final class MeasuredNode implements ReplicatedLog {
   /** All that it has proposed. */
   final List<Round> entries = new ArrayList<>();
 
@@ -51,21 +51,21 @@ final class MeasuredNode implements Log {
   /** How many more reads the core thread takes. */
   int readsLeft = Integer.MAX_VALUE;
 
-  private final Node node;
+  private final CoordinatorCore node;
   private final CoordinatorMeters source;
   private final PrometheusMeterRegistry registry =
       new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
-  private final Meters meters = new Meters(registry);
+  private final MeterGroup meters = new MeterGroup(registry);
   private int applied;
 
   MeasuredNode(RocksStore store) {
-    LogTally log = new LogTally(this::nanos);
-    HandoverTally handovers = new HandoverTally(log);
-    Coordinator self = new Coordinator("a", "dir", "a:7000", "a:7002", "a:7001", false);
+    RaftLogCounters log = new RaftLogCounters(this::nanos);
+    HandoverCounters handovers = new HandoverCounters(log);
+    CoordinatorInfo self = new CoordinatorInfo("a", "dir", "a:7000", "a:7002", "a:7001", false);
     node =
-        new Node(
-            new NodeSettings("test", "a", 600, 10),
-            new Node.Ports(
+        new CoordinatorCore(
+            new CoreSettings("test", "a", 600, 10),
+            new CoordinatorCore.Ports(
                 UUID.randomUUID(),
                 this::nanos,
                 () -> millis,
@@ -73,7 +73,7 @@ final class MeasuredNode implements Log {
                 store,
                 () -> List.of(new ClusterCommand.Found("id", 60_000, 5_000, List.of(self))),
                 () -> false,
-                Journal.SILENT.and(handovers::count)),
+                EventJournal.SILENT.and(handovers::count)),
             store.reload());
     listener = log.counting(node);
     source =
@@ -81,9 +81,9 @@ final class MeasuredNode implements Log {
             new CoordinatorMeters.Sources(
                 log,
                 handovers,
-                new CoreLooks(node, this::offer, Duration.ZERO),
+                new CoreThreadReader(node, this::offer, Duration.ZERO),
                 this::status,
-                () -> RocksFigures.of(store),
+                () -> RocksStats.of(store),
                 () -> millis,
                 unused -> {}));
     source.describe(meters);
@@ -127,7 +127,7 @@ final class MeasuredNode implements Log {
 
   CompletableFuture<Outcome> submit(Command command) {
     CompletableFuture<Outcome> outcome = new CompletableFuture<>();
-    node.submit(Request.of(command), ReplyTo.into(outcome));
+    node.submit(CommandRequest.of(command), ResponseHandler.into(outcome));
     return outcome;
   }
 
@@ -153,7 +153,7 @@ final class MeasuredNode implements Log {
             List.of(),
             "",
             Map.of(),
-            Site.UNKNOWN,
+            MemberLocation.UNKNOWN,
             true,
             true,
             readiness,
@@ -170,7 +170,7 @@ final class MeasuredNode implements Log {
 
   ClusterState state() {
     CompletableFuture<ClusterState> state = new CompletableFuture<>();
-    node.read(false, View::state, ReplyTo.into(state));
+    node.read(false, StateView::state, ResponseHandler.into(state));
     return state.join();
   }
 

@@ -6,7 +6,7 @@ import static org.awaitility.Awaitility.await;
 import io.baton.coordinator.rpc.FakeApi;
 import io.baton.coordinator.service.LeaderHint;
 import io.baton.coordinator.service.LogStatus;
-import io.baton.http.PageGuard;
+import io.baton.http.PageAuthorizer;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -30,13 +30,13 @@ class OpsServerTest {
   private final ExecutorService core = Executors.newSingleThreadExecutor();
   private final HttpClient client = HttpClient.newHttpClient();
   private final FakeApi api = new FakeApi();
-  private final ReadinessWatch readiness = new ReadinessWatch(api, core);
+  private final ReadinessMonitor readiness = new ReadinessMonitor(api, core);
   private OpsServer server;
 
   @BeforeEach
   void start() throws IOException {
     InetSocketAddress bind = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
-    server = new OpsServer(bind, "prod", "n1", "1.2", PageGuard.NONE, readiness::obstacle);
+    server = new OpsServer(bind, "prod", "n1", "1.2", PageAuthorizer.NONE, readiness::obstacle);
   }
 
   @AfterEach

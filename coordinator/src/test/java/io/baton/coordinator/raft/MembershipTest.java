@@ -5,11 +5,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.baton.coordinator.service.LogStatus;
-import io.baton.coordinator.service.Membership.MembershipException;
-import io.baton.coordinator.state.Actor;
-import io.baton.coordinator.state.AgentCommand;
-import io.baton.coordinator.state.Coordinator;
-import io.baton.coordinator.state.FeatureLevel;
+import io.baton.coordinator.service.VoterChanges.MembershipException;
+import io.baton.coordinator.state.command.AgentCommand;
+import io.baton.coordinator.state.model.Actor;
+import io.baton.coordinator.state.model.CoordinatorInfo;
+import io.baton.coordinator.state.spec.FeatureLevel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -71,8 +71,8 @@ class MembershipTest {
     assertThat(peersOf(cluster.leader())).hasSize(1);
     TestNode leader = cluster.leader();
     assertThat(leader.ask(() -> leader.replica.state.coordinators().values()))
-        .filteredOn(Coordinator::retired)
-        .extracting(Coordinator::id)
+        .filteredOn(CoordinatorInfo::retired)
+        .extracting(CoordinatorInfo::id)
         .containsExactly(id);
     cluster.stop(id);
     cluster.createGroups("more-", 1);
@@ -163,9 +163,9 @@ class MembershipTest {
     foundAndRegister("n1", "n2", "n3");
     TestNode leader = cluster.leader();
     TestNode joiner = startJoiner("n4");
-    Coordinator own = coordinator(joiner.config.own());
-    Coordinator atAnothers =
-        new Coordinator(
+    CoordinatorInfo own = coordinator(joiner.config.own());
+    CoordinatorInfo atAnothers =
+        new CoordinatorInfo(
             "n4", "", own.apiAddress(), cluster.follower().config.own().raftAddress(), "", false);
 
     assertThatThrownBy(
@@ -181,7 +181,7 @@ class MembershipTest {
   void oneThatTakesPlaintextIsNotAddedWhileRolesCount() throws Exception {
     foundAndRegister("n1");
     TestNode leader = cluster.leader();
-    Coordinator lenient = coordinator(startJoiner("n2").config.own());
+    CoordinatorInfo lenient = coordinator(startJoiner("n2").config.own());
 
     assertThatThrownBy(
             () -> leader.membership.add(lenient, 1, true, Actor.SYSTEM).get(90, TimeUnit.SECONDS))
@@ -241,7 +241,7 @@ class MembershipTest {
     cluster.found(ids);
     TestNode leader = cluster.leader();
     cluster.apply(
-        Founding.commands(
+        BootstrapPolicy.commands(
                 FeatureLevel.FIRST,
                 0,
                 leader.directory.marker(),
@@ -254,8 +254,8 @@ class MembershipTest {
         .containsOnlyKeys(ids);
   }
 
-  private static Coordinator coordinator(RaftConfig.Addresses peer) {
-    return new Coordinator(peer.id(), "", peer.apiAddress(), peer.raftAddress(), "", false);
+  private static CoordinatorInfo coordinator(RaftConfig.Addresses peer) {
+    return new CoordinatorInfo(peer.id(), "", peer.apiAddress(), peer.raftAddress(), "", false);
   }
 
   private TestNode startJoiner(String id) throws Exception {
@@ -269,7 +269,7 @@ class MembershipTest {
   }
 
   private static void add(TestNode leader, String id, RaftConfig config) throws Exception {
-    Coordinator wanted =
+    CoordinatorInfo wanted =
         config.coordinators().stream()
             .filter(p -> p.id().equals(id))
             .map(MembershipTest::coordinator)

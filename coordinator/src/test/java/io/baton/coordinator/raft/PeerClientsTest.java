@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.awaitility.Awaitility.await;
 
-import io.baton.coordinator.security.Trust;
-import io.baton.coordinator.state.Coordinator;
+import io.baton.coordinator.security.TrustSettings;
+import io.baton.coordinator.state.model.CoordinatorInfo;
 import io.baton.internal.v1.DescribeRequest;
 import io.baton.internal.v1.Description;
 import io.baton.internal.v1.PeerGrpc;
@@ -25,9 +25,10 @@ final class PeerClientsTest {
     RaftConfig config =
         new TestCluster(root, TestCluster.tiny())
             .config("n1", List.of(TestCluster.newPeer("n1"), peer));
-    List<Coordinator> all = List.of(new Coordinator("n2", "d", peer.apiAddress(), "", "", false));
-    try (PeerClients peers = new PeerClients(config, Trust.NONE)) {
-      PeerSurvey survey = new PeerSurvey("n1", peers);
+    List<CoordinatorInfo> all =
+        List.of(new CoordinatorInfo("n2", "d", peer.apiAddress(), "", "", false));
+    try (PeerClients peers = new PeerClients(config, TrustSettings.NONE)) {
+      PeerCapabilityQuery survey = new PeerCapabilityQuery("n1", peers);
       assertThat(survey.lenient(all).join()).containsExactly("n2");
       assertThat(peers.describe("n2", peer.apiAddress())).isEmpty();
 

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.baton.coordinator.disk.DataDirectory;
-import io.baton.coordinator.security.Trust;
-import io.baton.coordinator.service.Snapshots;
+import io.baton.coordinator.security.TrustSettings;
+import io.baton.coordinator.service.SnapshotStore;
 import io.baton.internal.v1.FetchSnapshotRequest;
 import io.baton.internal.v1.PeerGrpc;
 import io.baton.internal.v1.SnapshotChunk;
@@ -52,7 +52,7 @@ class PeerServiceTest {
       directory.decide(GROUP, new TreeMap<>());
       Server server =
           Grpc.newServerBuilderForPort(0, InsecureServerCredentials.create())
-              .addService(new PeerService(config, directory, slowlyRead(), Trust.NONE))
+              .addService(new PeerService(config, directory, slowlyRead(), TrustSettings.NONE))
               .intercept(calls)
               .build()
               .start();
@@ -99,11 +99,11 @@ class PeerServiceTest {
   }
 
   /** None is there, but to find that out takes until the disk answers. */
-  private Snapshots slowlyRead() {
-    return (Snapshots)
+  private SnapshotStore slowlyRead() {
+    return (SnapshotStore)
         Proxy.newProxyInstance(
-            Snapshots.class.getClassLoader(),
-            new Class<?>[] {Snapshots.class},
+            SnapshotStore.class.getClassLoader(),
+            new Class<?>[] {SnapshotStore.class},
             (proxy, method, arguments) -> {
               reads.incrementAndGet();
               disk.await();

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.baton.coordinator.disk.DataDirectory;
 import io.baton.coordinator.disk.DurableFiles;
-import io.baton.coordinator.disk.RefusedDirectoryException;
+import io.baton.coordinator.disk.UnusableDirectoryException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -123,7 +123,7 @@ class RaftDirectoryTest {
         Files.write(open(), bad);
         assertThatThrownBy(() -> SegmentCheck.run(current, -1))
             .as("bit %d from byte %d on", bit, record)
-            .isInstanceOf(RefusedDirectoryException.class);
+            .isInstanceOf(UnusableDirectoryException.class);
       }
     }
   }
@@ -225,7 +225,7 @@ class RaftDirectoryTest {
 
   private void refused(Path named) {
     assertThatThrownBy(this::prepare)
-        .isInstanceOf(RefusedDirectoryException.class)
+        .isInstanceOf(UnusableDirectoryException.class)
         .hasMessageContaining(named.toString())
         .hasMessageContaining("To rejoin");
   }

@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.baton.coordinator.service.LogStatus;
-import io.baton.coordinator.state.GroupCommand;
-import io.baton.coordinator.state.GroupSpec;
-import io.baton.coordinator.state.Outcome;
-import io.baton.coordinator.state.Renewal;
-import io.baton.coordinator.state.RoundId;
+import io.baton.coordinator.state.command.GroupCommand;
+import io.baton.coordinator.state.command.Outcome;
+import io.baton.coordinator.state.command.Renewal;
+import io.baton.coordinator.state.command.RoundId;
+import io.baton.coordinator.state.spec.GroupSpec;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

@@ -12,14 +12,14 @@ final class SmallFilesTest {
   @Test
   void noBitOfACommitMarkTurnsUnnoticed() {
     UUID group = new UUID(1, 2);
-    byte[] mark = CommitMark.encode(group, 17);
-    assertThat(CommitMark.decode(group, mark)).hasValue(17);
-    assertThat(CommitMark.decode(new UUID(1, 3), mark)).isEmpty();
+    byte[] mark = CommitIndexFile.encode(group, 17);
+    assertThat(CommitIndexFile.decode(group, mark)).hasValue(17);
+    assertThat(CommitIndexFile.decode(new UUID(1, 3), mark)).isEmpty();
 
     for (int bit = 0; bit < mark.length * Byte.SIZE; bit++) {
       byte[] damaged = mark.clone();
       damaged[bit / Byte.SIZE] ^= (byte) (1 << (bit % Byte.SIZE));
-      assertThat(CommitMark.decode(group, damaged)).as("bit %d", bit).isEmpty();
+      assertThat(CommitIndexFile.decode(group, damaged)).as("bit %d", bit).isEmpty();
     }
   }
 

@@ -2,8 +2,8 @@ package io.baton.coordinator.raft;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.baton.coordinator.service.Snapshots;
-import io.baton.coordinator.service.Snapshots.Position;
+import io.baton.coordinator.service.SnapshotStore;
+import io.baton.coordinator.service.SnapshotStore.Position;
 import java.lang.reflect.Proxy;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -50,11 +50,11 @@ class SnapshotTakerTest {
   }
 
   /** Of all that there is, only this is asked for. */
-  private static Snapshots drafting(Snapshots.Draft draft) {
-    return (Snapshots)
+  private static SnapshotStore drafting(SnapshotStore.Draft draft) {
+    return (SnapshotStore)
         Proxy.newProxyInstance(
-            Snapshots.class.getClassLoader(),
-            new Class<?>[] {Snapshots.class},
+            SnapshotStore.class.getClassLoader(),
+            new Class<?>[] {SnapshotStore.class},
             (proxy, method, arguments) -> {
               assertThat(method.getName()).isEqualTo("draft");
               return Optional.of(draft);

@@ -3,12 +3,12 @@ package io.baton.coordinator.raft;
 import static org.awaitility.Awaitility.await;
 
 import io.baton.coordinator.disk.DurableFiles;
-import io.baton.coordinator.state.Actor;
-import io.baton.coordinator.state.Command;
-import io.baton.coordinator.state.GroupCommand;
-import io.baton.coordinator.state.GroupSpec;
-import io.baton.coordinator.state.Outcome;
-import io.baton.coordinator.state.Request;
+import io.baton.coordinator.state.command.Command;
+import io.baton.coordinator.state.command.CommandRequest;
+import io.baton.coordinator.state.command.GroupCommand;
+import io.baton.coordinator.state.command.Outcome;
+import io.baton.coordinator.state.model.Actor;
+import io.baton.coordinator.state.spec.GroupSpec;
 import java.io.IOException;
 import java.net.ServerSocket;
 import java.nio.file.Path;
@@ -197,7 +197,7 @@ final class TestCluster {
     while (!missing.isEmpty()) {
       TestNode leader = leader();
       for (String name : missing.subList(1, missing.size())) {
-        leader.proposeRound(List.of(), List.of(Request.of(create(name))));
+        leader.proposeRound(List.of(), List.of(CommandRequest.of(create(name))));
       }
       Outcome unused = apply(create(missing.get(0)));
       List<String> wanted = missing;

@@ -3,15 +3,15 @@ package io.baton.coordinator.raft;
 import io.baton.coordinator.disk.DataDirectory;
 import io.baton.coordinator.disk.Disks;
 import io.baton.coordinator.security.ClientLimits;
-import io.baton.coordinator.security.Trust;
+import io.baton.coordinator.security.TrustSettings;
 import io.baton.coordinator.service.FaultHandler;
-import io.baton.coordinator.state.Actor;
-import io.baton.coordinator.state.Command;
-import io.baton.coordinator.state.Outcome;
-import io.baton.coordinator.state.Renewal;
-import io.baton.coordinator.state.Request;
-import io.baton.coordinator.state.Round;
-import io.baton.coordinator.state.RoundId;
+import io.baton.coordinator.state.command.Command;
+import io.baton.coordinator.state.command.CommandRequest;
+import io.baton.coordinator.state.command.Outcome;
+import io.baton.coordinator.state.command.Renewal;
+import io.baton.coordinator.state.command.Round;
+import io.baton.coordinator.state.command.RoundId;
+import io.baton.coordinator.state.model.Actor;
 import io.baton.coordinator.storage.RocksStore;
 import io.grpc.Grpc;
 import io.grpc.InsecureServerCredentials;
@@ -45,11 +45,11 @@ final class TestNode {
   final RatisLog log;
   final AtomicLong syncedNanos = new AtomicLong();
   final Replica replica;
-  final RatisMembership membership;
+  final RatisVoterChanges membership;
   private final UUID proposer = UUID.randomUUID();
   private final AtomicLong rounds = new AtomicLong();
   private final ExecutorService core =
-      Executors.newSingleThreadExecutor(Threads.named("test-core"));
+      Executors.newSingleThreadExecutor(DaemonThreads.named("test-core"));
   final PeerClients peers;
   private final PeerService service;
   private final Server server;
@@ -67,13 +67,13 @@ final class TestNode {
     directory = DataDirectory.open(config.directory(), config.clusterName(), config.self());
     store = new RocksStore(config.directory(), Disks.ROOMY, handler);
     replica = new Replica(store);
-    peers = new PeerClients(config, Trust.NONE);
-    service = new PeerService(config, directory, store, Trust.NONE);
+    peers = new PeerClients(config, TrustSettings.NONE);
+    service = new PeerService(config, directory, store, TrustSettings.NONE);
     service.serve(
         id ->
             CompletableFuture.supplyAsync(
                 () ->
-                    new Registry.Entry(
+                    new CoordinatorRegistry.Entry(
                         0,
                         replica.state.cluster().id(),
                         Optional.ofNullable(replica.state.coordinators().get(id))),
@@ -83,7 +83,7 @@ final class TestNode {
             config, directory, store, peers, ClientLimits.DEFAULT.connections(), core, handler);
     log.onSync(syncedNanos::addAndGet);
     service.testifyBy(log::testify);
-    membership = new RatisMembership(config, directory, log, peers, this::propose);
+    membership = new RatisVoterChanges(config, directory, log, peers, this::propose);
     server =
         Grpc.newServerBuilderForPort(apiPort(), InsecureServerCredentials.create())
             .addService(service)
@@ -99,11 +99,11 @@ final class TestNode {
   /** Starts on a thread of its own: a first start waits for the others. */
   void start() {
     Thread thread =
-        Threads.named("test-start")
+        DaemonThreads.named("test-start")
             .newThread(
                 () -> {
                   try {
-                    new Bootstrap(config, directory, service, peers).await();
+                    new ClusterBootstrapper(config, directory, service, peers).await();
                     log.start(replica, () -> replica.state.unorderedEntities(), () -> 0);
                     started = true;
                   } catch (IOException | RuntimeException | InterruptedException e) {
@@ -139,7 +139,7 @@ final class TestNode {
     return started && ask(() -> replica.readyTerm > 0);
   }
 
-  RoundId proposeRound(List<Renewal> renewals, List<Request> requests) {
+  RoundId proposeRound(List<Renewal> renewals, List<CommandRequest> requests) {
     RoundId id = new RoundId(proposer, rounds.incrementAndGet());
     log.propose(new Round(id, 0, renewals, requests));
     return id;
@@ -147,7 +147,7 @@ final class TestNode {
 
   /** Proposes one command; completes with its outcome, or fails with the proposal. */
   CompletableFuture<Outcome> propose(Command command, Actor actor) {
-    RoundId id = proposeRound(List.of(), List.of(new Request(null, actor, command)));
+    RoundId id = proposeRound(List.of(), List.of(new CommandRequest(null, actor, command)));
     return CompletableFuture.supplyAsync(() -> await(id));
   }
 

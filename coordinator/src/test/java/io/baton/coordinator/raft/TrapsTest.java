@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import io.baton.coordinator.security.Trust;
+import io.baton.coordinator.security.TrustSettings;
 import io.grpc.CallOptions;
 import io.grpc.ManagedChannel;
 import io.grpc.ManagedChannelBuilder;
@@ -133,11 +133,11 @@ class TrapsTest {
     cluster.found("n1");
     TestNode node = cluster.leader();
     List<String> faults = new ArrayList<>();
-    RoundMachine machine =
-        new RoundMachine(
+    RatisStateMachine machine =
+        new RatisStateMachine(
             node.replica,
             node.store,
-            new SnapshotFetcher("", node.store, new PeerClients(node.config, Trust.NONE)),
+            new SnapshotFetcher("", node.store, new PeerClients(node.config, TrustSettings.NONE)),
             Runnable::run,
             (what, cause) -> {
               faults.add(what);

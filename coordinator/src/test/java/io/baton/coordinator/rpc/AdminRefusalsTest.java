@@ -3,7 +3,7 @@ package io.baton.coordinator.rpc;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.baton.coordinator.service.LeaderHint;
-import io.baton.coordinator.service.Refusal;
+import io.baton.coordinator.service.RequestFailure;
 import io.baton.proto.v1.Actor;
 import io.baton.proto.v1.AddCoordinatorRequest;
 import io.baton.proto.v1.CreateGroupRequest;
@@ -212,7 +212,7 @@ class AdminRefusalsTest extends AdminTest {
 
   @Test
   void aFollowerNamesTheLeader() {
-    api.refusal = new Refusal.NotLeader(new LeaderHint(4, "n2", "h2:7000"));
+    api.refusal = new RequestFailure.NotLeader(new LeaderHint(4, "n2", "h2:7000"));
 
     Failure failure = failure(() -> admin.createGroup(create("g").build()));
 

@@ -2,12 +2,12 @@ package io.baton.coordinator.rpc;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnknownFieldSet;
-import io.baton.coordinator.state.AgentCommand;
-import io.baton.coordinator.state.GroupCommand;
-import io.baton.coordinator.state.Outcome;
-import io.baton.coordinator.state.Readiness;
-import io.baton.coordinator.state.Request;
-import io.baton.coordinator.state.Site;
+import io.baton.coordinator.state.command.AgentCommand;
+import io.baton.coordinator.state.command.CommandRequest;
+import io.baton.coordinator.state.command.GroupCommand;
+import io.baton.coordinator.state.command.Outcome;
+import io.baton.coordinator.state.model.MemberLocation;
+import io.baton.coordinator.state.model.Readiness;
 import io.baton.proto.v1.CreateGroupRequest;
 import io.baton.proto.v1.GroupSpec;
 import io.baton.proto.v1.RequestId;
@@ -16,15 +16,15 @@ import java.util.List;
 import java.util.Map;
 
 /** What tests of operators' calls ask with, and ask about. */
-abstract class AdminTest extends WireTest {
+public abstract class AdminTest extends WireTest {
   private static final String CLIENT = "00000000-0000-0000-0000-000000000001";
   private int sequence;
 
-  final RequestId.Builder id() {
+  public final RequestId.Builder id() {
     return RequestId.newBuilder().setClient(CLIENT).setSequence(++sequence).setBaseRevision(1);
   }
 
-  final CreateGroupRequest.Builder create(String name) {
+  public final CreateGroupRequest.Builder create(String name) {
     return CreateGroupRequest.newBuilder().setId(id()).setName(name);
   }
 
@@ -32,7 +32,7 @@ abstract class AdminTest extends WireTest {
     return GroupSpec.newBuilder().setTtlMillis(millis).build();
   }
 
-  final UpdateGroupRequest.Builder update(String name, GroupSpec spec) {
+  public final UpdateGroupRequest.Builder update(String name, GroupSpec spec) {
     return UpdateGroupRequest.newBuilder().setId(id()).setName(name).setSpec(spec);
   }
 
@@ -42,17 +42,21 @@ abstract class AdminTest extends WireTest {
   }
 
   final void groupWithTwoMembers(String group, String hostOfA, String hostOfB) {
-    groupWithTwoMembers(group, io.baton.coordinator.state.GroupSpec.DEFAULT, hostOfA, hostOfB);
+    groupWithTwoMembers(group, io.baton.coordinator.state.spec.GroupSpec.DEFAULT, hostOfA, hostOfB);
   }
 
   final void groupWithTwoMembers(
-      String group, io.baton.coordinator.state.GroupSpec spec, String hostOfA, String hostOfB) {
-    api.apply(Request.of(new GroupCommand.CreateGroup(group, spec)));
+      String group,
+      io.baton.coordinator.state.spec.GroupSpec spec,
+      String hostOfA,
+      String hostOfB) {
+    api.apply(CommandRequest.of(new GroupCommand.CreateGroup(group, spec)));
     for (String member : List.of("a", "b")) {
       Outcome.Applied opened =
-          (Outcome.Applied) api.apply(Request.of(new AgentCommand.OpenSession("agent-" + member)));
+          (Outcome.Applied)
+              api.apply(CommandRequest.of(new AgentCommand.OpenSession("agent-" + member)));
       api.apply(
-          Request.of(
+          CommandRequest.of(
               new AgentCommand.Join(
                   opened.revision(),
                   group,
@@ -62,7 +66,7 @@ abstract class AdminTest extends WireTest {
                   List.of(),
                   member + ":1",
                   Map.of("zone", "x"),
-                  new Site(member.equals("a") ? hostOfA : hostOfB, "", 1, ""),
+                  new MemberLocation(member.equals("a") ? hostOfA : hostOfB, "", 1, ""),
                   true,
                   true,
                   Readiness.READY,

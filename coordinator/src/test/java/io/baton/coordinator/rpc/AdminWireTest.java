@@ -6,11 +6,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.google.protobuf.ByteString;
 import io.baton.coordinator.service.LeaderHint;
 import io.baton.coordinator.service.LogStatus;
-import io.baton.coordinator.state.AgentCommand;
-import io.baton.coordinator.state.ClusterCommand;
-import io.baton.coordinator.state.GroupCommand;
-import io.baton.coordinator.state.Outcome;
-import io.baton.coordinator.state.Request;
+import io.baton.coordinator.state.command.AgentCommand;
+import io.baton.coordinator.state.command.ClusterCommand;
+import io.baton.coordinator.state.command.CommandRequest;
+import io.baton.coordinator.state.command.GroupCommand;
+import io.baton.coordinator.state.command.Outcome;
 import io.baton.proto.v1.AddCoordinatorRequest;
 import io.baton.proto.v1.Check;
 import io.baton.proto.v1.CheckList;
@@ -105,10 +105,10 @@ class AdminWireTest extends AdminTest {
   @Test
   void aSettingThatAnEarlierVersionDidNotKnowHasNoEffectYet() {
     ByteString stored = GroupSpec.newBuilder().setGatherMillis(10_000).build().toByteString();
-    io.baton.coordinator.state.GroupSpec spec =
-        io.baton.coordinator.state.GroupSpec.DEFAULT.withUnknownFields(
+    io.baton.coordinator.state.spec.GroupSpec spec =
+        io.baton.coordinator.state.spec.GroupSpec.DEFAULT.withUnknownFields(
             stored.toString(StandardCharsets.ISO_8859_1));
-    api.apply(Request.of(new GroupCommand.CreateGroup("g", spec)));
+    api.apply(CommandRequest.of(new GroupCommand.CreateGroup("g", spec)));
 
     GroupSpec shown =
         admin.getGroup(GetGroupRequest.newBuilder().setName("g").build()).getGroup().getSpec();
@@ -123,10 +123,10 @@ class AdminWireTest extends AdminTest {
   @Test
   void whatANewerVersionHasStoredMayComeBack() {
     GroupSpec newer = GroupSpec.newBuilder().setUnknownFields(unknown(99, 3)).build();
-    io.baton.coordinator.state.GroupSpec spec =
-        io.baton.coordinator.state.GroupSpec.DEFAULT.withUnknownFields(
+    io.baton.coordinator.state.spec.GroupSpec spec =
+        io.baton.coordinator.state.spec.GroupSpec.DEFAULT.withUnknownFields(
             newer.toByteString().toString(StandardCharsets.ISO_8859_1));
-    api.apply(Request.of(new GroupCommand.CreateGroup("g", spec)));
+    api.apply(CommandRequest.of(new GroupCommand.CreateGroup("g", spec)));
 
     GroupSpec shown =
         admin.getGroup(GetGroupRequest.newBuilder().setName("g").build()).getGroup().getSpec();
@@ -181,10 +181,11 @@ class AdminWireTest extends AdminTest {
             overtake(times - 1);
           }
           api.apply(
-              Request.of(
+              CommandRequest.of(
                   new GroupCommand.UpdateGroup(
                       "g",
-                      io.baton.coordinator.state.GroupSpec.DEFAULT.withTtlMillis(8_999 + times),
+                      io.baton.coordinator.state.spec.GroupSpec.DEFAULT.withTtlMillis(
+                          8_999 + times),
                       0)));
         };
   }
@@ -209,7 +210,7 @@ class AdminWireTest extends AdminTest {
     CreateGroupRequest request = create("g").build();
 
     long first = admin.createGroup(request).getRevision();
-    api.apply(Request.of(new AgentCommand.OpenSession("x")));
+    api.apply(CommandRequest.of(new AgentCommand.OpenSession("x")));
 
     assertThat(admin.createGroup(request).getRevision()).isEqualTo(first);
   }
@@ -260,7 +261,8 @@ class AdminWireTest extends AdminTest {
     assertThat(starting.getRole()).isEqualTo(Role.ROLE_PASSIVE);
     assertThat(starting.getStarting()).isTrue();
     api.apply(
-        Request.of(new AgentCommand.Started(starting.getSession(), "g", 0, starting.getEpoch())));
+        CommandRequest.of(
+            new AgentCommand.Started(starting.getSession(), "g", 0, starting.getEpoch())));
 
     List<Member> members =
         admin.listMembers(ListMembersRequest.newBuilder().setGroup("g").build()).getMembersList();
@@ -299,9 +301,9 @@ class AdminWireTest extends AdminTest {
   @Test
   void coordinatorsAreAddedAndRemovedByTheLeader() {
     api.apply(
-        Request.of(
+        CommandRequest.of(
             new ClusterCommand.RegisterCoordinator(
-                new io.baton.coordinator.state.Coordinator(
+                new io.baton.coordinator.state.model.CoordinatorInfo(
                     "n1", "d", "h:7000", "h:7002", "h:7001", false))));
 
     var added =

@@ -3,14 +3,15 @@ package io.baton.coordinator.rpc;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.baton.coordinator.rpc.codec.AgentMessageCodec;
 import io.baton.coordinator.security.ClientLimits;
 import io.baton.coordinator.service.FromAgent;
-import io.baton.coordinator.state.AccessCommand;
-import io.baton.coordinator.state.Account;
-import io.baton.coordinator.state.AgentCommand;
-import io.baton.coordinator.state.GroupCommand;
-import io.baton.coordinator.state.GroupSpec;
-import io.baton.coordinator.state.Wait;
+import io.baton.coordinator.state.command.AccessCommand;
+import io.baton.coordinator.state.command.AgentCommand;
+import io.baton.coordinator.state.command.GroupCommand;
+import io.baton.coordinator.state.model.Account;
+import io.baton.coordinator.state.model.PendingDelay;
+import io.baton.coordinator.state.spec.GroupSpec;
 import io.baton.proto.v1.AccessServiceGrpc;
 import io.baton.proto.v1.AgentMessage;
 import io.baton.proto.v1.CoordinatorMessage;
@@ -81,7 +82,7 @@ final class AgentAccessTest extends GuardedPort {
     assertThatThrownBy(() -> session(0, api.state.revision() + 1).read())
         .hasMessageContaining("older copy");
 
-    assertThat(api.state.waits()).extracting(Wait::group).containsExactly("web");
+    assertThat(api.state.waits()).extracting(PendingDelay::group).containsExactly("web");
   }
 
   @Test

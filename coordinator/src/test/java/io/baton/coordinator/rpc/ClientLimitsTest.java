@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.baton.coordinator.security.ClientLimits;
-import io.baton.coordinator.state.AccessCommand;
+import io.baton.coordinator.state.command.AccessCommand;
 import io.baton.proto.v1.AdminServiceGrpc;
 import io.baton.proto.v1.WatchRequest;
 import io.baton.proto.v1.WatchServiceGrpc;

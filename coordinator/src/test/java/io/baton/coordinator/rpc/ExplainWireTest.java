@@ -2,11 +2,11 @@ package io.baton.coordinator.rpc;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.baton.coordinator.state.DutyCommand;
-import io.baton.coordinator.state.GroupSpec;
-import io.baton.coordinator.state.HistoryEvent;
-import io.baton.coordinator.state.Mode;
-import io.baton.coordinator.state.Request;
+import io.baton.coordinator.state.command.CommandRequest;
+import io.baton.coordinator.state.command.LeaderCommand;
+import io.baton.coordinator.state.model.HistoryEvent;
+import io.baton.coordinator.state.spec.GroupMode;
+import io.baton.coordinator.state.spec.GroupSpec;
 import io.baton.proto.v1.DrainRequest;
 import io.baton.proto.v1.ErrorCode;
 import io.baton.proto.v1.ExplainRequest;
@@ -83,8 +83,8 @@ final class ExplainWireTest extends AdminTest {
   @Test
   void explainOfASlotThatIsNotThereSaysWhichThereAre() {
     groupWithTwoMembers("g");
-    groupWithTwoMembers("k", GroupSpec.of(Mode.SHARDED, 4), "", "");
-    groupWithTwoMembers("m", GroupSpec.of(Mode.ALL_ACTIVE, 0), "", "");
+    groupWithTwoMembers("k", GroupSpec.of(GroupMode.SHARDED, 4), "", "");
+    groupWithTwoMembers("m", GroupSpec.of(GroupMode.ALL_ACTIVE, 0), "", "");
 
     assertNoSlot("g", 9, "group g has no slot 9; it has 0");
     assertNoSlot("k", 4, "group k has no slot 4; it has 0-3");
@@ -96,7 +96,7 @@ final class ExplainWireTest extends AdminTest {
 
   @Test
   void explainOfAGroupWhereAllAreActiveTellsWhichSlotIsNext() {
-    groupWithTwoMembers("m", GroupSpec.of(Mode.ALL_ACTIVE, 0), "", "");
+    groupWithTwoMembers("m", GroupSpec.of(GroupMode.ALL_ACTIVE, 0), "", "");
     ExplainRequest first = ExplainRequest.newBuilder().setGroup("m").build();
     assertThat(admin.explain(first).getHolder()).isEqualTo("a");
 
@@ -129,7 +129,9 @@ final class ExplainWireTest extends AdminTest {
             .findFirst()
             .orElseThrow()
             .getSession();
-    api.apply(Request.of(new DutyCommand.Expire(session, group, 1, now.getSpecRevision(), 5_000)));
+    api.apply(
+        CommandRequest.of(
+            new LeaderCommand.Expire(session, group, 1, now.getSpecRevision(), 5_000)));
   }
 
   private Group group(String name) {

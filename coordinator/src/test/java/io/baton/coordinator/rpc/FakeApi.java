@@ -1,25 +1,25 @@
 package io.baton.coordinator.rpc;
 
 import io.baton.coordinator.service.AgentStream;
-import io.baton.coordinator.service.Api;
+import io.baton.coordinator.service.CoordinatorApi;
+import io.baton.coordinator.service.EventStore;
 import io.baton.coordinator.service.FromAgent;
 import io.baton.coordinator.service.LeaderHint;
 import io.baton.coordinator.service.LogStatus;
-import io.baton.coordinator.service.Open;
-import io.baton.coordinator.service.Refusal;
-import io.baton.coordinator.service.ReplyTo;
-import io.baton.coordinator.service.Store;
+import io.baton.coordinator.service.OpenRequest;
+import io.baton.coordinator.service.RequestFailure;
+import io.baton.coordinator.service.ResponseHandler;
+import io.baton.coordinator.service.StateView;
 import io.baton.coordinator.service.ToAgent;
-import io.baton.coordinator.service.View;
-import io.baton.coordinator.state.ClusterCommand;
 import io.baton.coordinator.state.ClusterState;
-import io.baton.coordinator.state.Entity;
-import io.baton.coordinator.state.HistoryEvent;
-import io.baton.coordinator.state.Outcome;
-import io.baton.coordinator.state.Request;
-import io.baton.coordinator.state.Round;
-import io.baton.coordinator.state.RoundId;
-import io.baton.coordinator.state.RoundResult;
+import io.baton.coordinator.state.command.ClusterCommand;
+import io.baton.coordinator.state.command.CommandRequest;
+import io.baton.coordinator.state.command.Outcome;
+import io.baton.coordinator.state.command.Round;
+import io.baton.coordinator.state.command.RoundId;
+import io.baton.coordinator.state.command.RoundResult;
+import io.baton.coordinator.state.model.Entity;
+import io.baton.coordinator.state.model.HistoryEvent;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -35,12 +35,12 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** A coordinator of one, without a log: what is submitted is applied at once to a real state. */
-public final class FakeApi implements Api {
+public final class FakeApi implements CoordinatorApi {
   public final ClusterState state = ClusterState.empty();
   public final List<HistoryEvent> history = new CopyOnWriteArrayList<>();
-  public final List<Request> submitted = new CopyOnWriteArrayList<>();
+  public final List<CommandRequest> submitted = new CopyOnWriteArrayList<>();
   public final List<FromAgent> received = new CopyOnWriteArrayList<>();
-  public final List<Open> opened = new CopyOnWriteArrayList<>();
+  public final List<OpenRequest> opened = new CopyOnWriteArrayList<>();
   public final List<AgentStream> streams = new CopyOnWriteArrayList<>();
   public final List<WatchSink> watches = new CopyOnWriteArrayList<>();
   public final List<GroupSink> groupWatches = new CopyOnWriteArrayList<>();
@@ -58,7 +58,7 @@ public final class FakeApi implements Api {
       new LogStatus(LogStatus.RaftRole.LEADER, 1, "n1", 1, 1, 1, List.of());
 
   /** Refuses every command, linearizable read and stream, where set. */
-  public volatile @Nullable Refusal refusal;
+  public volatile @Nullable RequestFailure refusal;
 
   /** Called before a command is applied. */
   public volatile Runnable beforeSubmit = () -> {};
@@ -68,11 +68,11 @@ public final class FakeApi implements Api {
 
   /** Makes the cluster, so that there is one. */
   public FakeApi founded() {
-    apply(Request.of(new ClusterCommand.Found("c-1", 60_000, 5_000, List.of())));
+    apply(CommandRequest.of(new ClusterCommand.Found("c-1", 60_000, 5_000, List.of())));
     return this;
   }
 
-  public Outcome apply(Request request) {
+  public Outcome apply(CommandRequest request) {
     Round round =
         new Round(new RoundId(new UUID(0, 1), ++sequence), 1_000, List.of(), List.of(request));
     RoundResult result = state.apply(round);
@@ -82,10 +82,10 @@ public final class FakeApi implements Api {
   }
 
   @Override
-  public AgentConnection open(Open open, AgentStream stream) {
+  public AgentConnection open(OpenRequest open, AgentStream stream) {
     opened.add(open);
     streams.add(stream);
-    Refusal why = refusal;
+    RequestFailure why = refusal;
     if (why != null) {
       stream.close(why);
     } else {
@@ -106,8 +106,8 @@ public final class FakeApi implements Api {
   }
 
   @Override
-  public void submit(Request request, ReplyTo<Outcome> reply) {
-    Refusal why = refusal;
+  public void submit(CommandRequest request, ResponseHandler<Outcome> reply) {
+    RequestFailure why = refusal;
     if (why != null) {
       reply.refuse(why);
       return;
@@ -118,11 +118,12 @@ public final class FakeApi implements Api {
   }
 
   @Override
-  public <T> void read(boolean linearizable, Function<View, T> query, ReplyTo<T> reply) {
+  public <T> void read(
+      boolean linearizable, Function<StateView, T> query, ResponseHandler<T> reply) {
     if (linearizable) {
       linearizableReads.incrementAndGet();
     }
-    Refusal why = refusal;
+    RequestFailure why = refusal;
     if (linearizable && why != null) {
       reply.refuse(why);
     } else {
@@ -154,7 +155,7 @@ public final class FakeApi implements Api {
   public Subscription watchGroup(
       String group, long fromRevision, String clusterId, GroupSink sink) {
     groupWatches.add(sink);
-    Refusal why = refusal;
+    RequestFailure why = refusal;
     if (why != null) {
       sink.refuse(why);
     }
@@ -172,14 +173,14 @@ public final class FakeApi implements Api {
   @Override
   public void drain() {}
 
-  private final class FakeView implements View {
+  private final class FakeView implements StateView {
     @Override
     public ClusterState state() {
       return state;
     }
 
     @Override
-    public Store store() {
+    public EventStore store() {
       long compacted = state.cluster().compactedRevision();
       return new ListStore(
           history.stream().filter(e -> e.revision() > compacted).toList(), lasting);
@@ -211,7 +212,8 @@ public final class FakeApi implements Api {
     }
   }
 
-  private record ListStore(List<HistoryEvent> events, List<HistoryEvent> lasting) implements Store {
+  private record ListStore(List<HistoryEvent> events, List<HistoryEvent> lasting)
+      implements EventStore {
     @Override
     public void write(
         long term,

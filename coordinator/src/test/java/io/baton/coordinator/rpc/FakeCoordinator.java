@@ -2,12 +2,13 @@ package io.baton.coordinator.rpc;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.baton.coordinator.backup.LiveBackups;
+import io.baton.coordinator.backup.OnlineBackupSource;
+import io.baton.coordinator.rpc.auth.AuthInterceptor;
 import io.baton.coordinator.security.ClientLimits;
-import io.baton.coordinator.security.Trust;
-import io.baton.coordinator.state.Command;
-import io.baton.coordinator.state.Outcome;
-import io.baton.coordinator.state.Request;
+import io.baton.coordinator.security.TrustSettings;
+import io.baton.coordinator.state.command.Command;
+import io.baton.coordinator.state.command.CommandRequest;
+import io.baton.coordinator.state.command.Outcome;
 import io.baton.tls.Audit;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -25,16 +26,16 @@ public final class FakeCoordinator implements CoreQueue, AutoCloseable {
   public final ApiServer server;
   private final ExecutorService core = Executors.newSingleThreadExecutor();
 
-  public FakeCoordinator(String id, Trust trust, ClientLimits limits) throws IOException {
+  public FakeCoordinator(String id, TrustSettings trust, ClientLimits limits) throws IOException {
     server =
         ApiServer.start(
             new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
-            new Identity("prod", id, "1", 3_500),
-            new AccessGate(trust, limits, api.state::access, new Audit(audit::add)),
+            new CoordinatorIdentity("prod", id, "1", 3_500),
+            new AuthInterceptor(trust, limits, api.state::access, new Audit(audit::add)),
             api,
             this,
             new FakeMembership(),
-            new LiveBackups("prod", api, this),
+            new OnlineBackupSource("prod", api, this),
             () -> 1,
             state -> "",
             List.of());
@@ -43,7 +44,8 @@ public final class FakeCoordinator implements CoreQueue, AutoCloseable {
   }
 
   public void apply(Command command) {
-    assertThat(CompletableFuture.supplyAsync(() -> api.apply(Request.of(command)), core).join())
+    assertThat(
+            CompletableFuture.supplyAsync(() -> api.apply(CommandRequest.of(command)), core).join())
         .isInstanceOf(Outcome.Applied.class);
   }
 

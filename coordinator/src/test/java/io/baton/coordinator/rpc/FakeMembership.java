@@ -1,9 +1,9 @@
 package io.baton.coordinator.rpc;
 
-import io.baton.coordinator.service.Membership;
-import io.baton.coordinator.state.Actor;
-import io.baton.coordinator.state.Coordinator;
-import io.baton.coordinator.state.Outcome;
+import io.baton.coordinator.service.VoterChanges;
+import io.baton.coordinator.state.command.Outcome;
+import io.baton.coordinator.state.model.Actor;
+import io.baton.coordinator.state.model.CoordinatorInfo;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -12,17 +12,17 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import org.jspecify.annotations.Nullable;
 
 /** Remembers what was asked. */
-final class FakeMembership implements Membership {
-  final List<Coordinator> added = new CopyOnWriteArrayList<>();
+public final class FakeMembership implements VoterChanges {
+  final List<CoordinatorInfo> added = new CopyOnWriteArrayList<>();
   final List<String> removed = new CopyOnWriteArrayList<>();
   volatile SortedMap<String, Integer> levels = new TreeMap<>();
-  volatile boolean guarded;
-  volatile List<String> lenient = List.of();
+  public volatile boolean guarded;
+  public volatile List<String> lenient = List.of();
   volatile Outcome.@Nullable Rejected rejection;
 
   @Override
   public CompletableFuture<Void> add(
-      Coordinator coordinator, int level, boolean guarded, Actor actor) {
+      CoordinatorInfo coordinator, int level, boolean guarded, Actor actor) {
     this.guarded = guarded;
     added.add(coordinator);
     return answer();
@@ -35,12 +35,12 @@ final class FakeMembership implements Membership {
   }
 
   @Override
-  public CompletableFuture<SortedMap<String, Integer>> levels(List<Coordinator> coordinators) {
+  public CompletableFuture<SortedMap<String, Integer>> levels(List<CoordinatorInfo> coordinators) {
     return CompletableFuture.completedFuture(levels);
   }
 
   @Override
-  public CompletableFuture<List<String>> lenient(List<Coordinator> coordinators) {
+  public CompletableFuture<List<String>> lenient(List<CoordinatorInfo> coordinators) {
     return CompletableFuture.completedFuture(lenient);
   }
 

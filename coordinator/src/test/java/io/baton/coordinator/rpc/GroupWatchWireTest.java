@@ -3,18 +3,19 @@ package io.baton.coordinator.rpc;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.baton.coordinator.service.Api;
-import io.baton.coordinator.service.GroupNews;
-import io.baton.coordinator.service.Refusal;
-import io.baton.coordinator.state.GroupInfo;
-import io.baton.coordinator.state.GroupSpec;
-import io.baton.coordinator.state.Lease;
-import io.baton.coordinator.state.Limits;
-import io.baton.coordinator.state.Member;
-import io.baton.coordinator.state.Mode;
-import io.baton.coordinator.state.OperatingState;
-import io.baton.coordinator.state.Readiness;
-import io.baton.coordinator.state.Site;
+import io.baton.coordinator.rpc.codec.GroupViewCodec;
+import io.baton.coordinator.service.CoordinatorApi;
+import io.baton.coordinator.service.GroupViewUpdate;
+import io.baton.coordinator.service.RequestFailure;
+import io.baton.coordinator.state.model.GroupInfo;
+import io.baton.coordinator.state.model.Lease;
+import io.baton.coordinator.state.model.Member;
+import io.baton.coordinator.state.model.MemberLocation;
+import io.baton.coordinator.state.model.OperatingState;
+import io.baton.coordinator.state.model.Readiness;
+import io.baton.coordinator.state.spec.GroupMode;
+import io.baton.coordinator.state.spec.GroupSpec;
+import io.baton.coordinator.state.spec.StateLimits;
 import io.baton.proto.v1.ErrorCode;
 import io.baton.proto.v1.GroupChanges;
 import io.baton.proto.v1.WatchGroupRequest;
@@ -34,25 +35,29 @@ final class GroupWatchWireTest extends WireTest {
     Context.CancellableContext call = Context.current().withCancellation();
     call.run(() -> watches.watchGroup(watchGroup("g").build(), got));
     await().until(() -> api.groupWatches.size() == 1);
-    GroupSpec spec = GroupSpec.of(Mode.SHARDED, 7);
+    GroupSpec spec = GroupSpec.of(GroupMode.SHARDED, 7);
     GroupInfo info = new GroupInfo("g", spec, 3, 2, false, List.of(), OperatingState.NORMAL);
     Lease lease = new Lease("g", 5, "a", 9, 11, 12, 0, false, true, null);
-    GroupNews.Present a = new GroupNews.Present(member("a", Map.of("zone", "x")), true);
+    GroupViewUpdate.Present a = new GroupViewUpdate.Present(member("a", Map.of("zone", "x")), true);
     core.execute(
         () -> {
-          Api.GroupSink sink = api.groupWatches.get(0);
+          CoordinatorApi.GroupSink sink = api.groupWatches.get(0);
           sink.deliver(
-              new GroupNews.Snapshot(
-                  20, true, true, "c-1", new GroupNews.Things(info, List.of(lease), List.of())));
+              new GroupViewUpdate.Snapshot(
+                  20,
+                  true,
+                  true,
+                  "c-1",
+                  new GroupViewUpdate.Things(info, List.of(lease), List.of())));
           sink.deliver(
-              new GroupNews.Update(
+              new GroupViewUpdate.Update(
                   21,
                   false,
                   false,
-                  new GroupNews.Things(null, List.of(), List.of(a)),
+                  new GroupViewUpdate.Things(null, List.of(), List.of(a)),
                   List.of(4),
                   List.of("b")));
-          sink.deliver(new GroupNews.Bookmark(22, true));
+          sink.deliver(new GroupViewUpdate.Bookmark(22, true));
         });
     await().until(() -> got.values.size() == 3);
 
@@ -78,13 +83,14 @@ final class GroupWatchWireTest extends WireTest {
 
   @Test
   void theLargestPartOfAPictureIsSmallerThanWhatClientsTake() {
-    String longest = "\u20ac".repeat(Limits.MAX_METADATA_CHARS - 1);
-    List<GroupNews.Present> members =
+    String longest = "\u20ac".repeat(StateLimits.MAX_METADATA_CHARS - 1);
+    List<GroupViewUpdate.Present> members =
         Collections.nCopies(
-            200, new GroupNews.Present(member("m".repeat(63), Map.of("k", longest)), true));
-    GroupNews part =
-        new GroupNews.Snapshot(1, true, false, "", new GroupNews.Things(null, List.of(), members));
-    assertThat(GroupNewsCodec.encode(part).getSerializedSize()).isLessThan(4 << 20);
+            200, new GroupViewUpdate.Present(member("m".repeat(63), Map.of("k", longest)), true));
+    GroupViewUpdate part =
+        new GroupViewUpdate.Snapshot(
+            1, true, false, "", new GroupViewUpdate.Things(null, List.of(), members));
+    assertThat(GroupViewCodec.encode(part).getSerializedSize()).isLessThan(4 << 20);
   }
 
   private static WatchGroupRequest.Builder watchGroup(String group) {
@@ -92,13 +98,13 @@ final class GroupWatchWireTest extends WireTest {
   }
 
   private static Member member(String id, Map<String, String> metadata) {
-    Site site =
-        new Site(
-            "h".repeat(Limits.MAX_SITE_CHARS),
-            "z".repeat(Limits.MAX_SITE_CHARS),
+    MemberLocation site =
+        new MemberLocation(
+            "h".repeat(StateLimits.MAX_SITE_CHARS),
+            "z".repeat(StateLimits.MAX_SITE_CHARS),
             1,
-            "p".repeat(Limits.MAX_SITE_CHARS));
-    String detail = "\u20ac".repeat(Limits.MAX_DETAIL_CHARS);
+            "p".repeat(StateLimits.MAX_SITE_CHARS));
+    String detail = "\u20ac".repeat(StateLimits.MAX_DETAIL_CHARS);
     return new Member(
         "g",
         id,
@@ -126,7 +132,7 @@ final class GroupWatchWireTest extends WireTest {
     assertThat(got.failure().status()).isEqualTo(Status.Code.OUT_OF_RANGE);
     assertThat(got.failure().detail().getCode()).isEqualTo(ErrorCode.ERROR_CODE_COMPACTED);
 
-    api.refusal = new Refusal.WrongCluster("c-1");
+    api.refusal = new RequestFailure.WrongCluster("c-1");
     Received<WatchGroupResponse> other = new Received<>();
     watches.watchGroup(watchGroup("g").setClusterId("c-2").build(), other);
     assertThat(other.failure().detail().getCode()).isEqualTo(ErrorCode.ERROR_CODE_WRONG_CLUSTER);

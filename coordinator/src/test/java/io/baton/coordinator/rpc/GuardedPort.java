@@ -3,17 +3,18 @@ package io.baton.coordinator.rpc;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.baton.coordinator.backup.LiveBackups;
+import io.baton.coordinator.backup.OnlineBackupSource;
+import io.baton.coordinator.rpc.auth.AuthInterceptor;
 import io.baton.coordinator.security.ClientLimits;
 import io.baton.coordinator.security.TlsMode;
-import io.baton.coordinator.security.Trust;
-import io.baton.coordinator.state.AccessCommand;
-import io.baton.coordinator.state.Account;
-import io.baton.coordinator.state.Command;
-import io.baton.coordinator.state.GroupCommand;
-import io.baton.coordinator.state.GroupSpec;
-import io.baton.coordinator.state.Outcome;
-import io.baton.coordinator.state.Request;
+import io.baton.coordinator.security.TrustSettings;
+import io.baton.coordinator.state.command.AccessCommand;
+import io.baton.coordinator.state.command.Command;
+import io.baton.coordinator.state.command.CommandRequest;
+import io.baton.coordinator.state.command.GroupCommand;
+import io.baton.coordinator.state.command.Outcome;
+import io.baton.coordinator.state.model.Account;
+import io.baton.coordinator.state.spec.GroupSpec;
 import io.baton.internal.v1.PeerGrpc;
 import io.baton.proto.v1.Actor;
 import io.baton.proto.v1.AdminServiceGrpc;
@@ -48,22 +49,22 @@ import org.junit.jupiter.api.Timeout;
 
 /** What tests of the API's port under TLS begin with: real certificates, accounts and limits. */
 @Timeout(120)
-abstract class GuardedPort {
-  final Instant tomorrow = Instant.now().plus(Duration.ofDays(1));
+public abstract class GuardedPort {
+  public final Instant tomorrow = Instant.now().plus(Duration.ofDays(1));
   static final int CONNECTIONS = 12;
-  static final ListGroupsRequest LIST = ListGroupsRequest.getDefaultInstance();
+  public static final ListGroupsRequest LIST = ListGroupsRequest.getDefaultInstance();
 
-  final Path directory;
-  final Authority authority;
-  final FakeApi api = new FakeApi().founded();
+  public final Path directory;
+  public final Authority authority;
+  public final FakeApi api = new FakeApi().founded();
   private final ExecutorService thread = Executors.newSingleThreadExecutor();
   final CoreQueue core = new UnboundedCore(thread);
   private final List<String> audit = new CopyOnWriteArrayList<>();
   final List<ManagedChannel> channels = new ArrayList<>();
-  final FakeMembership membership = new FakeMembership();
+  public final FakeMembership membership = new FakeMembership();
   private final ApiServer server;
 
-  GuardedPort(Path directory) throws Exception {
+  public GuardedPort(Path directory) throws Exception {
     this.directory = directory;
     authority = Authority.create(directory.resolve("ca"), tomorrow);
     grant("operator", Account.Role.OPERATOR, List.of(), "");
@@ -77,17 +78,18 @@ abstract class GuardedPort {
 
   /** Another port before the same state, which is not ready yet. */
   ApiServer start(ClientLimits limits) throws Exception {
-    Trust trust =
-        new Trust(issued("coordinator-n1", tomorrow), TlsMode.REQUIRE, List.of("coordinator-*"));
+    TrustSettings trust =
+        new TrustSettings(
+            issued("coordinator-n1", tomorrow), TlsMode.REQUIRE, List.of("coordinator-*"));
     ApiServer started =
         ApiServer.start(
             new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
-            new Identity("prod", "n1", "1", 3_500),
-            new AccessGate(trust, limits, api.state::access, new Audit(audit::add)),
+            new CoordinatorIdentity("prod", "n1", "1", 3_500),
+            new AuthInterceptor(trust, limits, api.state::access, new Audit(audit::add)),
             api,
             core,
             membership,
-            new LiveBackups("prod", api, core),
+            new OnlineBackupSource("prod", api, core),
             () -> 1,
             state -> "",
             List.of(
@@ -104,12 +106,12 @@ abstract class GuardedPort {
     thread.shutdown();
   }
 
-  void refused(String status, String why, ThrowingCallable call) {
+  public void refused(String status, String why, ThrowingCallable call) {
     assertThatThrownBy(call).hasMessageStartingWith(status).hasMessageContaining(why);
     assertThat(audit).anyMatch(line -> line.startsWith("refused") && line.contains(why));
   }
 
-  static CreateGroupRequest create(String name) {
+  public static CreateGroupRequest create(String name) {
     return CreateGroupRequest.newBuilder()
         .setId(RequestId.newBuilder().setClient(UUID.randomUUID().toString()).setSequence(1))
         .setActor(Actor.newBuilder().setName("root"))
@@ -117,26 +119,27 @@ abstract class GuardedPort {
         .build();
   }
 
-  void grant(String name, Account.Role role, List<String> groups, String hash) {
+  public void grant(String name, Account.Role role, List<String> groups, String hash) {
     apply(new AccessCommand.GrantAccess(new Account(name, role, groups, "", hash)));
   }
 
-  void apply(Command command) {
-    assertThat(CompletableFuture.supplyAsync(() -> api.apply(Request.of(command)), core).join())
+  public void apply(Command command) {
+    assertThat(
+            CompletableFuture.supplyAsync(() -> api.apply(CommandRequest.of(command)), core).join())
         .isInstanceOf(Outcome.Applied.class);
   }
 
-  Credentials issued(String name, Instant until) throws Exception {
+  public Credentials issued(String name, Instant until) throws Exception {
     authority.issue(name, List.of("127.0.0.1"), until, directory.resolve(name));
     return Credentials.in(directory.resolve(name));
   }
 
-  Credentials token(String secret) throws IOException {
+  public Credentials token(String secret) throws IOException {
     Files.writeString(directory.resolve("ca/token"), secret);
     return Credentials.in(directory.resolve("ca"));
   }
 
-  ManagedChannel channel(Credentials credentials) {
+  public ManagedChannel channel(Credentials credentials) {
     return channel(credentials, server);
   }
 
@@ -147,7 +150,7 @@ abstract class GuardedPort {
     return channel;
   }
 
-  AdminServiceGrpc.AdminServiceBlockingStub admin(Credentials credentials) {
+  public AdminServiceGrpc.AdminServiceBlockingStub admin(Credentials credentials) {
     return AdminServiceGrpc.newBlockingStub(channel(credentials));
   }
 }

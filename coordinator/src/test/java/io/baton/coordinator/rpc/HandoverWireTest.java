@@ -3,13 +3,17 @@ package io.baton.coordinator.rpc;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.baton.coordinator.rpc.codec.AgentMessageCodec;
+import io.baton.coordinator.rpc.codec.EventCodec;
+import io.baton.coordinator.rpc.codec.GroupViewCodec;
+import io.baton.coordinator.rpc.codec.InvalidRequestException;
 import io.baton.coordinator.service.FromAgent;
-import io.baton.coordinator.service.GroupNews;
-import io.baton.coordinator.state.AgentCommand;
-import io.baton.coordinator.state.ClusterCommand;
-import io.baton.coordinator.state.FeatureLevel;
-import io.baton.coordinator.state.Request;
-import io.baton.coordinator.state.Stop;
+import io.baton.coordinator.service.GroupViewUpdate;
+import io.baton.coordinator.state.command.AgentCommand;
+import io.baton.coordinator.state.command.ClusterCommand;
+import io.baton.coordinator.state.command.CommandRequest;
+import io.baton.coordinator.state.model.StopRecord;
+import io.baton.coordinator.state.spec.FeatureLevel;
 import io.baton.proto.v1.AbortHandoverRequest;
 import io.baton.proto.v1.AbortHandoverResponse;
 import io.baton.proto.v1.ActiveSlot;
@@ -54,13 +58,15 @@ final class HandoverWireTest extends AdminTest {
 
   private void requestRelease() {
     groupWithTwoMembers("g", "h1", "h2");
-    api.apply(Request.of(new ClusterCommand.RaiseLevel(FeatureLevel.THIRD, "0.3.0")));
+    api.apply(CommandRequest.of(new ClusterCommand.RaiseLevel(FeatureLevel.THIRD, "0.3.0")));
     Member holder = holder();
     api.apply(
-        Request.of(
+        CommandRequest.of(
             new AgentCommand.EnableReleaseRequests(
                 holder.getSession(), "g", holder.getJoinRevision())));
-    api.apply(Request.of(new AgentCommand.Started(holder.getSession(), "g", 0, holder.getEpoch())));
+    api.apply(
+        CommandRequest.of(
+            new AgentCommand.Started(holder.getSession(), "g", 0, holder.getEpoch())));
     admin.switchover(
         SwitchoverRequest.newBuilder()
             .setId(id())
@@ -94,12 +100,12 @@ final class HandoverWireTest extends AdminTest {
   @Test
   void watchersSeeAReleasingSlotAsRevoked() {
     requestRelease();
-    GroupNews.Things things =
-        new GroupNews.Things(
+    GroupViewUpdate.Things things =
+        new GroupViewUpdate.Things(
             null, Objects.requireNonNull(api.state.group("g")).leases().toList(), List.of());
 
     ActiveSlot slot =
-        GroupNewsCodec.encode(new GroupNews.Snapshot(1, false, true, "c", things))
+        GroupViewCodec.encode(new GroupViewUpdate.Snapshot(1, false, true, "c", things))
             .getSnapshot()
             .getActives(0);
 
@@ -148,11 +154,16 @@ final class HandoverWireTest extends AdminTest {
     assertThat(lease().getRevokeCause()).isEqualTo(Cause.CAUSE_SWITCHOVER);
 
     api.apply(
-        Request.of(
+        CommandRequest.of(
             new AgentCommand.Stopped(
-                lease().getSession(), "g", 0, lease().getEpoch(), Stop.forcedBecause("killed"))));
+                lease().getSession(),
+                "g",
+                0,
+                lease().getEpoch(),
+                StopRecord.forcedBecause("killed"))));
     api.apply(
-        Request.of(new AgentCommand.Started(lease().getSession(), "g", 0, lease().getEpoch())));
+        CommandRequest.of(
+            new AgentCommand.Started(lease().getSession(), "g", 0, lease().getEpoch())));
 
     assertThat(lastEvent().getHandover().getStop()).isEqualTo(StopKind.STOP_KIND_FORCED);
     assertThat(lastEvent().getHandover().getStopDetail()).isEqualTo("killed");
@@ -219,7 +230,7 @@ final class HandoverWireTest extends AdminTest {
     report.addReleasing(Lapse.newBuilder().setCause(LapseCause.LAPSE_CAUSE_DEADLINE));
     assertThatThrownBy(
             () -> AgentMessageCodec.decode(AgentMessage.newBuilder().setReport(report).build()))
-        .isInstanceOf(InvalidRequest.class)
+        .isInstanceOf(InvalidRequestException.class)
         .hasMessageContaining("CLOSING or RESIGNED");
   }
 }

@@ -2,14 +2,16 @@ package io.baton.coordinator.rpc;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.baton.coordinator.state.AgentCommand;
-import io.baton.coordinator.state.ClusterCommand;
-import io.baton.coordinator.state.FeatureLevel;
-import io.baton.coordinator.state.GroupCommand;
-import io.baton.coordinator.state.GroupSpec;
-import io.baton.coordinator.state.Limits;
-import io.baton.coordinator.state.OperatorCommand;
-import io.baton.coordinator.state.Request;
+import io.baton.coordinator.rpc.query.EventQueries;
+import io.baton.coordinator.rpc.query.LocalRead;
+import io.baton.coordinator.state.command.AgentCommand;
+import io.baton.coordinator.state.command.ClusterCommand;
+import io.baton.coordinator.state.command.CommandRequest;
+import io.baton.coordinator.state.command.GroupCommand;
+import io.baton.coordinator.state.command.OperatorCommand;
+import io.baton.coordinator.state.spec.FeatureLevel;
+import io.baton.coordinator.state.spec.GroupSpec;
+import io.baton.coordinator.state.spec.StateLimits;
 import io.baton.proto.v1.Event;
 import io.baton.proto.v1.ListEventsRequest;
 import io.baton.proto.v1.ListEventsResponse;
@@ -25,13 +27,13 @@ class LastingHistoryTest {
 
   @BeforeEach
   void useUpTheNewestEvents() {
-    api.apply(Request.of(new ClusterCommand.RaiseLevel(FeatureLevel.SECOND, "0.2.0")));
-    api.apply(Request.of(new GroupCommand.CreateGroup("orders", GroupSpec.DEFAULT)));
-    api.apply(Request.of(new OperatorCommand.Pause("orders", 0)));
-    for (int i = 0; i < Limits.EVENTS_KEPT; i++) {
-      api.apply(Request.of(new AgentCommand.OpenSession("another")));
+    api.apply(CommandRequest.of(new ClusterCommand.RaiseLevel(FeatureLevel.SECOND, "0.2.0")));
+    api.apply(CommandRequest.of(new GroupCommand.CreateGroup("orders", GroupSpec.DEFAULT)));
+    api.apply(CommandRequest.of(new OperatorCommand.Pause("orders", 0)));
+    for (int i = 0; i < StateLimits.EVENTS_KEPT; i++) {
+      api.apply(CommandRequest.of(new AgentCommand.OpenSession("another")));
     }
-    api.apply(Request.of(new OperatorCommand.Resume("orders")));
+    api.apply(CommandRequest.of(new OperatorCommand.Resume("orders")));
   }
 
   @Test
@@ -74,7 +76,7 @@ class LastingHistoryTest {
     Collections.reverse(backwards);
 
     assertThat(forwards).isEqualTo(backwards).doesNotHaveDuplicates();
-    assertThat(forwards).hasSize(Limits.EVENTS_KEPT + 2);
+    assertThat(forwards).hasSize(StateLimits.EVENTS_KEPT + 2);
   }
 
   @Test

@@ -2,11 +2,11 @@ package io.baton.coordinator.rpc;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.baton.coordinator.state.AgentCommand;
-import io.baton.coordinator.state.Cause;
-import io.baton.coordinator.state.DutyCommand;
-import io.baton.coordinator.state.HistoryEvent;
-import io.baton.coordinator.state.Request;
+import io.baton.coordinator.state.command.AgentCommand;
+import io.baton.coordinator.state.command.CommandRequest;
+import io.baton.coordinator.state.command.LeaderCommand;
+import io.baton.coordinator.state.model.Cause;
+import io.baton.coordinator.state.model.HistoryEvent;
 import io.baton.proto.v1.AcknowledgeRequest;
 import io.baton.proto.v1.Actor;
 import io.baton.proto.v1.Check;
@@ -187,7 +187,8 @@ final class PolicyWireTest extends AdminTest {
     long session = observed.getLeases(0).getSession();
     long renewal = Objects.requireNonNull(api.state.session(session)).renewalNumber();
     api.apply(
-        Request.of(new DutyCommand.Expire(session, "g", renewal, observed.getSpecRevision(), 0)));
+        CommandRequest.of(
+            new LeaderCommand.Expire(session, "g", renewal, observed.getSpecRevision(), 0)));
 
     assertThat(group("g").getLeasesList()).isEmpty();
     assertThat(group("g").getFailoversWithheld()).isEqualTo(1);
@@ -234,7 +235,7 @@ final class PolicyWireTest extends AdminTest {
     assertThat(status.getGroups(0).getCandidates()).isZero();
     assertThat(status.getGroups(0).getMembersReady()).isEqualTo(2);
 
-    api.apply(Request.of(new AgentCommand.CloseSession(status.getMembers(1).getSession())));
+    api.apply(CommandRequest.of(new AgentCommand.CloseSession(status.getMembers(1).getSession())));
 
     assertThat(excludedBy("g")).containsExactly("a PRESENT: ", "b GONE: ");
   }
@@ -244,15 +245,15 @@ final class PolicyWireTest extends AdminTest {
     groupWithTwoMembers("g");
     admin.switchover(SwitchoverRequest.newBuilder().setId(id()).setGroup("g").setTo("b").build());
     Lease a = group("g").getLeases(0);
-    api.apply(Request.of(new AgentCommand.Stopped(a.getSession(), "g", 0, a.getEpoch())));
+    api.apply(CommandRequest.of(new AgentCommand.Stopped(a.getSession(), "g", 0, a.getEpoch())));
     Lease b = group("g").getLeases(0);
     assertThat(startsThatFailed("g")).isEmpty();
 
     api.apply(
-        Request.of(
+        CommandRequest.of(
             new AgentCommand.Lapsed(
                 b.getSession(), "g", 0, b.getEpoch(), Cause.PROMOTION_FAILED, "disk on fire")));
-    api.apply(Request.of(new AgentCommand.Stopped(b.getSession(), "g", 0, b.getEpoch())));
+    api.apply(CommandRequest.of(new AgentCommand.Stopped(b.getSession(), "g", 0, b.getEpoch())));
 
     assertThat(startsThatFailed("g")).containsExactly("b");
   }
@@ -290,7 +291,9 @@ final class PolicyWireTest extends AdminTest {
     assertThat(before.getOrdered()).isFalse();
 
     admin.switchover(SwitchoverRequest.newBuilder().setId(id()).setGroup("g").setTo("b").build());
-    api.apply(Request.of(new AgentCommand.Stopped(before.getSession(), "g", 0, before.getEpoch())));
+    api.apply(
+        CommandRequest.of(
+            new AgentCommand.Stopped(before.getSession(), "g", 0, before.getEpoch())));
 
     assertThat(group("g").getLeases(0).getMember()).isEqualTo("b");
     assertThat(group("g").getLeases(0).getOrdered()).isTrue();

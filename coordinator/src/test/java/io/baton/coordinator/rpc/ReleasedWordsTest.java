@@ -2,9 +2,10 @@ package io.baton.coordinator.rpc;
 
 import com.google.protobuf.Message;
 import io.baton.coordinator.Released;
-import io.baton.coordinator.state.GroupSpec;
-import io.baton.coordinator.state.HistoryEvent;
-import io.baton.coordinator.state.Rule;
+import io.baton.coordinator.rpc.codec.SpecCodec;
+import io.baton.coordinator.state.model.FailoverRule;
+import io.baton.coordinator.state.model.HistoryEvent;
+import io.baton.coordinator.state.spec.GroupSpec;
 import java.io.IOException;
 import java.util.Set;
 import java.util.TreeSet;
@@ -19,7 +20,7 @@ class ReleasedWordsTest {
     for (HistoryEvent.Type type : HistoryEvent.Type.values()) {
       offered.add("event " + type.name());
     }
-    for (Rule rule : Rule.values()) {
+    for (FailoverRule rule : FailoverRule.values()) {
       offered.add("rule " + rule.name());
     }
     defaults("spec.", SpecCodec.encode(GroupSpec.DEFAULT));

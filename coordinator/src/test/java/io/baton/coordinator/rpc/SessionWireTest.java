@@ -5,13 +5,13 @@ import static org.awaitility.Awaitility.await;
 
 import io.baton.coordinator.service.FromAgent;
 import io.baton.coordinator.service.LeaderHint;
-import io.baton.coordinator.service.Refusal;
+import io.baton.coordinator.service.RequestFailure;
 import io.baton.coordinator.service.ToAgent;
-import io.baton.coordinator.state.AgentCommand;
-import io.baton.coordinator.state.Cause;
-import io.baton.coordinator.state.ClusterCommand;
-import io.baton.coordinator.state.Coordinator;
-import io.baton.coordinator.state.Request;
+import io.baton.coordinator.state.command.AgentCommand;
+import io.baton.coordinator.state.command.ClusterCommand;
+import io.baton.coordinator.state.command.CommandRequest;
+import io.baton.coordinator.state.model.Cause;
+import io.baton.coordinator.state.model.CoordinatorInfo;
 import io.baton.proto.v1.AgentMessage;
 import io.baton.proto.v1.CoordinatorMessage;
 import io.baton.proto.v1.ErrorCode;
@@ -212,12 +212,12 @@ class SessionWireTest extends WireTest {
 
   @Test
   void aRefusedStreamSaysWhy() {
-    api.refusal = new Refusal.NotLeader(new LeaderHint(2, "n2", "h2:7000"));
+    api.refusal = new RequestFailure.NotLeader(new LeaderHint(2, "n2", "h2:7000"));
     sessions.session(answers).onNext(open());
     assertThat(answers.failure().detail().getLeader().getAddress()).isEqualTo("h2:7000");
     assertThat(answers.failure().detail().getLeader().getClusterId()).isEqualTo("c-1");
 
-    api.refusal = new Refusal.WrongCluster("c-1");
+    api.refusal = new RequestFailure.WrongCluster("c-1");
     Received<CoordinatorMessage> wrong = new Received<>();
     sessions.session(wrong).onNext(open());
     assertThat(wrong.failure().status()).isEqualTo(Status.Code.FAILED_PRECONDITION);
@@ -305,9 +305,9 @@ class SessionWireTest extends WireTest {
   @Test
   void whoLeadsIsToldAtOnceAndAtEveryChangeWithAllCoordinators() {
     api.apply(
-        Request.of(
+        CommandRequest.of(
             new ClusterCommand.RegisterCoordinator(
-                new Coordinator("n1", "d", "h1:7000", "h1:7002", "h1:7001", false))));
+                new CoordinatorInfo("n1", "d", "h1:7000", "h1:7002", "h1:7001", false))));
     Received<io.baton.proto.v1.LeaderHint> hints = new Received<>();
     Context.CancellableContext call = Context.current().withCancellation();
     call.run(() -> sessions.watchLeader(WatchLeaderRequest.getDefaultInstance(), hints));
@@ -328,7 +328,7 @@ class SessionWireTest extends WireTest {
 
   @Test
   void aWatchDeliversInOrderAndHeartbeatsAndEndsWithItsClient() {
-    api.apply(Request.of(new AgentCommand.OpenSession("x")));
+    api.apply(CommandRequest.of(new AgentCommand.OpenSession("x")));
     Received<WatchResponse> got = new Received<>();
     Context.CancellableContext call = Context.current().withCancellation();
     call.run(() -> watches.watch(WatchRequest.getDefaultInstance(), got));

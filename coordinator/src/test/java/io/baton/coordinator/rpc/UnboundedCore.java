@@ -3,7 +3,7 @@ package io.baton.coordinator.rpc;
 import java.util.concurrent.Executor;
 
 /** A core thread's queue that is never full. */
-record UnboundedCore(Executor thread) implements CoreQueue {
+public record UnboundedCore(Executor thread) implements CoreQueue {
   @Override
   public boolean offer(Runnable work) {
     execute(work);

@@ -3,7 +3,8 @@ package io.baton.coordinator.rpc;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
-import io.baton.coordinator.backup.LiveBackups;
+import io.baton.coordinator.backup.OnlineBackupSource;
+import io.baton.coordinator.rpc.auth.AuthInterceptor;
 import io.baton.proto.v1.AdminServiceGrpc;
 import io.baton.proto.v1.ErrorDetail;
 import io.baton.proto.v1.SessionServiceGrpc;
@@ -26,17 +27,17 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 
 /** A real server on a real port, with a coordinator behind it that applies at once. */
-abstract class WireTest {
-  static final Identity IDENTITY = new Identity("prod", "n1", "1.2", 3_500);
+public abstract class WireTest {
+  static final CoordinatorIdentity IDENTITY = new CoordinatorIdentity("prod", "n1", "1.2", 3_500);
   static final long SECONDS = 10;
 
-  final FakeApi api = new FakeApi().founded();
+  public final FakeApi api = new FakeApi().founded();
   final FakeMembership membership = new FakeMembership();
   final ExecutorService core = Executors.newSingleThreadExecutor();
   volatile boolean coreFull;
   ApiServer server;
   ManagedChannel channel;
-  AdminServiceGrpc.AdminServiceBlockingStub admin;
+  public AdminServiceGrpc.AdminServiceBlockingStub admin;
   SessionServiceGrpc.SessionServiceStub sessions;
   WatchServiceGrpc.WatchServiceStub watches;
 
@@ -46,11 +47,11 @@ abstract class WireTest {
         ApiServer.start(
             new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
             IDENTITY,
-            AccessGate.open(),
+            AuthInterceptor.open(),
             api,
             new TestQueue(),
             membership,
-            new LiveBackups("prod", api, new TestQueue()),
+            new OnlineBackupSource("prod", api, new TestQueue()),
             () -> 42L,
             state -> "abc",
             List.of());
@@ -88,7 +89,7 @@ abstract class WireTest {
     static Failure of(Throwable thrown) {
       Metadata trailers = Objects.requireNonNull(Status.trailersFromThrowable(thrown));
       Status status = Status.fromThrowable(thrown);
-      ErrorDetail detail = trailers.get(Errors.DETAIL);
+      ErrorDetail detail = trailers.get(GrpcErrors.DETAIL);
       return new Failure(
           status.getCode(),
           detail == null ? ErrorDetail.getDefaultInstance() : detail,

@@ -1,8 +1,8 @@
 package io.baton.coordinator.service;
 
-import io.baton.coordinator.state.Cause;
-import io.baton.coordinator.state.Readiness;
-import io.baton.coordinator.state.Site;
+import io.baton.coordinator.state.model.Cause;
+import io.baton.coordinator.state.model.MemberLocation;
+import io.baton.coordinator.state.model.Readiness;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -11,7 +11,7 @@ import java.util.TreeMap;
 final class Agent {
   final String id;
   RecordingStream stream = new RecordingStream();
-  Api.AgentConnection connection = new Unconnected();
+  CoordinatorApi.AgentConnection connection = new Unconnected();
   String incarnation;
   String directory = "";
   List<String> deadIncarnations = List.of();
@@ -33,7 +33,7 @@ final class Agent {
 
   RecordingStream connect(MemoryCoordinator server, long number, long openSession) {
     stream = new RecordingStream();
-    connection = server.node.open(new Open(id, number, openSession, ""), stream);
+    connection = server.node.open(new OpenRequest(id, number, openSession, ""), stream);
     return stream;
   }
 
@@ -58,7 +58,7 @@ final class Agent {
             deadIncarnations,
             id + ":80",
             Map.of(),
-            Site.UNKNOWN,
+            MemberLocation.UNKNOWN,
             true,
             true,
             Readiness.READY,
@@ -114,7 +114,7 @@ final class Agent {
     return stream.last(ToAgent.JoinAnswer.class);
   }
 
-  private static final class Unconnected implements Api.AgentConnection {
+  private static final class Unconnected implements CoordinatorApi.AgentConnection {
     @Override
     public void received(FromAgent message) {
       throw new AssertionError("not connected");

@@ -2,12 +2,12 @@ package io.baton.coordinator.service;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.baton.coordinator.state.AgentCommand;
-import io.baton.coordinator.state.Cause;
-import io.baton.coordinator.state.GroupCommand;
-import io.baton.coordinator.state.HistoryEvent;
-import io.baton.coordinator.state.Outcome;
-import io.baton.coordinator.state.Readiness;
+import io.baton.coordinator.state.command.AgentCommand;
+import io.baton.coordinator.state.command.GroupCommand;
+import io.baton.coordinator.state.command.Outcome;
+import io.baton.coordinator.state.model.Cause;
+import io.baton.coordinator.state.model.HistoryEvent;
+import io.baton.coordinator.state.model.Readiness;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -84,7 +84,7 @@ final class AgentMessagesTest {
   @Test
   void aJoinWhoseMembershipEndedInTheSameRoundIsRefused() {
     Agent agent = cluster.agent("m");
-    for (int i = 0; i < RoundsInFlight.USUAL.most(); i++) {
+    for (int i = 0; i < InFlightLimit.USUAL.most(); i++) {
       cluster.quorum = false;
       first.read();
     }
@@ -116,11 +116,11 @@ final class AgentMessagesTest {
   void anOverloadedLeaderEndsTheStreamSoThatTheAgentComesAgain() {
     Agent agent = cluster.agent("m");
     cluster.quorum = false;
-    for (int i = 0; i < Rounds.MAX_WAITING + RoundsInFlight.USUAL.most(); i++) {
+    for (int i = 0; i < RoundBatcher.MAX_WAITING + InFlightLimit.USUAL.most(); i++) {
       first.submit(new AgentCommand.OpenSession("x"));
     }
     agent.join(Cluster.GROUP, "m");
-    assertThat(agent.stream.closed()).isEqualTo(new Refusal.Overloaded());
+    assertThat(agent.stream.closed()).isEqualTo(new RequestFailure.Overloaded());
   }
 
   // ------------------------------------------------------------------ rule 14

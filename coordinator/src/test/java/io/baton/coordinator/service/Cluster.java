@@ -1,13 +1,13 @@
 package io.baton.coordinator.service;
 
-import io.baton.coordinator.state.Command;
 import io.baton.coordinator.state.Group;
-import io.baton.coordinator.state.GroupCommand;
-import io.baton.coordinator.state.GroupSpec;
-import io.baton.coordinator.state.HistoryEvent;
-import io.baton.coordinator.state.Lease;
-import io.baton.coordinator.state.Outcome;
-import io.baton.coordinator.state.Round;
+import io.baton.coordinator.state.command.Command;
+import io.baton.coordinator.state.command.GroupCommand;
+import io.baton.coordinator.state.command.Outcome;
+import io.baton.coordinator.state.command.Round;
+import io.baton.coordinator.state.model.HistoryEvent;
+import io.baton.coordinator.state.model.Lease;
+import io.baton.coordinator.state.spec.GroupSpec;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -53,7 +53,7 @@ final class Cluster {
     return leader;
   }
 
-  Node node() {
+  CoordinatorCore node() {
     return leader.node;
   }
 

@@ -3,13 +3,13 @@ package io.baton.coordinator.service;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.baton.coordinator.service.PictureReader.Picture;
-import io.baton.coordinator.state.ClusterCommand;
 import io.baton.coordinator.state.ClusterState;
-import io.baton.coordinator.state.Command;
-import io.baton.coordinator.state.Request;
-import io.baton.coordinator.state.Round;
-import io.baton.coordinator.state.RoundId;
-import io.baton.coordinator.state.RoundResult;
+import io.baton.coordinator.state.command.ClusterCommand;
+import io.baton.coordinator.state.command.Command;
+import io.baton.coordinator.state.command.CommandRequest;
+import io.baton.coordinator.state.command.Round;
+import io.baton.coordinator.state.command.RoundId;
+import io.baton.coordinator.state.command.RoundResult;
 import io.baton.coordinator.state.invariants.Walk;
 import java.util.List;
 import java.util.UUID;
@@ -49,9 +49,9 @@ final class GroupFeedPropertyTest {
   private static final class Run {
     private final Walk walk = new Walk();
     private final MemoryStore store = new MemoryStore();
-    private final Watches watches = new Watches(store);
+    private final WatchRegistry watches = new WatchRegistry(store);
     private PictureReader reader = new PictureReader();
-    private Api.Subscription subscription;
+    private CoordinatorApi.Subscription subscription;
     private long seed;
     private long index;
     private long now;
@@ -61,7 +61,7 @@ final class GroupFeedPropertyTest {
       this.seed = seed;
       RoundId id = new RoundId(new UUID(0, 1), 1);
       Command found = new ClusterCommand.Found("c", 60_000, 5_000, List.of());
-      write(state().apply(new Round(id, 0, List.of(), List.of(Request.of(found)))));
+      write(state().apply(new Round(id, 0, List.of(), List.of(CommandRequest.of(found)))));
       subscription = open(0);
       check();
     }
@@ -70,7 +70,7 @@ final class GroupFeedPropertyTest {
       return walk.state();
     }
 
-    private Api.Subscription open(long from) {
+    private CoordinatorApi.Subscription open(long from) {
       return watches.openGroup("orders", from, reader, () -> true, this::state, now);
     }
 

@@ -3,15 +3,15 @@ package io.baton.coordinator.service;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.baton.coordinator.service.PictureReader.Picture;
-import io.baton.coordinator.state.AgentCommand;
-import io.baton.coordinator.state.Cause;
-import io.baton.coordinator.state.GroupCommand;
-import io.baton.coordinator.state.GroupSpec;
-import io.baton.coordinator.state.Lease;
-import io.baton.coordinator.state.Mode;
-import io.baton.coordinator.state.OperatorCommand;
-import io.baton.coordinator.state.Readiness;
-import io.baton.coordinator.state.Site;
+import io.baton.coordinator.state.command.AgentCommand;
+import io.baton.coordinator.state.command.GroupCommand;
+import io.baton.coordinator.state.command.OperatorCommand;
+import io.baton.coordinator.state.model.Cause;
+import io.baton.coordinator.state.model.Lease;
+import io.baton.coordinator.state.model.MemberLocation;
+import io.baton.coordinator.state.model.Readiness;
+import io.baton.coordinator.state.spec.GroupMode;
+import io.baton.coordinator.state.spec.GroupSpec;
 import io.baton.proto.v1.PresentMember;
 import java.util.List;
 import java.util.Map;
@@ -26,7 +26,7 @@ final class GroupFeedTest {
   private final MemoryCoordinator follower = cluster.servers.get(1);
   private final PictureReader reader = new PictureReader();
 
-  private Api.Subscription watch(long from) {
+  private CoordinatorApi.Subscription watch(long from) {
     return leader.node.watchGroup(Cluster.GROUP, from, "", reader);
   }
 
@@ -61,7 +61,7 @@ final class GroupFeedTest {
             List.of(),
             member + ":80",
             metadata,
-            new Site(host, "", 1, ""),
+            new MemberLocation(host, "", 1, ""),
             true,
             true,
             Readiness.READY,
@@ -82,7 +82,7 @@ final class GroupFeedTest {
 
     assertThat(reader.latest()).isEqualTo(now());
     assertThat(reader.news.subList(1, reader.news.size()))
-        .allMatch(GroupNews.Update.class::isInstance);
+        .allMatch(GroupViewUpdate.Update.class::isInstance);
     assertThat(reader.latest().active(0).revoked()).isTrue();
   }
 
@@ -114,7 +114,7 @@ final class GroupFeedTest {
     leader.node.watchGroup(Cluster.GROUP, seen + 1, Cluster.ID, later);
 
     assertThat(later.news).hasSize(1);
-    GroupNews.Update changes = (GroupNews.Update) later.news.get(0);
+    GroupViewUpdate.Update changes = (GroupViewUpdate.Update) later.news.get(0);
     assertThat(changes.present().members()).extracting(m -> m.member().id()).containsExactly("b");
     assertThat(changes.present().actives()).isEmpty();
     assertThat(later.latest()).isEqualTo(now());
@@ -123,7 +123,7 @@ final class GroupFeedTest {
   @Test
   void whatASlowReaderMissedComesOnceAndAsItIsNow() {
     long session = join(Cluster.GROUP, "a", "");
-    Api.Subscription subscription = watch(0);
+    CoordinatorApi.Subscription subscription = watch(0);
     long joined = reader.latest().member("a").member().joinRevision();
     reader.room = 0;
     for (int i = 0; i < 600; i++) {
@@ -142,7 +142,7 @@ final class GroupFeedTest {
 
   @Test
   void aReaderThatHistoryNoLongerReachesIsToldCompactedAndNothingMore() {
-    Api.Subscription slow = watch(0);
+    CoordinatorApi.Subscription slow = watch(0);
     reader.room = 0;
     long from = revision();
     open(10_050);
@@ -162,12 +162,12 @@ final class GroupFeedTest {
 
   @Test
   void aPictureOfManySlotsComesInPartsAndIsWholeWhereItEnds() {
-    cluster.accept(new GroupCommand.CreateGroup("s", GroupSpec.of(Mode.SHARDED, 16_384)));
+    cluster.accept(new GroupCommand.CreateGroup("s", GroupSpec.of(GroupMode.SHARDED, 16_384)));
     long session = join("s", "a", "");
     join("s", "b", "");
     Lease ofSlotOne = Objects.requireNonNull(cluster.lease("s", 1));
 
-    Api.Subscription subscription = leader.node.watchGroup("s", 0, "", reader);
+    CoordinatorApi.Subscription subscription = leader.node.watchGroup("s", 0, "", reader);
     assertThat(reader.news).as("others want the thread, too").hasSizeLessThan(20);
     reader.room = 3;
     subscription.resume();
@@ -188,9 +188,9 @@ final class GroupFeedTest {
     for (char c = 0; c < 4_096 - 16; c++) {
       tiny.put(String.valueOf((char) (0x4e00 + c)), "");
     }
-    cluster.accept(new GroupCommand.CreateGroup("all", GroupSpec.of(Mode.ALL_ACTIVE, 0)));
+    cluster.accept(new GroupCommand.CreateGroup("all", GroupSpec.of(GroupMode.ALL_ACTIVE, 0)));
     PictureReader follows = new PictureReader();
-    Api.Subscription later = leader.node.watchGroup("all", 0, "", follows);
+    CoordinatorApi.Subscription later = leader.node.watchGroup("all", 0, "", follows);
     follows.room = 0;
     for (int i = 0; i < 210; i++) {
       join("all", "m-" + i, "", tiny);
@@ -208,13 +208,13 @@ final class GroupFeedTest {
   }
 
   /** Of its members on the wire, which is nearly all. */
-  private static int bytes(GroupNews news) {
-    GroupNews.Things present =
-        news instanceof GroupNews.Snapshot snapshot
+  private static int bytes(GroupViewUpdate news) {
+    GroupViewUpdate.Things present =
+        news instanceof GroupViewUpdate.Snapshot snapshot
             ? snapshot.present()
-            : news instanceof GroupNews.Update changes
+            : news instanceof GroupViewUpdate.Update changes
                 ? changes.present()
-                : new GroupNews.Things(null, List.of(), List.of());
+                : new GroupViewUpdate.Things(null, List.of(), List.of());
     return present.members().stream()
         .map(each -> PresentMember.newBuilder().putAllMetadata(each.member().metadata()).build())
         .mapToInt(PresentMember::getSerializedSize)
@@ -228,8 +228,8 @@ final class GroupFeedTest {
     cluster.run(3_050);
     assertThat(reader.bookmarks)
         .hasSize(3)
-        .allMatch(GroupNews.Bookmark::leaderKnown)
-        .extracting(GroupNews.Bookmark::revision)
+        .allMatch(GroupViewUpdate.Bookmark::leaderKnown)
+        .extracting(GroupViewUpdate.Bookmark::revision)
         .containsOnly(revision());
   }
 
@@ -238,7 +238,7 @@ final class GroupFeedTest {
     follower.node.watchGroup(Cluster.GROUP, 0, "", reader);
     follower.node.leaderChanged(cluster.term() + 1, "");
     cluster.run(1_100);
-    assertThat(reader.bookmarks).isNotEmpty().noneMatch(GroupNews.Bookmark::leaderKnown);
+    assertThat(reader.bookmarks).isNotEmpty().noneMatch(GroupViewUpdate.Bookmark::leaderKnown);
   }
 
   @Test
@@ -254,7 +254,7 @@ final class GroupFeedTest {
     assertThat(reader.bookmarks).hasSize(1);
     join(Cluster.GROUP, "b", "");
 
-    GroupNews.Update changes = (GroupNews.Update) reader.news.get(1);
+    GroupViewUpdate.Update changes = (GroupViewUpdate.Update) reader.news.get(1);
     assertThat(changes.present().members()).extracting(m -> m.member().id()).containsExactly("b");
   }
 
@@ -271,7 +271,7 @@ final class GroupFeedTest {
 
     assertThat(reader.news.get(reader.news.size() - 1))
         .isInstanceOfSatisfying(
-            GroupNews.Update.class, changes -> assertThat(changes.deleted()).isTrue());
+            GroupViewUpdate.Update.class, changes -> assertThat(changes.deleted()).isTrue());
     assertThat(reader.latest()).isEqualTo(now());
     cluster.accept(new GroupCommand.CreateGroup(Cluster.GROUP, GroupSpec.DEFAULT));
     assertThat(reader.latest()).isEqualTo(now());
@@ -302,7 +302,7 @@ final class GroupFeedTest {
   @Test
   void aPictureOfAnotherClusterIsRefused() {
     leader.node.watchGroup(Cluster.GROUP, 7, "other", reader);
-    assertThat(reader.refused).containsExactly(new Refusal.WrongCluster(Cluster.ID));
+    assertThat(reader.refused).containsExactly(new RequestFailure.WrongCluster(Cluster.ID));
     open(1);
     assertThat(reader.news).isEmpty();
   }
@@ -312,15 +312,16 @@ final class GroupFeedTest {
     MemoryCoordinator alone = new MemoryCoordinator("c");
     alone.node.watchGroup(Cluster.GROUP, 0, Cluster.ID, reader);
     alone.node.tick();
-    assertThat(reader.news).allMatch(GroupNews.Bookmark.class::isInstance);
+    assertThat(reader.news).allMatch(GroupViewUpdate.Bookmark.class::isInstance);
     cluster.install(leader, alone);
-    assertThat(reader.news.get(reader.news.size() - 1)).isInstanceOf(GroupNews.Snapshot.class);
+    assertThat(reader.news.get(reader.news.size() - 1))
+        .isInstanceOf(GroupViewUpdate.Snapshot.class);
     assertThat(reader.latest()).isEqualTo(now());
   }
 
   @Test
   void aCancelledWatchGetsNothing() {
-    Api.Subscription subscription = watch(0);
+    CoordinatorApi.Subscription subscription = watch(0);
     subscription.cancel();
     join(Cluster.GROUP, "a", "");
     cluster.run(1_500);

@@ -3,12 +3,12 @@ package io.baton.coordinator.service;
 import static io.baton.coordinator.service.MemoryLog.peer;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.baton.coordinator.state.DutyCommand;
-import io.baton.coordinator.state.FailoverPolicy;
 import io.baton.coordinator.state.Group;
-import io.baton.coordinator.state.GroupCommand;
-import io.baton.coordinator.state.GroupSpec;
-import io.baton.coordinator.state.HistoryEvent;
+import io.baton.coordinator.state.command.GroupCommand;
+import io.baton.coordinator.state.command.LeaderCommand;
+import io.baton.coordinator.state.model.HistoryEvent;
+import io.baton.coordinator.state.spec.FailoverPolicy;
+import io.baton.coordinator.state.spec.GroupSpec;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -188,6 +188,6 @@ final class LeaderDoubtsTest {
     cluster.run(500);
     assertThat(first.log.transfers).hasSize(1);
     assertThat(cluster.holder()).isEqualTo("m0");
-    assertThat(cluster.proposed(DutyCommand.Disconnected.class)).isZero();
+    assertThat(cluster.proposed(LeaderCommand.Disconnected.class)).isZero();
   }
 }

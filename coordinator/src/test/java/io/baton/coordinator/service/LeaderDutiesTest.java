@@ -2,14 +2,14 @@ package io.baton.coordinator.service;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.baton.coordinator.state.Cause;
-import io.baton.coordinator.state.DutyCommand;
 import io.baton.coordinator.state.Group;
-import io.baton.coordinator.state.GroupCommand;
-import io.baton.coordinator.state.GroupSpec;
-import io.baton.coordinator.state.HandoverRecord;
-import io.baton.coordinator.state.HistoryEvent;
-import io.baton.coordinator.state.OperatorCommand;
+import io.baton.coordinator.state.command.GroupCommand;
+import io.baton.coordinator.state.command.LeaderCommand;
+import io.baton.coordinator.state.command.OperatorCommand;
+import io.baton.coordinator.state.model.Cause;
+import io.baton.coordinator.state.model.HandoverRecord;
+import io.baton.coordinator.state.model.HistoryEvent;
+import io.baton.coordinator.state.spec.GroupSpec;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
 
@@ -64,7 +64,7 @@ final class LeaderDutiesTest {
     Agent agent = cluster.member("m");
     cluster.run(30_000, agent);
     assertThat(cluster.holder()).isEqualTo("m");
-    assertThat(cluster.proposed(DutyCommand.Expire.class)).isZero();
+    assertThat(cluster.proposed(LeaderCommand.Expire.class)).isZero();
   }
 
   @Test
@@ -112,7 +112,7 @@ final class LeaderDutiesTest {
     cluster.quorum = false;
     agent.keepAlive();
     cluster.run(200);
-    assertThat(cluster.proposed(DutyCommand.Expire.class)).isEqualTo(1);
+    assertThat(cluster.proposed(LeaderCommand.Expire.class)).isEqualTo(1);
     cluster.quorum = true;
     cluster.commit();
     assertThat(cluster.holder()).isEqualTo("m");
@@ -139,7 +139,7 @@ final class LeaderDutiesTest {
     cluster.commit();
     cluster.run(4_000, agent);
     assertThat(cluster.holder()).isEqualTo("m");
-    assertThat(cluster.proposed(DutyCommand.Expire.class)).isZero();
+    assertThat(cluster.proposed(LeaderCommand.Expire.class)).isZero();
   }
 
   @Test
@@ -148,7 +148,7 @@ final class LeaderDutiesTest {
     cluster.run(1_000, agent);
     cluster.quorum = false;
     cluster.run(20_000);
-    assertThat(cluster.proposed(DutyCommand.Expire.class)).isZero();
+    assertThat(cluster.proposed(LeaderCommand.Expire.class)).isZero();
     cluster.quorum = true;
     cluster.run(3_500);
     assertThat(cluster.holder()).isEqualTo("m");
@@ -350,11 +350,11 @@ final class LeaderDutiesTest {
             first.log.proposed.stream()
                 .flatMap(r -> r.requests().stream())
                 .map(r -> r.command())
-                .filter(DutyCommand.ForceFree.class::isInstance))
+                .filter(LeaderCommand.ForceFree.class::isInstance))
         .singleElement()
         .satisfies(
             c -> {
-              DutyCommand.ForceFree force = (DutyCommand.ForceFree) c;
+              LeaderCommand.ForceFree force = (LeaderCommand.ForceFree) c;
               assertThat(force.epoch()).isEqualTo(epoch);
               assertThat(force.revokedRevision()).isEqualTo(revoked);
             });

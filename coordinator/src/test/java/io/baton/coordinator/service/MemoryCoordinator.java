@@ -1,12 +1,12 @@
 package io.baton.coordinator.service;
 
-import io.baton.coordinator.state.ClusterCommand;
 import io.baton.coordinator.state.ClusterState;
-import io.baton.coordinator.state.Command;
-import io.baton.coordinator.state.Coordinator;
-import io.baton.coordinator.state.HistoryEvent;
-import io.baton.coordinator.state.Outcome;
-import io.baton.coordinator.state.Request;
+import io.baton.coordinator.state.command.ClusterCommand;
+import io.baton.coordinator.state.command.Command;
+import io.baton.coordinator.state.command.CommandRequest;
+import io.baton.coordinator.state.command.Outcome;
+import io.baton.coordinator.state.model.CoordinatorInfo;
+import io.baton.coordinator.state.model.HistoryEvent;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
@@ -20,7 +20,7 @@ final class MemoryCoordinator {
   final List<String> said = new ArrayList<>();
   final MemoryStore store = new MemoryStore();
   MemoryLog log = new MemoryLog();
-  Node node;
+  CoordinatorCore node;
   boolean readOnly;
 
   /** Its process stands still; entries wait. */
@@ -47,11 +47,11 @@ final class MemoryCoordinator {
     node = node(onDisk);
   }
 
-  private Node node(ClusterState loaded) {
-    NodeSettings settings = new NodeSettings("test", id, ELECTION_MILLIS_MAX, 10);
-    return new Node(
+  private CoordinatorCore node(ClusterState loaded) {
+    CoreSettings settings = new CoreSettings("test", id, ELECTION_MILLIS_MAX, 10);
+    return new CoordinatorCore(
         settings,
-        new Node.Ports(
+        new CoordinatorCore.Ports(
             proposer,
             ticker,
             () -> 1_000,
@@ -72,14 +72,14 @@ final class MemoryCoordinator {
             List.of(coordinator("a"), coordinator("b"), coordinator("c"))));
   }
 
-  private static Coordinator coordinator(String id) {
-    return new Coordinator(id, "dir-" + id, id + ":7000", id + ":7002", id + ":7001", false);
+  private static CoordinatorInfo coordinator(String id) {
+    return new CoordinatorInfo(id, "dir-" + id, id + ":7000", id + ":7002", id + ":7001", false);
   }
 
   /** Its present state; not to be kept across rounds. */
   ClusterState state() {
     RecordedReply<ClusterState> reply = new RecordedReply<>();
-    node.read(false, View::state, reply);
+    node.read(false, StateView::state, reply);
     ClusterState state = reply.answer();
     if (state == null) {
       throw new AssertionError("a local read was refused: " + reply.refusal());
@@ -93,7 +93,7 @@ final class MemoryCoordinator {
 
   RecordedReply<Outcome> submit(Command command) {
     RecordedReply<Outcome> reply = new RecordedReply<>();
-    node.submit(Request.of(command), reply);
+    node.submit(CommandRequest.of(command), reply);
     return reply;
   }
 
@@ -104,7 +104,7 @@ final class MemoryCoordinator {
     return reply;
   }
 
-  private final class Lines implements Journal {
+  private final class Lines implements EventJournal {
     @Override
     public void changed(HistoryEvent event) {}
 

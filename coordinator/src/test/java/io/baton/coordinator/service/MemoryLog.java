@@ -1,6 +1,6 @@
 package io.baton.coordinator.service;
 
-import io.baton.coordinator.state.Round;
+import io.baton.coordinator.state.command.Round;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
@@ -9,7 +9,7 @@ import java.util.List;
  * One coordinator's end of a log in memory. Keeps what is proposed; the test decides what is
  * committed, fails, or is committed by a later leader.
  */
-final class MemoryLog implements Log {
+final class MemoryLog implements ReplicatedLog {
   final List<Round> proposed = new ArrayList<>();
   final ArrayDeque<Round> waiting = new ArrayDeque<>();
   final List<String> stepDowns = new ArrayList<>();

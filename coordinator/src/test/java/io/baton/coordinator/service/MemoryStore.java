@@ -1,14 +1,14 @@
 package io.baton.coordinator.service;
 
-import io.baton.coordinator.state.Entity;
-import io.baton.coordinator.state.HistoryEvent;
+import io.baton.coordinator.state.model.Entity;
+import io.baton.coordinator.state.model.HistoryEvent;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
 /** History in memory; counts how often it is read. */
-final class MemoryStore implements Store {
+final class MemoryStore implements EventStore {
   private final TreeMap<Long, HistoryEvent> events = new TreeMap<>();
   int reads;
   long appliedIndex;

@@ -1,12 +1,12 @@
 package io.baton.coordinator.service;
 
 import io.baton.coordinator.state.ClusterState;
-import io.baton.coordinator.state.Explanation;
 import io.baton.coordinator.state.Group;
-import io.baton.coordinator.state.GroupInfo;
-import io.baton.coordinator.state.Lease;
-import io.baton.coordinator.state.Member;
-import io.baton.coordinator.state.Slot;
+import io.baton.coordinator.state.model.GroupInfo;
+import io.baton.coordinator.state.model.Lease;
+import io.baton.coordinator.state.model.Member;
+import io.baton.coordinator.state.model.Slot;
+import io.baton.coordinator.state.policy.PlacementExplanation;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * A client of a group's picture: puts together what it is told, and takes as much as it is told to.
  */
-final class PictureReader implements Api.GroupSink {
+final class PictureReader implements CoordinatorApi.GroupSink {
   /** What is told of a group itself; null: there is none. */
   record Outline(long created, long spec, boolean deleting) {
     static @Nullable Outline of(@Nullable GroupInfo info) {
@@ -32,19 +32,19 @@ final class PictureReader implements Api.GroupSink {
       long revision,
       @Nullable Outline outline,
       Map<Integer, Lease> actives,
-      Map<String, GroupNews.Present> members) {
+      Map<String, GroupViewUpdate.Present> members) {
     Lease active(int slot) {
       return Objects.requireNonNull(actives.get(slot));
     }
 
-    GroupNews.Present member(String id) {
+    GroupViewUpdate.Present member(String id) {
       return Objects.requireNonNull(members.get(id));
     }
 
     static Picture of(ClusterState state, String name) {
       Group group = state.group(name);
       Map<Integer, Lease> actives = new TreeMap<>();
-      Map<String, GroupNews.Present> members = new TreeMap<>();
+      Map<String, GroupViewUpdate.Present> members = new TreeMap<>();
       if (group != null) {
         for (Slot slot : group.slots().values()) {
           Lease lease = slot.lease();
@@ -55,7 +55,8 @@ final class PictureReader implements Api.GroupSink {
         for (Member member : group.members().values()) {
           members.put(
               member.id(),
-              new GroupNews.Present(visible(member), Explanation.drained(state, group, member)));
+              new GroupViewUpdate.Present(
+                  visible(member), PlacementExplanation.drained(state, group, member)));
         }
       }
       Outline outline = Outline.of(group == null ? null : group.info());
@@ -85,14 +86,14 @@ final class PictureReader implements Api.GroupSink {
         member.gone());
   }
 
-  final List<GroupNews> news = new ArrayList<>();
+  final List<GroupViewUpdate> news = new ArrayList<>();
   final List<Picture> pictures = new ArrayList<>();
-  final List<GroupNews.Bookmark> bookmarks = new ArrayList<>();
+  final List<GroupViewUpdate.Bookmark> bookmarks = new ArrayList<>();
   final List<Long> compacted = new ArrayList<>();
-  final List<Refusal> refused = new ArrayList<>();
+  final List<RequestFailure> refused = new ArrayList<>();
   int room = Integer.MAX_VALUE;
   private final Map<Integer, Lease> actives = new TreeMap<>();
-  private final Map<String, GroupNews.Present> members = new TreeMap<>();
+  private final Map<String, GroupViewUpdate.Present> members = new TreeMap<>();
   private @Nullable Outline outline;
 
   /** Goes on with a picture that another stream has left. */
@@ -115,24 +116,24 @@ final class PictureReader implements Api.GroupSink {
   }
 
   @Override
-  public void deliver(GroupNews next) {
+  public void deliver(GroupViewUpdate next) {
     if (!compacted.isEmpty()) {
       throw new AssertionError("delivered after COMPACTED");
     }
     room--;
     news.add(next);
     boolean more = false;
-    if (next instanceof GroupNews.Snapshot snapshot) {
+    if (next instanceof GroupViewUpdate.Snapshot snapshot) {
       more = snapshot.more();
       begin(snapshot.begins());
       take(snapshot.present());
-    } else if (next instanceof GroupNews.Update changes) {
+    } else if (next instanceof GroupViewUpdate.Update changes) {
       more = changes.more();
       begin(changes.deleted());
       take(changes.present());
       changes.freeSlots().forEach(actives::remove);
       changes.goneMembers().forEach(members::remove);
-    } else if (next instanceof GroupNews.Bookmark bookmark) {
+    } else if (next instanceof GroupViewUpdate.Bookmark bookmark) {
       bookmarks.add(bookmark);
     }
     if (!more) {
@@ -149,7 +150,7 @@ final class PictureReader implements Api.GroupSink {
     }
   }
 
-  private void take(GroupNews.Things things) {
+  private void take(GroupViewUpdate.Things things) {
     if (things.group() != null) {
       outline = Outline.of(things.group());
     }
@@ -159,7 +160,8 @@ final class PictureReader implements Api.GroupSink {
         .forEach(
             m ->
                 members.put(
-                    m.member().id(), new GroupNews.Present(visible(m.member()), m.drained())));
+                    m.member().id(),
+                    new GroupViewUpdate.Present(visible(m.member()), m.drained())));
   }
 
   Picture latest() {
@@ -172,7 +174,7 @@ final class PictureReader implements Api.GroupSink {
   }
 
   @Override
-  public void refuse(Refusal why) {
+  public void refuse(RequestFailure why) {
     refused.add(why);
   }
 

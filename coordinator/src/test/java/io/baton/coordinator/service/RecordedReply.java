@@ -3,9 +3,9 @@ package io.baton.coordinator.service;
 import org.jspecify.annotations.Nullable;
 
 /** Keeps one answer or refusal, and objects to a second one. */
-final class RecordedReply<T> implements ReplyTo<T> {
+final class RecordedReply<T> implements ResponseHandler<T> {
   private @Nullable T answer;
-  private @Nullable Refusal refusal;
+  private @Nullable RequestFailure refusal;
 
   @Override
   public void answer(T value) {
@@ -14,7 +14,7 @@ final class RecordedReply<T> implements ReplyTo<T> {
   }
 
   @Override
-  public void refuse(Refusal why) {
+  public void refuse(RequestFailure why) {
     checkFirst(why);
     refusal = why;
   }
@@ -34,7 +34,7 @@ final class RecordedReply<T> implements ReplyTo<T> {
     return answer;
   }
 
-  @Nullable Refusal refusal() {
+  @Nullable RequestFailure refusal() {
     return refusal;
   }
 }

@@ -1,11 +1,11 @@
 package io.baton.coordinator.service;
 
-import io.baton.coordinator.state.HistoryEvent;
+import io.baton.coordinator.state.model.HistoryEvent;
 import java.util.ArrayList;
 import java.util.List;
 
 /** A watch's receiver: keeps what is delivered, takes as much as it is told to. */
-final class RecordingSink implements Api.WatchSink {
+final class RecordingSink implements CoordinatorApi.WatchSink {
   final List<HistoryEvent> events = new ArrayList<>();
   final List<Long> heartbeats = new ArrayList<>();
   final List<Long> compacted = new ArrayList<>();

@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 /** An agent's end of a stream: keeps what is said on it, and objects to anything after its end. */
 final class RecordingStream implements AgentStream {
   final List<ToAgent> sent = new ArrayList<>();
-  private @Nullable Refusal closed;
+  private @Nullable RequestFailure closed;
 
   @Override
   public void send(ToAgent message) {
@@ -18,14 +18,14 @@ final class RecordingStream implements AgentStream {
   }
 
   @Override
-  public void close(Refusal why) {
+  public void close(RequestFailure why) {
     if (closed != null) {
       throw new AssertionError("closed twice: " + why);
     }
     closed = why;
   }
 
-  @Nullable Refusal closed() {
+  @Nullable RequestFailure closed() {
     return closed;
   }
 

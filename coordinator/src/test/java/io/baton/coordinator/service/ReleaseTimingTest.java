@@ -2,17 +2,17 @@ package io.baton.coordinator.service;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.baton.coordinator.state.Cause;
-import io.baton.coordinator.state.ClusterCommand;
-import io.baton.coordinator.state.Entity;
-import io.baton.coordinator.state.FeatureLevel;
-import io.baton.coordinator.state.GroupCommand;
-import io.baton.coordinator.state.GroupSpec;
-import io.baton.coordinator.state.HandoverSelector;
-import io.baton.coordinator.state.HistoryEvent;
-import io.baton.coordinator.state.OperatorCommand;
-import io.baton.coordinator.state.Readiness;
-import io.baton.coordinator.state.Wait;
+import io.baton.coordinator.state.command.ClusterCommand;
+import io.baton.coordinator.state.command.GroupCommand;
+import io.baton.coordinator.state.command.HandoverSelector;
+import io.baton.coordinator.state.command.OperatorCommand;
+import io.baton.coordinator.state.model.Cause;
+import io.baton.coordinator.state.model.Entity;
+import io.baton.coordinator.state.model.HistoryEvent;
+import io.baton.coordinator.state.model.PendingDelay;
+import io.baton.coordinator.state.model.Readiness;
+import io.baton.coordinator.state.spec.FeatureLevel;
+import io.baton.coordinator.state.spec.GroupSpec;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -182,7 +182,7 @@ final class ReleaseTimingTest {
     requestRelease(10_000);
     cluster.run(4_000, holder, next);
     RecordedReply<Long> remaining = new RecordedReply<>();
-    Entity.Key key = Wait.keyOf(Cluster.GROUP, Wait.Kind.RELEASE, 0);
+    Entity.Key key = PendingDelay.keyOf(Cluster.GROUP, PendingDelay.Kind.RELEASE, 0);
 
     cluster
         .servers

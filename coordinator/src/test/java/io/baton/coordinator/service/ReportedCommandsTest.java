@@ -2,21 +2,21 @@ package io.baton.coordinator.service;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.baton.coordinator.state.AgentCommand;
-import io.baton.coordinator.state.Cause;
 import io.baton.coordinator.state.ClusterState;
-import io.baton.coordinator.state.Command;
-import io.baton.coordinator.state.DutyCommand;
-import io.baton.coordinator.state.FailoverPolicy;
-import io.baton.coordinator.state.GroupCommand;
-import io.baton.coordinator.state.GroupSpec;
-import io.baton.coordinator.state.Lease;
-import io.baton.coordinator.state.Outcome;
-import io.baton.coordinator.state.Readiness;
-import io.baton.coordinator.state.Request;
-import io.baton.coordinator.state.Round;
-import io.baton.coordinator.state.RoundId;
-import io.baton.coordinator.state.Site;
+import io.baton.coordinator.state.command.AgentCommand;
+import io.baton.coordinator.state.command.Command;
+import io.baton.coordinator.state.command.CommandRequest;
+import io.baton.coordinator.state.command.GroupCommand;
+import io.baton.coordinator.state.command.LeaderCommand;
+import io.baton.coordinator.state.command.Outcome;
+import io.baton.coordinator.state.command.Round;
+import io.baton.coordinator.state.command.RoundId;
+import io.baton.coordinator.state.model.Cause;
+import io.baton.coordinator.state.model.Lease;
+import io.baton.coordinator.state.model.MemberLocation;
+import io.baton.coordinator.state.model.Readiness;
+import io.baton.coordinator.state.spec.FailoverPolicy;
+import io.baton.coordinator.state.spec.GroupSpec;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -42,7 +42,8 @@ final class ReportedCommandsTest {
     apply(new AgentCommand.AcknowledgePeers(first, GROUP, lost.epoch(), offered));
     apply(new AgentCommand.Lapsed(first, GROUP, 0, lost.epoch(), Cause.LAPSED, ""));
     Lease.Revocation revocation = Objects.requireNonNull(lease().revocation());
-    apply(new DutyCommand.ForceFree(GROUP, 0, lost.epoch(), revocation.revision(), specRevision()));
+    apply(
+        new LeaderCommand.ForceFree(GROUP, 0, lost.epoch(), revocation.revision(), specRevision()));
     Lease next = lease();
     assertThat(next.session()).isEqualTo(second);
 
@@ -74,7 +75,7 @@ final class ReportedCommandsTest {
             List.of(),
             "10.0.0.1:80",
             Map.of(),
-            new Site("", "", 1, member + ":7100"),
+            new MemberLocation("", "", 1, member + ":7100"),
             true,
             true,
             Readiness.READY,
@@ -92,7 +93,7 @@ final class ReportedCommandsTest {
 
   private Outcome.Applied apply(Command command) {
     RoundId id = new RoundId(new UUID(0, 1), ++rounds);
-    Round round = new Round(id, 1_000 * rounds, List.of(), List.of(Request.of(command)));
+    Round round = new Round(id, 1_000 * rounds, List.of(), List.of(CommandRequest.of(command)));
     return (Outcome.Applied) state.apply(round).outcomes().get(0);
   }
 

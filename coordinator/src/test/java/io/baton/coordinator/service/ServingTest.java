@@ -2,16 +2,16 @@ package io.baton.coordinator.service;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.baton.coordinator.state.AgentCommand;
-import io.baton.coordinator.state.ClusterCommand;
-import io.baton.coordinator.state.Command;
-import io.baton.coordinator.state.Coordinator;
-import io.baton.coordinator.state.FeatureLevel;
-import io.baton.coordinator.state.GroupCommand;
-import io.baton.coordinator.state.GroupSpec;
-import io.baton.coordinator.state.Outcome;
-import io.baton.coordinator.state.Round;
-import io.baton.coordinator.state.Setting;
+import io.baton.coordinator.state.command.AgentCommand;
+import io.baton.coordinator.state.command.ClusterCommand;
+import io.baton.coordinator.state.command.Command;
+import io.baton.coordinator.state.command.GroupCommand;
+import io.baton.coordinator.state.command.Outcome;
+import io.baton.coordinator.state.command.Round;
+import io.baton.coordinator.state.model.CoordinatorInfo;
+import io.baton.coordinator.state.spec.FeatureLevel;
+import io.baton.coordinator.state.spec.GroupSetting;
+import io.baton.coordinator.state.spec.GroupSpec;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -57,8 +57,8 @@ final class ServingTest {
     assertThat(write.open()).isTrue();
     assertThat(read.open()).isTrue();
     cluster.tell(first);
-    assertThat(write.refusal()).isEqualTo(new Refusal.OutcomeUnknown());
-    assertThat(read.refusal()).isInstanceOf(Refusal.NotLeader.class);
+    assertThat(write.refusal()).isEqualTo(new RequestFailure.OutcomeUnknown());
+    assertThat(read.refusal()).isInstanceOf(RequestFailure.NotLeader.class);
   }
 
   @Test
@@ -68,7 +68,7 @@ final class ServingTest {
     Round left = first.log.lastProposed();
     long before = first.state().revision();
     cluster.elect(second);
-    assertThat(write.refusal()).isEqualTo(new Refusal.OutcomeUnknown());
+    assertThat(write.refusal()).isEqualTo(new RequestFailure.OutcomeUnknown());
     cluster.commit(left);
     assertThat(write.answer()).isNull();
     assertThat(first.state().revision()).isEqualTo(before + 1);
@@ -78,8 +78,9 @@ final class ServingTest {
   @Test
   void rule2_aLeaderAnswersNothingBeforeItIsReady() {
     cluster.depose(second);
-    assertThat(second.submit(open()).refusal()).isEqualTo(new Refusal.NotLeader(hint(second)));
-    assertThat(second.read().refusal()).isEqualTo(new Refusal.NotLeader(hint(second)));
+    assertThat(second.submit(open()).refusal())
+        .isEqualTo(new RequestFailure.NotLeader(hint(second)));
+    assertThat(second.read().refusal()).isEqualTo(new RequestFailure.NotLeader(hint(second)));
     second.node.ready(cluster.term());
     RecordedReply<Outcome> write = second.submit(open());
     cluster.commit();
@@ -88,11 +89,12 @@ final class ServingTest {
 
   @Test
   void aFollowerNamesTheLeaderAndAnswersLocalReads() {
-    assertThat(second.submit(open()).refusal()).isEqualTo(new Refusal.NotLeader(hint(first)));
-    assertThat(second.read().refusal()).isEqualTo(new Refusal.NotLeader(hint(first)));
+    assertThat(second.submit(open()).refusal())
+        .isEqualTo(new RequestFailure.NotLeader(hint(first)));
+    assertThat(second.read().refusal()).isEqualTo(new RequestFailure.NotLeader(hint(first)));
     RecordingStream stream = new RecordingStream();
-    second.node.open(new Open("x", 1, 0, ""), stream);
-    assertThat(stream.closed()).isEqualTo(new Refusal.NotLeader(hint(first)));
+    second.node.open(new OpenRequest("x", 1, 0, ""), stream);
+    assertThat(stream.closed()).isEqualTo(new RequestFailure.NotLeader(hint(first)));
     assertThat(second.state().revision()).isEqualTo(first.state().revision());
   }
 
@@ -100,7 +102,7 @@ final class ServingTest {
   void leadershipIsToldAtOnceAndAtEveryChange() {
     List<LeaderHint> heard = new ArrayList<>();
     LeaderHint before = hint(first);
-    Api.Subscription subscription = cluster.servers.get(2).node.leaders(heard::add);
+    CoordinatorApi.Subscription subscription = cluster.servers.get(2).node.leaders(heard::add);
     assertThat(heard).containsExactly(before);
     cluster.elect(second);
     assertThat(heard).containsExactly(before, hint(second));
@@ -113,7 +115,7 @@ final class ServingTest {
   void rule13_aHintOfAnEarlierTermIsIgnored() {
     List<LeaderHint> heard = new ArrayList<>();
     cluster.elect(second);
-    Node node = cluster.servers.get(2).node;
+    CoordinatorCore node = cluster.servers.get(2).node;
     node.leaders(heard::add);
     node.leaderChanged(cluster.term() - 1, "a");
     assertThat(heard).containsExactly(hint(second));
@@ -132,9 +134,9 @@ final class ServingTest {
     Agent agent = cluster.agent("x");
     first.node.notLeader();
     assertThat(agent.stream.closed())
-        .isEqualTo(new Refusal.NotLeader(new LeaderHint(cluster.term(), "", "")));
+        .isEqualTo(new RequestFailure.NotLeader(new LeaderHint(cluster.term(), "", "")));
     assertThat(first.read().refusal())
-        .isEqualTo(new Refusal.NotLeader(new LeaderHint(cluster.term(), "", "")));
+        .isEqualTo(new RequestFailure.NotLeader(new LeaderHint(cluster.term(), "", "")));
     first.node.ready(cluster.term());
     List<LeaderHint> heard = new ArrayList<>();
     first.node.leaders(heard::add);
@@ -147,11 +149,11 @@ final class ServingTest {
     cluster.quorum = false;
     RecordedReply<Outcome> earlier = first.submit(open());
     first.node.drain();
-    assertThat(first.submit(open()).refusal()).isInstanceOf(Refusal.NotLeader.class);
-    assertThat(first.read().refusal()).isInstanceOf(Refusal.NotLeader.class);
+    assertThat(first.submit(open()).refusal()).isInstanceOf(RequestFailure.NotLeader.class);
+    assertThat(first.read().refusal()).isInstanceOf(RequestFailure.NotLeader.class);
     RecordingStream stream = new RecordingStream();
-    first.node.open(new Open("x", 1, 0, ""), stream);
-    assertThat(stream.closed()).isInstanceOf(Refusal.NotLeader.class);
+    first.node.open(new OpenRequest("x", 1, 0, ""), stream);
+    assertThat(stream.closed()).isInstanceOf(RequestFailure.NotLeader.class);
     cluster.quorum = true;
     cluster.commit();
     assertThat(earlier.answer()).isInstanceOf(Outcome.Applied.class);
@@ -164,10 +166,10 @@ final class ServingTest {
   void aReadOnlyCoordinatorTakesNoCommandAndNoNewSession() {
     Agent agent = cluster.member("m");
     first.readOnly = true;
-    assertThat(first.submit(open()).refusal()).isEqualTo(new Refusal.ReadOnly());
+    assertThat(first.submit(open()).refusal()).isEqualTo(new RequestFailure.ReadOnly());
     RecordingStream stream = new RecordingStream();
-    first.node.open(new Open("x", 1, 0, ""), stream);
-    assertThat(stream.closed()).isEqualTo(new Refusal.ReadOnly());
+    first.node.open(new OpenRequest("x", 1, 0, ""), stream);
+    assertThat(stream.closed()).isEqualTo(new RequestFailure.ReadOnly());
     RecordedReply<Long> read = first.read();
     agent.connect(first);
     cluster.commit();
@@ -180,10 +182,10 @@ final class ServingTest {
   @Test
   void anAgentOfAnotherClusterIsRefused() {
     RecordingStream stream = new RecordingStream();
-    first.node.open(new Open("x", 1, 0, "other"), stream);
-    assertThat(stream.closed()).isEqualTo(new Refusal.WrongCluster(Cluster.ID));
+    first.node.open(new OpenRequest("x", 1, 0, "other"), stream);
+    assertThat(stream.closed()).isEqualTo(new RequestFailure.WrongCluster(Cluster.ID));
     RecordingStream own = new RecordingStream();
-    first.node.open(new Open("x", 1, 0, Cluster.ID), own);
+    first.node.open(new OpenRequest("x", 1, 0, Cluster.ID), own);
     cluster.commit();
     assertThat(own.last(ToAgent.Welcome.class).clusterId()).isEqualTo(Cluster.ID);
   }
@@ -193,7 +195,7 @@ final class ServingTest {
     MemoryCoordinator server = new MemoryCoordinator("a");
     server.node.leaderChanged(1, "a");
     server.node.ready(1);
-    assertThat(server.submit(open()).refusal()).isInstanceOf(Refusal.NotLeader.class);
+    assertThat(server.submit(open()).refusal()).isInstanceOf(RequestFailure.NotLeader.class);
     Round founding = server.log.waiting.remove();
     server.node.proposalFailed(founding.id());
     server.ticker.advanceMillis(50);
@@ -230,7 +232,7 @@ final class ServingTest {
 
     cluster.accept(
         new ClusterCommand.RegisterCoordinator(
-            new Coordinator("d", "dir-d", "d:7000", "d:7002", "d:7001", false)));
+            new CoordinatorInfo("d", "dir-d", "d:7000", "d:7002", "d:7001", false)));
     assertThat(told[0]).isEqualTo(2);
 
     cluster.accept(new AgentCommand.OpenSession("agent"));
@@ -246,7 +248,7 @@ final class ServingTest {
   /** A coordinator of an older version would end at that entry. */
   @Test
   void whatTheFeatureLevelDoesNotKnowIsRefusedByNameAndNeverLogged() {
-    GroupSpec spec = GroupSpec.DEFAULT.withSettings(Map.of(Setting.HISTORY, 3_600_000L));
+    GroupSpec spec = GroupSpec.DEFAULT.withSettings(Map.of(GroupSetting.HISTORY, 3_600_000L));
     Command create = new GroupCommand.CreateGroup("another", spec);
 
     long before = cluster.proposed(GroupCommand.CreateGroup.class);

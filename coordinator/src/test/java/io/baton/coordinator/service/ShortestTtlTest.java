@@ -3,12 +3,12 @@ package io.baton.coordinator.service;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.baton.coordinator.state.ClusterState;
-import io.baton.coordinator.state.Command;
-import io.baton.coordinator.state.GroupCommand;
-import io.baton.coordinator.state.GroupSpec;
-import io.baton.coordinator.state.Request;
-import io.baton.coordinator.state.Round;
-import io.baton.coordinator.state.RoundId;
+import io.baton.coordinator.state.command.Command;
+import io.baton.coordinator.state.command.CommandRequest;
+import io.baton.coordinator.state.command.GroupCommand;
+import io.baton.coordinator.state.command.Round;
+import io.baton.coordinator.state.command.RoundId;
+import io.baton.coordinator.state.spec.GroupSpec;
 import java.util.List;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
@@ -43,7 +43,7 @@ class ShortestTtlTest {
 
   private void apply(Command command) {
     RoundId id = new RoundId(new UUID(0, 1), ++rounds);
-    Round round = new Round(id, 0, List.of(), List.of(Request.of(command)));
+    Round round = new Round(id, 0, List.of(), List.of(CommandRequest.of(command)));
     shortest.changed(state, state.apply(round).touched());
   }
 }

@@ -1,20 +1,23 @@
 package io.baton.coordinator.state;
 
-import static io.baton.coordinator.state.HistoryEvent.Type.CLUSTER_FOUNDED;
-import static io.baton.coordinator.state.HistoryEvent.Type.COORDINATOR_REGISTERED;
-import static io.baton.coordinator.state.HistoryEvent.Type.COORDINATOR_RETIRED;
-import static io.baton.coordinator.state.HistoryEvent.Type.LEADER_SUSPECTED_ITSELF;
-import static io.baton.coordinator.state.HistoryEvent.Type.LEVEL_RAISED;
+import static io.baton.coordinator.state.model.HistoryEvent.Type.CLUSTER_FOUNDED;
+import static io.baton.coordinator.state.model.HistoryEvent.Type.COORDINATOR_REGISTERED;
+import static io.baton.coordinator.state.model.HistoryEvent.Type.COORDINATOR_RETIRED;
+import static io.baton.coordinator.state.model.HistoryEvent.Type.LEADER_SUSPECTED_ITSELF;
+import static io.baton.coordinator.state.model.HistoryEvent.Type.LEVEL_RAISED;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.baton.coordinator.state.Outcome.Code;
+import io.baton.coordinator.state.command.ClusterCommand;
+import io.baton.coordinator.state.command.LeaderCommand;
+import io.baton.coordinator.state.command.Outcome.Code;
+import io.baton.coordinator.state.model.CoordinatorInfo;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** The cluster, its coordinators, and the leader that suspects itself (rule 10). */
 final class CoordinatorsTest {
-  private static final Coordinator N1 = coordinator("n1", "dir-1");
-  private static final Coordinator N2 = coordinator("n2", "dir-2");
+  private static final CoordinatorInfo N1 = coordinator("n1", "dir-1");
+  private static final CoordinatorInfo N2 = coordinator("n2", "dir-2");
 
   private final StateFixture cluster = new StateFixture();
 
@@ -60,7 +63,7 @@ final class CoordinatorsTest {
 
   @Test
   void aCoordinatorMayMove() {
-    Coordinator moved = new Coordinator("n1", "dir-1", "elsewhere:7000", "r", "h", false);
+    CoordinatorInfo moved = new CoordinatorInfo("n1", "dir-1", "elsewhere:7000", "r", "h", false);
 
     cluster.accept(new ClusterCommand.RegisterCoordinator(moved));
 
@@ -70,10 +73,10 @@ final class CoordinatorsTest {
   /** One disk must not count as two voters. */
   @Test
   void noTwoCoordinatorsShareAnAddress() {
-    Coordinator atItsRaftPort =
-        new Coordinator("n3", "dir-3", "n3:7000", N1.raftAddress(), "n3:7001", false);
-    Coordinator atItsApiPort =
-        new Coordinator("n3", "dir-3", N1.apiAddress(), "n3:7002", "n3:7001", false);
+    CoordinatorInfo atItsRaftPort =
+        new CoordinatorInfo("n3", "dir-3", "n3:7000", N1.raftAddress(), "n3:7001", false);
+    CoordinatorInfo atItsApiPort =
+        new CoordinatorInfo("n3", "dir-3", N1.apiAddress(), "n3:7002", "n3:7001", false);
 
     cluster.refuse(
         Code.PRECONDITION, "raft_address", new ClusterCommand.RegisterCoordinator(atItsRaftPort));
@@ -110,16 +113,16 @@ final class CoordinatorsTest {
 
   @Test
   void aLeaderSuspectsItselfOnceATerm() {
-    cluster.accept(new DutyCommand.SuspectSelf("n1", 4, 12, 20));
+    cluster.accept(new LeaderCommand.SuspectSelf("n1", 4, 12, 20));
     assertThat(cluster.types()).containsExactly(LEADER_SUSPECTED_ITSELF);
     assertThat(cluster.state().cluster().suspectedTerm()).isEqualTo(4);
 
-    cluster.refuse(Code.CONFLICT, "", new DutyCommand.SuspectSelf("n1", 4, 12, 20));
-    cluster.refuse(Code.CONFLICT, "", new DutyCommand.SuspectSelf("n2", 3, 12, 20));
-    cluster.accept(new DutyCommand.SuspectSelf("n2", 5, 12, 20));
+    cluster.refuse(Code.CONFLICT, "", new LeaderCommand.SuspectSelf("n1", 4, 12, 20));
+    cluster.refuse(Code.CONFLICT, "", new LeaderCommand.SuspectSelf("n2", 3, 12, 20));
+    cluster.accept(new LeaderCommand.SuspectSelf("n2", 5, 12, 20));
   }
 
-  private static Coordinator coordinator(String id, String directory) {
-    return new Coordinator(id, directory, id + ":7000", id + ":7002", id + ":7001", false);
+  private static CoordinatorInfo coordinator(String id, String directory) {
+    return new CoordinatorInfo(id, directory, id + ":7000", id + ":7002", id + ":7001", false);
   }
 }

@@ -2,6 +2,7 @@ package io.baton.coordinator.state;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.baton.coordinator.state.model.FailoverRule;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -33,10 +34,11 @@ final class FailoverDocTest {
 
     assertThat(rows)
         .containsExactlyElementsOf(
-            Arrays.stream(Rule.Kind.values())
+            Arrays.stream(FailoverRule.Kind.values())
                 .flatMap(
                     kind ->
-                        Arrays.stream(Rule.values()).filter(r -> r.kind() == kind && !r.retired()))
+                        Arrays.stream(FailoverRule.values())
+                            .filter(r -> r.kind() == kind && !r.retired()))
                 .map(rule -> rule + ": " + rule.text())
                 .toList());
   }
@@ -50,7 +52,11 @@ final class FailoverDocTest {
     TreeSet<String> words = new TreeSet<>(List.of(all.split("[^A-Z_]+")));
 
     assertThat(words)
-        .containsAll(Stream.of(Rule.values()).filter(r -> !r.retired()).map(Rule::name).toList());
+        .containsAll(
+            Stream.of(FailoverRule.values())
+                .filter(r -> !r.retired())
+                .map(FailoverRule::name)
+                .toList());
   }
 
   private static String read(Path file) {

@@ -1,15 +1,22 @@
 package io.baton.coordinator.state;
 
-import static io.baton.coordinator.state.HistoryEvent.Type.GROUP_CHANGED;
-import static io.baton.coordinator.state.HistoryEvent.Type.GROUP_CREATED;
-import static io.baton.coordinator.state.HistoryEvent.Type.GROUP_DELETED;
-import static io.baton.coordinator.state.HistoryEvent.Type.GROUP_REMOVED;
-import static io.baton.coordinator.state.HistoryEvent.Type.LEASE_ENDED;
-import static io.baton.coordinator.state.HistoryEvent.Type.LEASE_REVOKED;
-import static io.baton.coordinator.state.HistoryEvent.Type.MEMBER_GONE;
+import static io.baton.coordinator.state.model.HistoryEvent.Type.GROUP_CHANGED;
+import static io.baton.coordinator.state.model.HistoryEvent.Type.GROUP_CREATED;
+import static io.baton.coordinator.state.model.HistoryEvent.Type.GROUP_DELETED;
+import static io.baton.coordinator.state.model.HistoryEvent.Type.GROUP_REMOVED;
+import static io.baton.coordinator.state.model.HistoryEvent.Type.LEASE_ENDED;
+import static io.baton.coordinator.state.model.HistoryEvent.Type.LEASE_REVOKED;
+import static io.baton.coordinator.state.model.HistoryEvent.Type.MEMBER_GONE;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.baton.coordinator.state.Outcome.Code;
+import io.baton.coordinator.state.command.GroupCommand;
+import io.baton.coordinator.state.command.MembershipRef;
+import io.baton.coordinator.state.command.OperatorCommand;
+import io.baton.coordinator.state.command.Outcome.Code;
+import io.baton.coordinator.state.model.Cause;
+import io.baton.coordinator.state.model.HistoryEvent;
+import io.baton.coordinator.state.model.Lease;
+import io.baton.coordinator.state.spec.GroupSpec;
 import org.junit.jupiter.api.Test;
 
 /** Creating, changing and deleting groups (rule 17). */

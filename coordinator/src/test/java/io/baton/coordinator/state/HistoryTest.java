@@ -2,6 +2,27 @@ package io.baton.coordinator.state;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.baton.coordinator.state.command.AgentCommand;
+import io.baton.coordinator.state.command.ClusterCommand;
+import io.baton.coordinator.state.command.Command;
+import io.baton.coordinator.state.command.CommandRequest;
+import io.baton.coordinator.state.command.GroupCommand;
+import io.baton.coordinator.state.command.LeaderCommand;
+import io.baton.coordinator.state.command.OperatorCommand;
+import io.baton.coordinator.state.command.Outcome;
+import io.baton.coordinator.state.model.Actor;
+import io.baton.coordinator.state.model.Cause;
+import io.baton.coordinator.state.model.ClusterInfo;
+import io.baton.coordinator.state.model.HistoryEvent;
+import io.baton.coordinator.state.model.HistoryRetention;
+import io.baton.coordinator.state.model.Lease;
+import io.baton.coordinator.state.model.PendingDelay;
+import io.baton.coordinator.state.model.Readiness;
+import io.baton.coordinator.state.model.Slot;
+import io.baton.coordinator.state.spec.FeatureLevel;
+import io.baton.coordinator.state.spec.GroupMode;
+import io.baton.coordinator.state.spec.GroupSpec;
+import io.baton.coordinator.state.spec.StateLimits;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -19,7 +40,7 @@ final class HistoryTest {
   void eachEventCarriesItsRoundsTimeAndItsActor() {
     Actor alice = new Actor("alice", "a new service");
     Command create = new GroupCommand.CreateGroup("orders", GroupSpec.DEFAULT);
-    cluster.round(List.of(), new Request(null, alice, create));
+    cluster.round(List.of(), new CommandRequest(null, alice, create));
 
     HistoryEvent event = cluster.events().get(0);
     assertThat(event.actor()).isEqualTo(alice);
@@ -29,7 +50,7 @@ final class HistoryTest {
 
   @Test
   void theLast10000EventsAreKept() {
-    opened(Limits.EVENTS_KEPT);
+    opened(StateLimits.EVENTS_KEPT);
     assertThat(cluster.state().cluster().compactedRevision()).isZero();
 
     opened(1);
@@ -42,7 +63,7 @@ final class HistoryTest {
 
   @Test
   void theFloorStandsWhereNothingHappens() {
-    opened(Limits.EVENTS_KEPT + 7);
+    opened(StateLimits.EVENTS_KEPT + 7);
     cluster.round(List.of());
 
     assertThat(cluster.state().cluster().compactedRevision()).isEqualTo(7);
@@ -50,8 +71,8 @@ final class HistoryTest {
   }
 
   private void opened(int times) {
-    Request[] requests = new Request[times];
-    java.util.Arrays.fill(requests, Request.of(new AgentCommand.OpenSession("agent")));
+    CommandRequest[] requests = new CommandRequest[times];
+    java.util.Arrays.fill(requests, CommandRequest.of(new AgentCommand.OpenSession("agent")));
     cluster.round(List.of(), requests);
   }
 
@@ -62,9 +83,9 @@ final class HistoryTest {
     raise();
     cluster.create("orders");
     cluster.accept(new OperatorCommand.Pause("orders", 0));
-    opened(Limits.EVENTS_KEPT);
+    opened(StateLimits.EVENTS_KEPT);
 
-    Chronicle orders = chronicle();
+    HistoryRetention orders = chronicle();
     assertThat(orders.pages()).hasSize(1);
     assertThat(orders.oldest().events()).isEqualTo(2);
     assertThat(cluster.state().cluster().compactedRevision())
@@ -75,12 +96,12 @@ final class HistoryTest {
   @Test
   void theSlotsOfAShardedGroupUseNothingUp() {
     raise();
-    cluster.create("shards", GroupSpec.of(Mode.SHARDED, 64));
+    cluster.create("shards", GroupSpec.of(GroupMode.SHARDED, 64));
     cluster.member("shards", "a", "a-1", "");
     cluster.accept(
-        new DutyCommand.WaitOver(
+        new LeaderCommand.WaitOver(
             "shards",
-            Wait.Kind.GATHER,
+            PendingDelay.Kind.GATHER,
             0,
             cluster.event(HistoryEvent.Type.MEMBER_JOINED).revision()));
 
@@ -105,7 +126,7 @@ final class HistoryTest {
     raise();
     cluster.create("orders");
     cluster.accept(new OperatorCommand.Pause("orders", 0));
-    Chronicle before = chronicle();
+    HistoryRetention before = chronicle();
     List<Long> sessions = shards(1_024, "a", "b", "c");
     Map<Integer, String> holders = holders();
 
@@ -120,21 +141,23 @@ final class HistoryTest {
     assertThat(cluster.state().cluster().compactedRevision())
         .isGreaterThan(before.oldest().revision());
     assertThat(chronicle()).isEqualTo(before);
-    Chronicle shards = Objects.requireNonNull(cluster.state().chronicles().get("shards"));
+    HistoryRetention shards = Objects.requireNonNull(cluster.state().chronicles().get("shards"));
     assertThat(shards.pages()).hasSize(1);
   }
 
   /** A sharded group whose slots are all active; returns its members' sessions. */
   private List<Long> shards(int slots, String... members) {
-    cluster.create("shards", GroupSpec.of(Mode.SHARDED, slots));
+    cluster.create("shards", GroupSpec.of(GroupMode.SHARDED, slots));
     List<Long> sessions = new ArrayList<>();
     for (String member : members) {
       sessions.add(cluster.member("shards", member, member + "-1", ""));
     }
-    Wait gather =
+    PendingDelay gather =
         Objects.requireNonNull(
-            cluster.state().waitOf(Wait.keyOf("shards", Wait.Kind.GATHER, 0)), "gathers");
-    cluster.accept(new DutyCommand.WaitOver("shards", Wait.Kind.GATHER, 0, gather.revision()));
+            cluster.state().waitOf(PendingDelay.keyOf("shards", PendingDelay.Kind.GATHER, 0)),
+            "gathers");
+    cluster.accept(
+        new LeaderCommand.WaitOver("shards", PendingDelay.Kind.GATHER, 0, gather.revision()));
     sessions.forEach(session -> together(leases(session).map(StateFixture::started)));
     return sessions;
   }
@@ -153,7 +176,7 @@ final class HistoryTest {
   }
 
   private void together(Stream<? extends Command> commands) {
-    Request[] requests = commands.map(Request::of).toArray(Request[]::new);
+    CommandRequest[] requests = commands.map(CommandRequest::of).toArray(CommandRequest[]::new);
     assertThat(cluster.round(List.of(), requests).outcomes())
         .isNotEmpty()
         .allMatch(Outcome.Applied.class::isInstance);
@@ -177,13 +200,13 @@ final class HistoryTest {
   void ofGroupsThatAreGoneOnlyTheLatestHaveAHistory() {
     raise();
     cluster.create("long-lived");
-    for (int i = 0; i < Limits.GONE_GROUPS_KEPT + 2; i++) {
+    for (int i = 0; i < StateLimits.GONE_GROUPS_KEPT + 2; i++) {
       cluster.create("branch-" + i);
       cluster.accept(new GroupCommand.DeleteGroup("branch-" + i, 0));
     }
 
     assertThat(cluster.state().chronicles())
-        .hasSize(Limits.GONE_GROUPS_KEPT + 1)
+        .hasSize(StateLimits.GONE_GROUPS_KEPT + 1)
         .doesNotContainKeys("branch-0", "branch-1")
         .containsKey("branch-2");
 
@@ -197,14 +220,14 @@ final class HistoryTest {
   void aGroupsOldestPageGoesWhereThereAreTooMany() {
     raise();
     cluster.create("orders");
-    for (int i = 0; i < Limits.PAGES_KEPT * Limits.EVENTS_A_PAGE / 2; i++) {
+    for (int i = 0; i < StateLimits.PAGES_KEPT * StateLimits.EVENTS_A_PAGE / 2; i++) {
       cluster.accept(new OperatorCommand.Pause("orders", 0));
       cluster.accept(new OperatorCommand.Resume("orders"));
     }
 
-    Chronicle orders = chronicle();
-    assertThat(orders.pages()).hasSize(Limits.PAGES_KEPT);
-    assertThat(orders.oldest().revision()).isGreaterThan(Limits.EVENTS_A_PAGE);
+    HistoryRetention orders = chronicle();
+    assertThat(orders.pages()).hasSize(StateLimits.PAGES_KEPT);
+    assertThat(orders.oldest().revision()).isGreaterThan(StateLimits.EVENTS_A_PAGE);
   }
 
   @Test
@@ -213,12 +236,13 @@ final class HistoryTest {
     cluster.create("orders");
     long page = chronicle().oldest().revision();
 
-    assertThat(cluster.send(new DutyCommand.Forget("orders", page - 1)))
+    assertThat(cluster.send(new LeaderCommand.Forget("orders", page - 1)))
         .isInstanceOf(Outcome.Rejected.class);
-    cluster.accept(new DutyCommand.Forget("orders", page));
+    cluster.accept(new LeaderCommand.Forget("orders", page));
 
     assertThat(cluster.state().chronicles()).doesNotContainKey("orders");
-    assertThat(cluster.last().touched()).containsEntry(Chronicle.keyOf("orders"), Optional.empty());
+    assertThat(cluster.last().touched())
+        .containsEntry(HistoryRetention.keyOf("orders"), Optional.empty());
   }
 
   @Test
@@ -227,7 +251,7 @@ final class HistoryTest {
     cluster.accept(new ClusterCommand.Found("c", 60_000, 5_000, List.of(), now));
     assertThat(cluster.event(HistoryEvent.Type.CLUSTER_FOUNDED).revision()).isEqualTo(now);
 
-    opened(Limits.EVENTS_KEPT - 1);
+    opened(StateLimits.EVENTS_KEPT - 1);
     assertThat(cluster.state().cluster().compactedRevision()).isZero();
     opened(1);
     assertThat(cluster.state().cluster().compactedRevision()).isEqualTo(now);
@@ -237,7 +261,7 @@ final class HistoryTest {
     cluster.accept(new ClusterCommand.RaiseLevel(FeatureLevel.SECOND, "0.2.0"));
   }
 
-  private Chronicle chronicle() {
+  private HistoryRetention chronicle() {
     return Objects.requireNonNull(cluster.state().chronicles().get("orders"));
   }
 }

@@ -1,10 +1,13 @@
 package io.baton.coordinator.state;
 
+import io.baton.coordinator.state.command.AgentCommand;
+import io.baton.coordinator.state.model.MemberLocation;
+import io.baton.coordinator.state.model.Readiness;
 import java.util.List;
 import java.util.Map;
 
 /** Spells a join out: everything but who joins what has a harmless default. */
-final class JoinBuilder {
+public final class JoinBuilder {
   private final long session;
   private final String group;
   private final String member;
@@ -13,7 +16,7 @@ final class JoinBuilder {
   private List<String> dead = List.of();
   private String address = "10.0.0.1:80";
   private Map<String, String> metadata = Map.of();
-  private Site site = Site.UNKNOWN;
+  private MemberLocation site = MemberLocation.UNKNOWN;
   private boolean sharesOut = true;
   private boolean runsChecks = true;
   private Readiness readiness = Readiness.READY;
@@ -27,31 +30,31 @@ final class JoinBuilder {
     this.incarnation = member + "-1";
   }
 
-  static JoinBuilder of(long session, String group, String member) {
+  public static JoinBuilder of(long session, String group, String member) {
     return new JoinBuilder(session, group, member);
   }
 
-  JoinBuilder as(String newIncarnation) {
+  public JoinBuilder as(String newIncarnation) {
     incarnation = newIncarnation;
     return this;
   }
 
-  JoinBuilder from(String stateDirectory) {
+  public JoinBuilder from(String stateDirectory) {
     directory = stateDirectory;
     return this;
   }
 
-  JoinBuilder declaringDead(String... incarnations) {
+  public JoinBuilder declaringDead(String... incarnations) {
     dead = List.of(incarnations);
     return this;
   }
 
-  JoinBuilder at(String newAddress) {
+  public JoinBuilder at(String newAddress) {
     address = newAddress;
     return this;
   }
 
-  JoinBuilder on(Site newSite) {
+  public JoinBuilder on(MemberLocation newSite) {
     site = newSite;
     return this;
   }
@@ -61,17 +64,17 @@ final class JoinBuilder {
     return this;
   }
 
-  JoinBuilder runningNoChecks() {
+  public JoinBuilder runningNoChecks() {
     runsChecks = false;
     return this;
   }
 
-  JoinBuilder with(Map<String, String> newMetadata) {
+  public JoinBuilder with(Map<String, String> newMetadata) {
     metadata = newMetadata;
     return this;
   }
 
-  JoinBuilder being(Readiness newReadiness) {
+  public JoinBuilder being(Readiness newReadiness) {
     readiness = newReadiness;
     return this;
   }
@@ -86,7 +89,7 @@ final class JoinBuilder {
     return this;
   }
 
-  AgentCommand.Join build() {
+  public AgentCommand.Join build() {
     return new AgentCommand.Join(
         session,
         group,

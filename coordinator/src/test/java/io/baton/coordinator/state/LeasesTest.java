@@ -1,12 +1,17 @@
 package io.baton.coordinator.state;
 
-import static io.baton.coordinator.state.HistoryEvent.Type.LEASE_ENDED;
-import static io.baton.coordinator.state.HistoryEvent.Type.LEASE_GRANTED;
-import static io.baton.coordinator.state.HistoryEvent.Type.LEASE_REVOKED;
-import static io.baton.coordinator.state.HistoryEvent.Type.LEASE_STARTED;
+import static io.baton.coordinator.state.model.HistoryEvent.Type.LEASE_ENDED;
+import static io.baton.coordinator.state.model.HistoryEvent.Type.LEASE_GRANTED;
+import static io.baton.coordinator.state.model.HistoryEvent.Type.LEASE_REVOKED;
+import static io.baton.coordinator.state.model.HistoryEvent.Type.LEASE_STARTED;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.baton.coordinator.state.Outcome.Code;
+import io.baton.coordinator.state.command.AgentCommand;
+import io.baton.coordinator.state.command.LeaderCommand;
+import io.baton.coordinator.state.command.MembershipRef;
+import io.baton.coordinator.state.command.Outcome.Code;
+import io.baton.coordinator.state.model.Cause;
+import io.baton.coordinator.state.model.Lease;
 import org.junit.jupiter.api.Test;
 
 /** How a lease starts, is revoked and ends (rules 14, 16 and 17). */
@@ -142,7 +147,7 @@ final class LeasesTest {
   void aForcedMoveNamesEpochAndRevocation() {
     cluster.refuse(Code.CONFLICT, "", cluster.force(lease));
     cluster.accept(StateFixture.lapsed(lease, Cause.LAPSED));
-    DutyCommand.ForceFree right = cluster.force(cluster.lease("orders"));
+    LeaderCommand.ForceFree right = cluster.force(cluster.lease("orders"));
 
     cluster.refuse(Code.CONFLICT, "", forced("orders", 0, right.epoch() + 1, right));
     cluster.refuse(Code.CONFLICT, "", forced("orders", 1, right.epoch(), right));
@@ -150,22 +155,22 @@ final class LeasesTest {
     cluster.refuse(
         Code.CONFLICT,
         "",
-        new DutyCommand.ForceFree(
+        new LeaderCommand.ForceFree(
             "orders", 0, right.epoch(), right.revokedRevision() + 1, right.specRevision()));
     cluster.accept(right);
     cluster.refuse(Code.CONFLICT, "", right);
   }
 
-  private static DutyCommand.ForceFree forced(
-      String group, int slot, long epoch, DutyCommand.ForceFree like) {
-    return new DutyCommand.ForceFree(
+  private static LeaderCommand.ForceFree forced(
+      String group, int slot, long epoch, LeaderCommand.ForceFree like) {
+    return new LeaderCommand.ForceFree(
         group, slot, epoch, like.revokedRevision(), like.specRevision());
   }
 
   @Test
   void aForcedMoveIsVoidAfterAChangeOfSpec() {
     cluster.accept(StateFixture.lapsed(lease, Cause.LAPSED));
-    DutyCommand.ForceFree force = cluster.force(cluster.lease("orders"));
+    LeaderCommand.ForceFree force = cluster.force(cluster.lease("orders"));
     cluster.changeTtl("orders", 9_000);
 
     cluster.refuse(Code.CONFLICT, "", force);

@@ -2,7 +2,20 @@ package io.baton.coordinator.state;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.baton.coordinator.state.Outcome.Code;
+import io.baton.coordinator.state.command.AgentCommand;
+import io.baton.coordinator.state.command.ClaimRef;
+import io.baton.coordinator.state.command.ClusterCommand;
+import io.baton.coordinator.state.command.Command;
+import io.baton.coordinator.state.command.GroupCommand;
+import io.baton.coordinator.state.command.LeaderCommand;
+import io.baton.coordinator.state.command.LockCommand;
+import io.baton.coordinator.state.command.OperatorCommand;
+import io.baton.coordinator.state.command.Outcome.Code;
+import io.baton.coordinator.state.decision.Decision;
+import io.baton.coordinator.state.decision.LockDecisions;
+import io.baton.coordinator.state.model.Lease;
+import io.baton.coordinator.state.model.LockClaimState;
+import io.baton.coordinator.state.spec.StateLimits;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -52,7 +65,7 @@ final class LocksTest {
   @Test
   void askingAgainUnderOneNumberChangesNothing() {
     cluster.accept(tries(a, 1));
-    Claim held = head();
+    LockClaimState held = head();
 
     cluster.accept(tries(a, 1));
 
@@ -101,7 +114,7 @@ final class LocksTest {
   @Test
   void itEndsByTheVerdictThatEndsALeaseUnlessItsMemberHasRenewed() {
     cluster.accept(waits(b, 1, 7_000));
-    DutyCommand.Expire late = cluster.expiry(b, GROUP);
+    LeaderCommand.Expire late = cluster.expiry(b, GROUP);
     cluster.renew(b);
     cluster.refuse(Code.CONFLICT, "", late);
 
@@ -189,8 +202,11 @@ final class LocksTest {
 
   @Test
   void locksThatRestCountAgainstTheirGroup() {
-    for (int i = 1; i <= Limits.MAX_CLAIMS_OF_A_GROUP; i++) {
-      cluster.state().locks().put(new Claim(GROUP, "n" + i, i, 0, 0, 1, 1, 1, Claim.Phase.RESTING));
+    for (int i = 1; i <= StateLimits.MAX_CLAIMS_OF_A_GROUP; i++) {
+      cluster
+          .state()
+          .locks()
+          .put(new LockClaimState(GROUP, "n" + i, i, 0, 0, 1, 1, 1, LockClaimState.Phase.RESTING));
     }
 
     assertThat(new LockDecisions(cluster.state()).acquire((LockCommand.Acquire) tries(a, 1)))
@@ -201,7 +217,7 @@ final class LocksTest {
   void aRestoreKeepsNoClaimAndLeapsOverTheirEpochs() {
     cluster.accept(tries(a, 1));
 
-    ClusterState seed = Restoration.seed(cluster.state());
+    ClusterState seed = StateRestorer.seed(cluster.state());
 
     assertThat(seed.locks().claims()).isEmpty();
     assertThat(seed.locks().epoch().next(0)).isGreaterThan(head().epoch() + (1L << 32));
@@ -237,7 +253,7 @@ final class LocksTest {
     cluster.accept(new LockCommand.Release(session, GROUP, number, restMillis));
   }
 
-  private Claim head() {
+  private LockClaimState head() {
     return cluster.state().locks().queue(GROUP, NAME).iterator().next();
   }
 

@@ -3,6 +3,14 @@ package io.baton.coordinator.state;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.baton.coordinator.state.command.ClusterCommand;
+import io.baton.coordinator.state.command.Command;
+import io.baton.coordinator.state.command.CommandRequest;
+import io.baton.coordinator.state.command.Renewal;
+import io.baton.coordinator.state.command.RequestId;
+import io.baton.coordinator.state.model.Actor;
+import io.baton.coordinator.state.model.CoordinatorInfo;
+import io.baton.coordinator.state.model.RecordText;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -18,11 +26,11 @@ final class RecordTextTest {
             .build();
     Command found =
         new ClusterCommand.Found(
-            "c", 1, 0, List.of(new Coordinator("n1", "d", "", "r", "h", true)));
-    Request request = new Request(new RequestId("c", 1, 0), Actor.SYSTEM, found);
+            "c", 1, 0, List.of(new CoordinatorInfo("n1", "d", "", "r", "h", true)));
+    CommandRequest request = new CommandRequest(new RequestId("c", 1, 0), Actor.SYSTEM, found);
 
     assertThat(RecordText.read(Command.class, RecordText.write((Record) join))).isEqualTo(join);
-    assertThat(RecordText.read(Request.class, RecordText.write(request))).isEqualTo(request);
+    assertThat(RecordText.read(CommandRequest.class, RecordText.write(request))).isEqualTo(request);
   }
 
   @Test

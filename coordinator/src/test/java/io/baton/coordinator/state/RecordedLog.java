@@ -1,5 +1,12 @@
 package io.baton.coordinator.state;
 
+import io.baton.coordinator.state.command.CommandRequest;
+import io.baton.coordinator.state.command.Outcome;
+import io.baton.coordinator.state.command.Renewal;
+import io.baton.coordinator.state.command.Round;
+import io.baton.coordinator.state.command.RoundId;
+import io.baton.coordinator.state.command.RoundResult;
+import io.baton.coordinator.state.model.RecordText;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
@@ -19,7 +26,7 @@ import java.util.UUID;
  *   = 5f1c0de2a7b3c4d5
  * </pre>
  */
-final class RecordedLog {
+public final class RecordedLog {
   private static final String ROUND = "round ";
   private static final String DIGEST = "= ";
   private static final UUID PROPOSER = new UUID(0, 9);
@@ -29,10 +36,10 @@ final class RecordedLog {
   private long rounds;
 
   /** The rounds that stand in a recorded log. */
-  static List<Round> rounds(List<String> lines) {
+  public static List<Round> rounds(List<String> lines) {
     List<Round> rounds = new ArrayList<>();
     List<Renewal> renewals = new ArrayList<>();
-    List<Request> requests = new ArrayList<>();
+    List<CommandRequest> requests = new ArrayList<>();
     long atMillis = 0;
     for (String line : lines) {
       String text = line.strip();
@@ -41,7 +48,7 @@ final class RecordedLog {
       } else if (text.startsWith("Renewal(")) {
         renewals.add(RecordText.read(Renewal.class, text));
       } else if (text.startsWith("Request(")) {
-        requests.add(RecordText.read(Request.class, text));
+        requests.add(RecordText.read(CommandRequest.class, text));
       } else if (text.startsWith(DIGEST)) {
         rounds.add(
             new Round(new RoundId(PROPOSER, rounds.size() + 1), atMillis, renewals, requests));

@@ -2,6 +2,9 @@ package io.baton.coordinator.state;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.baton.coordinator.state.command.Outcome;
+import io.baton.coordinator.state.command.Round;
+import io.baton.coordinator.state.spec.FeatureLevel;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,11 +1,19 @@
 package io.baton.coordinator.state;
 
-import static io.baton.coordinator.state.HistoryEvent.Type.LEASE_ENDED;
-import static io.baton.coordinator.state.HistoryEvent.Type.LEASE_GRANTED;
-import static io.baton.coordinator.state.HistoryEvent.Type.MEMBER_GONE;
+import static io.baton.coordinator.state.model.HistoryEvent.Type.LEASE_ENDED;
+import static io.baton.coordinator.state.model.HistoryEvent.Type.LEASE_GRANTED;
+import static io.baton.coordinator.state.model.HistoryEvent.Type.MEMBER_GONE;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.baton.coordinator.state.Outcome.Code;
+import io.baton.coordinator.state.command.CommandRequest;
+import io.baton.coordinator.state.command.GroupCommand;
+import io.baton.coordinator.state.command.LeaderCommand;
+import io.baton.coordinator.state.command.Outcome;
+import io.baton.coordinator.state.command.Outcome.Code;
+import io.baton.coordinator.state.command.Renewal;
+import io.baton.coordinator.state.command.RenewalResult;
+import io.baton.coordinator.state.command.RoundResult;
+import io.baton.coordinator.state.model.Cause;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -87,7 +95,7 @@ final class RenewalsTest {
   @Test
   void expiryIsRejectedWhenALaterRenewalStandsBeforeIt() {
     long session = cluster.member("db-1");
-    DutyCommand.Expire expiry = cluster.expiry(session, "orders");
+    LeaderCommand.Expire expiry = cluster.expiry(session, "orders");
     cluster.renew(session);
 
     cluster.refuse(Code.CONFLICT, "", expiry);
@@ -100,7 +108,7 @@ final class RenewalsTest {
 
     RoundResult result =
         cluster.round(
-            List.of(new Renewal(session, 1)), Request.of(cluster.expiry(session, "orders")));
+            List.of(new Renewal(session, 1)), CommandRequest.of(cluster.expiry(session, "orders")));
 
     assertThat(result.outcomes().get(0)).isInstanceOf(Outcome.Rejected.class);
     assertThat(cluster.holder("orders")).isEqualTo("db-1");
@@ -110,7 +118,7 @@ final class RenewalsTest {
   void expiryIsRejectedWhenAJoinStandsBeforeIt() {
     long session = cluster.member("db-1");
     cluster.create("mail");
-    DutyCommand.Expire expiry = cluster.expiry(session, "orders");
+    LeaderCommand.Expire expiry = cluster.expiry(session, "orders");
     cluster.join(JoinBuilder.of(session, "mail", "db-1"));
 
     cluster.refuse(Code.CONFLICT, "", expiry);
@@ -119,7 +127,7 @@ final class RenewalsTest {
   @Test
   void expiryIsRejectedWhenANewerSpecStandsBeforeIt() {
     long session = cluster.member("db-1");
-    DutyCommand.Expire expiry = cluster.expiry(session, "orders");
+    LeaderCommand.Expire expiry = cluster.expiry(session, "orders");
     cluster.changeTtl("orders", 9_000);
 
     cluster.refuse(Code.CONFLICT, "", expiry);
@@ -129,7 +137,7 @@ final class RenewalsTest {
   @Test
   void expiryIsRejectedForARecreatedGroup() {
     long session = cluster.open("agent-1");
-    DutyCommand.Expire expiry = cluster.expiry(session, "orders");
+    LeaderCommand.Expire expiry = cluster.expiry(session, "orders");
     cluster.accept(new GroupCommand.DeleteGroup("orders", 0));
     cluster.refuse(Code.CONFLICT, "", expiry);
     cluster.create("orders");
@@ -139,7 +147,7 @@ final class RenewalsTest {
 
   @Test
   void expiryOfASessionThatIsGoneIsRejected() {
-    cluster.refuse(Code.CONFLICT, "", new DutyCommand.Expire(99, "orders", 0, 1, 5_000));
+    cluster.refuse(Code.CONFLICT, "", new LeaderCommand.Expire(99, "orders", 0, 1, 5_000));
   }
 
   @Test
@@ -160,20 +168,20 @@ final class RenewalsTest {
   void aSessionWithoutMembershipsExpiresByItself() {
     long session = cluster.open("agent-1");
 
-    cluster.accept(new DutyCommand.ExpireSession(session, 0));
+    cluster.accept(new LeaderCommand.ExpireSession(session, 0));
 
     assertThat(cluster.state().session(session)).isNull();
-    cluster.refuse(Code.CONFLICT, "", new DutyCommand.ExpireSession(session, 0));
+    cluster.refuse(Code.CONFLICT, "", new LeaderCommand.ExpireSession(session, 0));
   }
 
   @Test
   void aSessionThatRenewedOrBelongsToAGroupDoesNotExpireByItself() {
     long session = cluster.open("agent-1");
     cluster.renew(session);
-    cluster.refuse(Code.CONFLICT, "", new DutyCommand.ExpireSession(session, 0));
+    cluster.refuse(Code.CONFLICT, "", new LeaderCommand.ExpireSession(session, 0));
     cluster.join(JoinBuilder.of(session, "orders", "db-1"));
 
-    cluster.refuse(Code.CONFLICT, "", new DutyCommand.ExpireSession(session, 2));
+    cluster.refuse(Code.CONFLICT, "", new LeaderCommand.ExpireSession(session, 2));
   }
 
   @Test
@@ -181,6 +189,6 @@ final class RenewalsTest {
     long session = cluster.member("db-1");
     cluster.accept(new GroupCommand.DeleteGroup("orders", 0));
 
-    cluster.refuse(Code.CONFLICT, "", new DutyCommand.ExpireSession(session, 1));
+    cluster.refuse(Code.CONFLICT, "", new LeaderCommand.ExpireSession(session, 1));
   }
 }

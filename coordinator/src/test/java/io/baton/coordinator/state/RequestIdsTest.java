@@ -2,7 +2,22 @@ package io.baton.coordinator.state;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.baton.coordinator.state.Outcome.Code;
+import io.baton.coordinator.state.command.AgentCommand;
+import io.baton.coordinator.state.command.ClusterCommand;
+import io.baton.coordinator.state.command.Command;
+import io.baton.coordinator.state.command.CommandRequest;
+import io.baton.coordinator.state.command.GroupCommand;
+import io.baton.coordinator.state.command.Outcome;
+import io.baton.coordinator.state.command.Outcome.Code;
+import io.baton.coordinator.state.command.RequestId;
+import io.baton.coordinator.state.command.Round;
+import io.baton.coordinator.state.command.RoundId;
+import io.baton.coordinator.state.command.RoundResult;
+import io.baton.coordinator.state.model.Actor;
+import io.baton.coordinator.state.model.StoredResponse;
+import io.baton.coordinator.state.spec.FeatureLevel;
+import io.baton.coordinator.state.spec.GroupSpec;
+import io.baton.coordinator.state.spec.StateLimits;
 import java.util.List;
 import java.util.UUID;
 import java.util.stream.IntStream;
@@ -25,7 +40,8 @@ final class RequestIdsTest {
 
   @Test
   void aRetryInTheSameRoundGetsTheFirstAnswer() {
-    Request request = new Request(new RequestId("cli-1", 1, 0), Actor.SYSTEM, create("orders"));
+    CommandRequest request =
+        new CommandRequest(new RequestId("cli-1", 1, 0), Actor.SYSTEM, create("orders"));
 
     RoundResult result = cluster.round(List.of(), request, request);
 
@@ -81,18 +97,18 @@ final class RequestIdsTest {
   void aStaleBaseIsRefusedOnceItsAnswerMayBeForgotten() {
     RequestId first = new RequestId("cli-1", 1, 0);
     Outcome answer = cluster.send(first, open());
-    for (int i = 2; i <= Limits.ANSWERS_KEPT; i++) {
+    for (int i = 2; i <= StateLimits.ANSWERS_KEPT; i++) {
       cluster.send(new RequestId("cli-1", i, 0), open());
     }
     assertThat(cluster.send(first, open())).isEqualTo(answer);
     assertThat(cluster.state().cluster().answersFloor()).isZero();
 
-    RequestId last = new RequestId("cli-1", Limits.ANSWERS_KEPT + 1, 0);
+    RequestId last = new RequestId("cli-1", StateLimits.ANSWERS_KEPT + 1, 0);
     cluster.send(last, open());
 
     long floor = cluster.state().cluster().answersFloor();
     assertThat(floor).isEqualTo(((Outcome.Applied) answer).revision() + 1);
-    assertThat(cluster.last().touched().get(StoredAnswer.keyOf("cli-1", 1))).isEmpty();
+    assertThat(cluster.last().touched().get(StoredResponse.keyOf("cli-1", 1))).isEmpty();
     assertStale(cluster.send(first, open()));
     assertStale(cluster.send(new RequestId("cli-2", 1, floor - 1), open()));
     assertThat(cluster.send(new RequestId("cli-2", 1, floor), open()))
@@ -110,7 +126,7 @@ final class RequestIdsTest {
     RequestId first = new RequestId("cli-1", 0, base);
     Command nothingToDo = new GroupCommand.UpdateGroup("orders", GroupSpec.DEFAULT, 0);
     cluster.send(first, nothingToDo);
-    for (int i = 1; i <= Limits.ANSWERS_KEPT; i++) {
+    for (int i = 1; i <= StateLimits.ANSWERS_KEPT; i++) {
       cluster.send(new RequestId("cli-1", i, base), nothingToDo);
     }
     assertThat(cluster.send(new RequestId("cli-2", 1, base), open()))
@@ -123,11 +139,11 @@ final class RequestIdsTest {
   @Test
   void answersOfTheLastHalfMinuteAreKeptHoweverManyThereAre() {
     cluster.accept(new ClusterCommand.RaiseLevel(FeatureLevel.SECOND, "0.2.0"));
-    int many = Limits.ANSWERS_KEPT + 1_000;
-    Request[] requests =
+    int many = StateLimits.ANSWERS_KEPT + 1_000;
+    CommandRequest[] requests =
         IntStream.range(0, many)
-            .mapToObj(i -> new Request(new RequestId("cli-1", i, 0), Actor.SYSTEM, open()))
-            .toArray(Request[]::new);
+            .mapToObj(i -> new CommandRequest(new RequestId("cli-1", i, 0), Actor.SYSTEM, open()))
+            .toArray(CommandRequest[]::new);
 
     List<Outcome> answers = cluster.round(List.of(), requests).outcomes();
 
@@ -158,7 +174,7 @@ final class RequestIdsTest {
 
     cluster.send(new RequestId("cli-1", 3, 0, 2), open());
 
-    assertThat(cluster.last().touched().get(StoredAnswer.keyOf("cli-1", 1))).isEmpty();
+    assertThat(cluster.last().touched().get(StoredResponse.keyOf("cli-1", 1))).isEmpty();
     StateFixture restored = new StateFixture(ClusterState.restore(cluster.entities()));
     for (StateFixture each : List.of(cluster, restored)) {
       assertThat(each.send(second, open())).isEqualTo(answer);
@@ -178,7 +194,7 @@ final class RequestIdsTest {
       cluster.send(new RequestId("cli-1", i, 0, i), open());
     }
 
-    assertThat(cluster.entities().filter(StoredAnswer.class::isInstance)).hasSize(1);
+    assertThat(cluster.entities().filter(StoredResponse.class::isInstance)).hasSize(1);
     for (int i = 1; i < 100; i++) {
       assertThat(cluster.send(new RequestId("cli-1", i, 0, 0), open()))
           .isInstanceOf(Outcome.Rejected.class);
@@ -207,7 +223,7 @@ final class RequestIdsTest {
   void aRestoredStateForgetsAnswersInTheSameOrder() {
     GroupCommand nothingToDo = new GroupCommand.UpdateGroup("orders", GroupSpec.DEFAULT, 0);
     cluster.accept(create("orders"));
-    for (int i = Limits.ANSWERS_KEPT; i > 0; i--) {
+    for (int i = StateLimits.ANSWERS_KEPT; i > 0; i--) {
       cluster.send(new RequestId("cli-1", i, cluster.state().revision()), nothingToDo);
     }
     cluster.accept(new ClusterCommand.RaiseLevel(FeatureLevel.SECOND, "0.2.0"));
@@ -216,14 +232,14 @@ final class RequestIdsTest {
     }
     ClusterState restored = ClusterState.restore(cluster.entities());
 
-    for (int i = 1; i <= Limits.ANSWERS_KEPT + 5; i++) {
+    for (int i = 1; i <= StateLimits.ANSWERS_KEPT + 5; i++) {
       RequestId id = new RequestId("cli-3", i, cluster.state().revision());
       Round later =
           new Round(
               new RoundId(new UUID(0, 0), i),
               1_000_000_000,
               List.of(),
-              List.of(new Request(id, Actor.SYSTEM, open())),
+              List.of(new CommandRequest(id, Actor.SYSTEM, open())),
               FeatureLevel.SECOND);
       RoundResult here = cluster.state().apply(later);
       assertThat(restored.apply(later).touched().keySet()).isEqualTo(here.touched().keySet());

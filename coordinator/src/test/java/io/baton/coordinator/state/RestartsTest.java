@@ -1,15 +1,22 @@
 package io.baton.coordinator.state;
 
-import static io.baton.coordinator.state.HistoryEvent.Type.LEASE_ENDED;
-import static io.baton.coordinator.state.HistoryEvent.Type.LEASE_GRANTED;
-import static io.baton.coordinator.state.HistoryEvent.Type.LEASE_REVOKED;
-import static io.baton.coordinator.state.HistoryEvent.Type.MEMBER_GONE;
-import static io.baton.coordinator.state.HistoryEvent.Type.MEMBER_JOINED;
-import static io.baton.coordinator.state.HistoryEvent.Type.SESSION_ENDED;
-import static io.baton.coordinator.state.HistoryEvent.Type.SESSION_SUPERSEDED;
+import static io.baton.coordinator.state.model.HistoryEvent.Type.LEASE_ENDED;
+import static io.baton.coordinator.state.model.HistoryEvent.Type.LEASE_GRANTED;
+import static io.baton.coordinator.state.model.HistoryEvent.Type.LEASE_REVOKED;
+import static io.baton.coordinator.state.model.HistoryEvent.Type.MEMBER_GONE;
+import static io.baton.coordinator.state.model.HistoryEvent.Type.MEMBER_JOINED;
+import static io.baton.coordinator.state.model.HistoryEvent.Type.SESSION_ENDED;
+import static io.baton.coordinator.state.model.HistoryEvent.Type.SESSION_SUPERSEDED;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.baton.coordinator.state.Outcome.Code;
+import io.baton.coordinator.state.command.AgentCommand;
+import io.baton.coordinator.state.command.LeaderCommand;
+import io.baton.coordinator.state.command.MembershipRef;
+import io.baton.coordinator.state.command.OperatorCommand;
+import io.baton.coordinator.state.command.Outcome.Code;
+import io.baton.coordinator.state.model.Cause;
+import io.baton.coordinator.state.model.Lease;
+import io.baton.coordinator.state.model.Readiness;
 import org.junit.jupiter.api.Test;
 
 /** A member that comes back as a new incarnation (rule 18). */
@@ -120,7 +127,7 @@ final class RestartsTest {
 
   @Test
   void takeoverIsRejectedWhenALaterRenewalStandsBeforeIt() {
-    DutyCommand.Takeover takeover = cluster.takeover(old);
+    LeaderCommand.Takeover takeover = cluster.takeover(old);
     cluster.renew(old);
 
     cluster.refuse(Code.CONFLICT, "", takeover);
@@ -128,11 +135,11 @@ final class RestartsTest {
 
   @Test
   void takeoverIsRejectedByAnEarlierOne() {
-    DutyCommand.Takeover takeover = cluster.takeover(old);
+    LeaderCommand.Takeover takeover = cluster.takeover(old);
     cluster.accept(takeover);
 
     cluster.refuse(Code.CONFLICT, "", takeover);
-    cluster.refuse(Code.CONFLICT, "", new DutyCommand.Takeover(99, 0));
+    cluster.refuse(Code.CONFLICT, "", new LeaderCommand.Takeover(99, 0));
   }
 
   @Test

@@ -2,6 +2,15 @@ package io.baton.coordinator.state;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.baton.coordinator.state.command.AgentCommand;
+import io.baton.coordinator.state.command.CommandRequest;
+import io.baton.coordinator.state.command.RequestId;
+import io.baton.coordinator.state.model.Actor;
+import io.baton.coordinator.state.model.Entity;
+import io.baton.coordinator.state.model.Member;
+import io.baton.coordinator.state.model.Readiness;
+import io.baton.coordinator.state.model.StoredResponse;
+import io.baton.coordinator.state.spec.StateLimits;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -17,7 +26,7 @@ final class RestoreTest {
 
   @Test
   void aRestoredGroupForgetsTheMemberThatHasBeenGoneLongest() {
-    for (int i = Limits.GONE_MEMBERS_KEPT; i > 0; i--) {
+    for (int i = StateLimits.GONE_MEMBERS_KEPT; i > 0; i--) {
       comeAndGo(cluster, "m" + i);
     }
     StateFixture restored = restored();
@@ -25,26 +34,27 @@ final class RestoreTest {
     comeAndGo(restored, "one-more");
 
     assertThat(restored.group("orders").gone())
-        .hasSize(Limits.GONE_MEMBERS_KEPT)
+        .hasSize(StateLimits.GONE_MEMBERS_KEPT)
         .extracting(Member::id)
-        .doesNotContain("m" + Limits.GONE_MEMBERS_KEPT)
+        .doesNotContain("m" + StateLimits.GONE_MEMBERS_KEPT)
         .contains("m1");
   }
 
   @Test
   void aRestoredStateForgetsTheOldestAnswer() {
-    Request[] requests = new Request[Limits.ANSWERS_KEPT];
+    CommandRequest[] requests = new CommandRequest[StateLimits.ANSWERS_KEPT];
     for (int i = 0; i < requests.length; i++) {
       RequestId id = new RequestId("cli", requests.length - i, 0);
-      requests[i] = new Request(id, Actor.SYSTEM, new AgentCommand.OpenSession("agent"));
+      requests[i] = new CommandRequest(id, Actor.SYSTEM, new AgentCommand.OpenSession("agent"));
     }
     cluster.round(List.of(), requests);
     StateFixture restored = restored();
 
     restored.send(new RequestId("cli-2", 1, 0), new AgentCommand.OpenSession("agent"));
 
-    assertThat(restored.last().touched().get(StoredAnswer.keyOf("cli", requests.length))).isEmpty();
-    assertThat(restored.last().touched()).doesNotContainKey(StoredAnswer.keyOf("cli", 1));
+    assertThat(restored.last().touched().get(StoredResponse.keyOf("cli", requests.length)))
+        .isEmpty();
+    assertThat(restored.last().touched()).doesNotContainKey(StoredResponse.keyOf("cli", 1));
   }
 
   private StateFixture restored() {

@@ -1,5 +1,35 @@
 package io.baton.coordinator.state;
 
+import io.baton.coordinator.state.command.AgentCommand;
+import io.baton.coordinator.state.command.ClusterCommand;
+import io.baton.coordinator.state.command.Command;
+import io.baton.coordinator.state.command.CommandRequest;
+import io.baton.coordinator.state.command.GroupCommand;
+import io.baton.coordinator.state.command.HandoverSelector;
+import io.baton.coordinator.state.command.LeaderCommand;
+import io.baton.coordinator.state.command.OperatorCommand;
+import io.baton.coordinator.state.command.Outcome;
+import io.baton.coordinator.state.command.Renewal;
+import io.baton.coordinator.state.command.RenewalResult;
+import io.baton.coordinator.state.command.RoundResult;
+import io.baton.coordinator.state.model.Actor;
+import io.baton.coordinator.state.model.Candidate;
+import io.baton.coordinator.state.model.Cause;
+import io.baton.coordinator.state.model.GracefulRelease;
+import io.baton.coordinator.state.model.HandoverRecord;
+import io.baton.coordinator.state.model.HistoryEvent;
+import io.baton.coordinator.state.model.Lease;
+import io.baton.coordinator.state.model.MemberLocation;
+import io.baton.coordinator.state.model.PeerAgreement;
+import io.baton.coordinator.state.model.PendingDelay;
+import io.baton.coordinator.state.model.Readiness;
+import io.baton.coordinator.state.model.ReplicationProgress;
+import io.baton.coordinator.state.model.StopRecord;
+import io.baton.coordinator.state.model.WithheldFailovers;
+import io.baton.coordinator.state.policy.PlacementExplanation;
+import io.baton.coordinator.state.spec.FeatureLevel;
+import io.baton.coordinator.state.spec.GroupSetting;
+import io.baton.coordinator.state.spec.GroupSpec;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -42,10 +72,10 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A spec's options: mode slots min-active ttl demote failover grace lock-delay cool-down
  * flap-budget failback zones max-lag max-moves, {@code priority.M} and {@code weight.M} of member
- * M, and {@code set.SPREAD=2} of a {@link Setting}. A join's: host zone weight, peer (its address)
- * and stopped (an epoch), and detail for a readiness; a failover's: holder-is-dead=1. Anybody's: by
- * and why. Rounds are a second apart; below an event that ends a handover stands its record, its
- * times counted from the first.
+ * M, and {@code set.SPREAD=2} of a {@link GroupSetting}. A join's: host zone weight, peer (its
+ * address) and stopped (an epoch), and detail for a readiness; a failover's: holder-is-dead=1.
+ * Anybody's: by and why. Rounds are a second apart; below an event that ends a handover stands its
+ * record, its times counted from the first.
  */
 final class Scenario {
   /** What no scenario is about. */
@@ -73,7 +103,7 @@ final class Scenario {
 
   private List<String> play(ScenarioWords words) {
     if (words.verb().equals("progress")) {
-      Progress progress = new Progress(words.option("position", 0), -1);
+      ReplicationProgress progress = new ReplicationProgress(words.option("position", 0), -1);
       long session = session(words);
       long keepalive = keepalives.merge(session, 1L, Long::sum);
       cluster.round(List.of(new Renewal(session, keepalive).with(Map.of(words.word(2), progress))));
@@ -99,7 +129,7 @@ final class Scenario {
     }
     List<String> lines = new ArrayList<>();
     Actor actor = new Actor(words.option("by", "system"), words.option("why", ""));
-    Request request = new Request(null, actor, command(words));
+    CommandRequest request = new CommandRequest(null, actor, command(words));
     Outcome outcome = cluster.round(List.of(), request).outcomes().get(0);
     if (outcome instanceof Outcome.Rejected refused) {
       lines.add("  refused: " + (refused.code() + " " + refused.field()).strip());
@@ -119,7 +149,8 @@ final class Scenario {
   }
 
   private List<String> explain(ScenarioWords words) {
-    Explanation why = Explanation.of(cluster.state(), words.word(1), slot(words)).orElseThrow();
+    PlacementExplanation why =
+        PlacementExplanation.of(cluster.state(), words.word(1), slot(words)).orElseThrow();
     List<String> lines = new ArrayList<>();
     lines.add(
         "  "
@@ -140,7 +171,7 @@ final class Scenario {
               spec(words, cluster.group(words.word(1)).info().spec()),
               words.option("if", 0));
       case "delete" -> new GroupCommand.DeleteGroup(words.word(1), words.option("if", 0));
-      case "settle" -> new DutyCommand.Settle(words.word(1), words.option("revision", 0));
+      case "settle" -> new LeaderCommand.Settle(words.word(1), words.option("revision", 0));
       case "switchover" ->
           new OperatorCommand.Switchover(
               words.word(1),
@@ -169,7 +200,7 @@ final class Scenario {
       case "restore" -> new ClusterCommand.Restore("c", words.option("seconds", 0), List.of());
       case "witness" -> new ClusterCommand.Witness(words.option("revision", 0), List.of("*"));
       case "hold-over" ->
-          new DutyCommand.WaitOver("", Wait.Kind.RESTORE, 0, words.option("revision", 0));
+          new LeaderCommand.WaitOver("", PendingDelay.Kind.RESTORE, 0, words.option("revision", 0));
       case "raise" -> {
         int level = (int) words.option("level", FeatureLevel.SECOND);
         yield new ClusterCommand.RaiseLevel(level, FeatureLevel.version(level));
@@ -179,9 +210,9 @@ final class Scenario {
       case "overdue" -> overdue(words);
       case "force" -> force(words);
       case "expire-session" ->
-          new DutyCommand.ExpireSession(session(words), words.option("renewal", renewal(words)));
+          new LeaderCommand.ExpireSession(session(words), words.option("renewal", renewal(words)));
       case "takeover" ->
-          new DutyCommand.Takeover(session(words), words.option("renewal", renewal(words)));
+          new LeaderCommand.Takeover(session(words), words.option("renewal", renewal(words)));
       default -> commandOfMember(words, session(words), words.word(2));
     };
   }
@@ -218,7 +249,7 @@ final class Scenario {
               words.option("epoch", agreement(group).epoch()),
               words.option("revision", agreement(group).offered().revision()));
       case "disconnected" ->
-          new DutyCommand.Disconnected(
+          new LeaderCommand.Disconnected(
               session,
               group,
               renewal(words),
@@ -233,7 +264,7 @@ final class Scenario {
               Cause.valueOf(words.option("because", "LAPSED")),
               words.option("detail", ""));
       case "expire" ->
-          new DutyCommand.Expire(
+          new LeaderCommand.Expire(
               session,
               group,
               words.option("renewal", renewal(words)),
@@ -244,12 +275,12 @@ final class Scenario {
   }
 
   /** From level 3 on a stop is clean, unless the line says {@code forced=reason}. */
-  private @Nullable Stop stop(ScenarioWords words) {
+  private @Nullable StopRecord stop(ScenarioWords words) {
     if (!cluster.state().cluster().hasReleases()) {
       return null;
     }
     String forced = words.option("forced", "");
-    return forced.isEmpty() ? Stop.CLEAN : Stop.forcedBecause(forced);
+    return forced.isEmpty() ? StopRecord.CLEAN : StopRecord.forcedBecause(forced);
   }
 
   private static HandoverSelector selector(ScenarioWords words) {
@@ -265,8 +296,9 @@ final class Scenario {
 
   private Command overdue(ScenarioWords words) {
     String group = words.word(1);
-    Wait wait = cluster.state().waitOf(Wait.keyOf(group, Wait.Kind.RELEASE, slot(words)));
-    return new DutyCommand.ReleaseOverdue(
+    PendingDelay wait =
+        cluster.state().waitOf(PendingDelay.keyOf(group, PendingDelay.Kind.RELEASE, slot(words)));
+    return new LeaderCommand.ReleaseOverdue(
         group,
         slot(words),
         words.option("revision", wait == null ? 0 : wait.revision()),
@@ -275,9 +307,11 @@ final class Scenario {
 
   private String lease(ScenarioWords words) {
     Lease lease = cluster.lease(words.word(1), slot(words));
-    Release release = lease.pendingRelease();
-    Wait deadline =
-        cluster.state().waitOf(Wait.keyOf(lease.group(), Wait.Kind.RELEASE, lease.slot()));
+    GracefulRelease release = lease.pendingRelease();
+    PendingDelay deadline =
+        cluster
+            .state()
+            .waitOf(PendingDelay.keyOf(lease.group(), PendingDelay.Kind.RELEASE, lease.slot()));
     return "  "
         + lease.member()
         + " epoch="
@@ -288,7 +322,7 @@ final class Scenario {
         + (lease.pinned() ? " pinned" : "");
   }
 
-  private Agreement agreement(String group) {
+  private PeerAgreement agreement(String group) {
     return Objects.requireNonNull(cluster.state().agreement(group), "no agreement");
   }
 
@@ -300,7 +334,7 @@ final class Scenario {
         .as(words.option("incarnation", member + "-1"))
         .from(words.option("directory", ""))
         .on(
-            new Site(
+            new MemberLocation(
                 words.option("host", ""),
                 words.option("zone", ""),
                 (int) words.option("weight", 1),
@@ -312,8 +346,8 @@ final class Scenario {
   }
 
   private Command force(ScenarioWords words) {
-    DutyCommand.ForceFree now = cluster.force(cluster.lease(words.word(1), slot(words)));
-    return new DutyCommand.ForceFree(
+    LeaderCommand.ForceFree now = cluster.force(cluster.lease(words.word(1), slot(words)));
+    return new LeaderCommand.ForceFree(
         now.group(),
         now.slot(),
         words.option("epoch", now.epoch()),
@@ -330,12 +364,12 @@ final class Scenario {
   }
 
   private Command over(ScenarioWords words) {
-    Wait.Kind kind = Wait.Kind.valueOf(words.word(2));
+    PendingDelay.Kind kind = PendingDelay.Kind.valueOf(words.word(2));
     long number = words.option("number", 0);
     String group = words.word(1).equals("-") ? "" : words.word(1);
-    Wait wait = cluster.state().waitOf(Wait.keyOf(group, kind, number));
+    PendingDelay wait = cluster.state().waitOf(PendingDelay.keyOf(group, kind, number));
     long revision = words.option("revision", wait == null ? 0 : wait.revision());
-    return new DutyCommand.WaitOver(group, kind, number, revision);
+    return new LeaderCommand.WaitOver(group, kind, number, revision);
   }
 
   private long session(ScenarioWords words) {
@@ -411,7 +445,7 @@ final class Scenario {
     if (operator != null) {
       line.add(("by=" + operator.name() + " " + operator.reason()).strip());
     }
-    Stop stop = record.stop();
+    StopRecord stop = record.stop();
     if (stop != null) {
       line.add("stop=" + stop.kind());
     }

@@ -10,12 +10,12 @@ import java.util.TreeMap;
  * One command line of a scenario: a verb, words by position, and {@code name=value} options that
  * overrule what would be taken from the state.
  */
-final class ScenarioWords {
+public final class ScenarioWords {
   private final String line;
   private final List<String> words;
   private final Map<String, String> options = new LinkedHashMap<>();
 
-  ScenarioWords(String line) {
+  public ScenarioWords(String line) {
     this.line = line;
     List<String> all = Arrays.asList(line.split(" +"));
     words = all.stream().filter(w -> !w.contains("=")).toList();

@@ -1,17 +1,23 @@
 package io.baton.coordinator.state;
 
-import io.baton.coordinator.state.Preference.MemberPreference;
+import io.baton.coordinator.state.spec.FailoverPolicy;
+import io.baton.coordinator.state.spec.GroupCheck;
+import io.baton.coordinator.state.spec.GroupMode;
+import io.baton.coordinator.state.spec.GroupSetting;
+import io.baton.coordinator.state.spec.GroupSpec;
+import io.baton.coordinator.state.spec.Preference;
+import io.baton.coordinator.state.spec.Preference.MemberPreference;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 
 /** A spec in the words of a scenario: what is not said stays as it is. */
-final class SpecWords {
+public final class SpecWords {
   private SpecWords() {}
 
-  static GroupSpec spec(ScenarioWords words, GroupSpec now) {
-    Mode mode = Mode.valueOf(word(words, "mode", now.mode().name()));
+  public static GroupSpec spec(ScenarioWords words, GroupSpec now) {
+    GroupMode mode = GroupMode.valueOf(word(words, "mode", now.mode().name()));
     GroupSpec base = mode == now.mode() ? now : GroupSpec.of(mode, mode.growsWithMembers() ? 0 : 1);
     return new GroupSpec(
         mode,
@@ -29,11 +35,12 @@ final class SpecWords {
         base.unknownFields());
   }
 
-  private static Map<Setting, Long> settings(ScenarioWords words, Map<Setting, Long> now) {
-    TreeMap<Setting, Long> settings = new TreeMap<>(now);
+  private static Map<GroupSetting, Long> settings(
+      ScenarioWords words, Map<GroupSetting, Long> now) {
+    TreeMap<GroupSetting, Long> settings = new TreeMap<>(now);
     words
         .optionsOf("set.")
-        .forEach((name, value) -> settings.put(Setting.valueOf(name), Long.valueOf(value)));
+        .forEach((name, value) -> settings.put(GroupSetting.valueOf(name), Long.valueOf(value)));
     return settings;
   }
 

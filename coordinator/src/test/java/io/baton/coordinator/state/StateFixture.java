@@ -2,6 +2,25 @@ package io.baton.coordinator.state;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.baton.coordinator.state.command.AgentCommand;
+import io.baton.coordinator.state.command.Command;
+import io.baton.coordinator.state.command.CommandRequest;
+import io.baton.coordinator.state.command.GroupCommand;
+import io.baton.coordinator.state.command.LeaderCommand;
+import io.baton.coordinator.state.command.Outcome;
+import io.baton.coordinator.state.command.Renewal;
+import io.baton.coordinator.state.command.RequestId;
+import io.baton.coordinator.state.command.Round;
+import io.baton.coordinator.state.command.RoundId;
+import io.baton.coordinator.state.command.RoundResult;
+import io.baton.coordinator.state.model.Actor;
+import io.baton.coordinator.state.model.Cause;
+import io.baton.coordinator.state.model.Entity;
+import io.baton.coordinator.state.model.HistoryEvent;
+import io.baton.coordinator.state.model.Lease;
+import io.baton.coordinator.state.model.Member;
+import io.baton.coordinator.state.model.Readiness;
+import io.baton.coordinator.state.spec.GroupSpec;
 import java.util.List;
 import java.util.UUID;
 import java.util.stream.Stream;
@@ -11,14 +30,14 @@ import org.jspecify.annotations.Nullable;
  * A state machine and the few words in which tests talk to it: each call is one round, and {@link
  * #events()} are those of the last one.
  */
-final class StateFixture {
+public final class StateFixture {
   private static final UUID PROPOSER = new UUID(0, 1);
 
   private final ClusterState state;
   private long rounds;
   private @Nullable RoundResult last;
 
-  StateFixture() {
+  public StateFixture() {
     this(ClusterState.empty());
   }
 
@@ -27,19 +46,19 @@ final class StateFixture {
   }
 
   /** A group {@code orders} (TTL 5 s) without members. */
-  static StateFixture withGroup() {
+  public static StateFixture withGroup() {
     StateFixture fixture = new StateFixture();
     fixture.create("orders");
     return fixture;
   }
 
-  ClusterState state() {
+  public ClusterState state() {
     return state;
   }
 
   // ------------------------------------------------------------------ rounds
 
-  RoundResult round(List<Renewal> renewals, Request... requests) {
+  RoundResult round(List<Renewal> renewals, CommandRequest... requests) {
     RoundId id = new RoundId(PROPOSER, ++rounds);
     RoundResult result = state.apply(new Round(id, 1_000 * rounds, renewals, List.of(requests)));
     last = result;
@@ -47,22 +66,22 @@ final class StateFixture {
   }
 
   Outcome send(Command command) {
-    return round(List.of(), Request.of(command)).outcomes().get(0);
+    return round(List.of(), CommandRequest.of(command)).outcomes().get(0);
   }
 
   Outcome send(RequestId id, Command command) {
-    return round(List.of(), new Request(id, Actor.SYSTEM, command)).outcomes().get(0);
+    return round(List.of(), new CommandRequest(id, Actor.SYSTEM, command)).outcomes().get(0);
   }
 
   /** Sends a command that must be taken. */
-  Outcome.Applied accept(Command command) {
+  public Outcome.Applied accept(Command command) {
     Outcome outcome = send(command);
     assertThat(outcome).isInstanceOf(Outcome.Applied.class);
     return (Outcome.Applied) outcome;
   }
 
   /** Sends a command that must be refused with this code and field, and must change nothing. */
-  Outcome.Rejected refuse(Outcome.Code code, String field, Command command) {
+  public Outcome.Rejected refuse(Outcome.Code code, String field, Command command) {
     List<Entity> before = state.entities().toList();
     Outcome outcome = send(command);
     assertThat(outcome).isInstanceOf(Outcome.Rejected.class);
@@ -76,29 +95,29 @@ final class StateFixture {
   }
 
   /** Renews once and returns the renewal number; 0: the session is gone. */
-  long renew(long session) {
+  public long renew(long session) {
     return round(List.of(new Renewal(session, 1))).renewals().get(0).renewalNumber();
   }
 
   // ------------------------------------------------------------------ what happened
 
-  RoundResult last() {
+  public RoundResult last() {
     if (last == null) {
       throw new IllegalStateException("no round yet");
     }
     return last;
   }
 
-  List<HistoryEvent> events() {
+  public List<HistoryEvent> events() {
     return last().events();
   }
 
-  List<HistoryEvent.Type> types() {
+  public List<HistoryEvent.Type> types() {
     return events().stream().map(HistoryEvent::type).toList();
   }
 
   /** The only event of that type in the last round. */
-  HistoryEvent event(HistoryEvent.Type type) {
+  public HistoryEvent event(HistoryEvent.Type type) {
     List<HistoryEvent> found = events().stream().filter(e -> e.type() == type).toList();
     assertThat(found).hasSize(1);
     return found.get(0);
@@ -106,15 +125,15 @@ final class StateFixture {
 
   // ------------------------------------------------------------------ what exists
 
-  Group group(String name) {
+  public Group group(String name) {
     return state.groupThatExists(name);
   }
 
-  Session session(long id) {
+  public Session session(long id) {
     return state.sessionThatExists(id);
   }
 
-  Member member(String group, String id) {
+  public Member member(String group, String id) {
     Member member = group(group).member(id);
     if (member == null) {
       throw new AssertionError(id + " is not present in " + group);
@@ -123,11 +142,11 @@ final class StateFixture {
   }
 
   /** The lease of the group's first slot, which must be held. */
-  Lease lease(String group) {
+  public Lease lease(String group) {
     return lease(group, 0);
   }
 
-  Lease lease(String group, int slot) {
+  public Lease lease(String group, int slot) {
     Lease lease = group(group).lease(slot);
     if (lease == null) {
       throw new AssertionError("nobody holds slot " + slot + " of " + group);
@@ -136,7 +155,7 @@ final class StateFixture {
   }
 
   /** Who holds the group's only slot; empty: nobody. */
-  String holder(String group) {
+  public String holder(String group) {
     Lease lease = group(group).lease(0);
     return lease == null ? "" : lease.member();
   }
@@ -147,12 +166,12 @@ final class StateFixture {
 
   // ------------------------------------------------------------------ the usual commands
 
-  long create(String group) {
+  public long create(String group) {
     return create(group, GroupSpec.DEFAULT);
   }
 
   /** Creates a group and returns its spec revision. */
-  long create(String group, GroupSpec spec) {
+  public long create(String group, GroupSpec spec) {
     return stored(new GroupCommand.CreateGroup(group, spec));
   }
 
@@ -166,27 +185,27 @@ final class StateFixture {
     return ((Outcome.GroupStored) accept(command).result()).specRevision();
   }
 
-  long open(String agent) {
+  public long open(String agent) {
     return ((Outcome.Opened) accept(new AgentCommand.OpenSession(agent)).result()).session();
   }
 
-  long join(JoinBuilder join) {
+  public long join(JoinBuilder join) {
     return ((Outcome.Joined) accept(join.build()).result()).joinRevision();
   }
 
   /** Opens a session and makes it a READY member of the group. */
-  long member(String group, String member, String incarnation, String directory) {
+  public long member(String group, String member, String incarnation, String directory) {
     long session = open("agent-" + incarnation);
     join(JoinBuilder.of(session, group, member).as(incarnation).from(directory));
     return session;
   }
 
   /** Opens a session and makes it a READY member of {@code orders}, without state directory. */
-  long member(String member) {
+  public long member(String member) {
     return member("orders", member, member + "-1", "");
   }
 
-  void ready(long session, String group, Readiness readiness) {
+  public void ready(long session, String group, Readiness readiness) {
     long joinRevision = membership(session, group).joinRevision();
     accept(new AgentCommand.SetReadiness(session, group, joinRevision, readiness, ""));
   }
@@ -199,8 +218,8 @@ final class StateFixture {
     return member(group, id);
   }
 
-  DutyCommand.Expire expiry(long session, String group) {
-    return new DutyCommand.Expire(
+  public LeaderCommand.Expire expiry(long session, String group) {
+    return new LeaderCommand.Expire(
         session,
         group,
         session(session).renewalNumber(),
@@ -208,13 +227,13 @@ final class StateFixture {
         5_000);
   }
 
-  DutyCommand.Takeover takeover(long session) {
-    return new DutyCommand.Takeover(session, session(session).renewalNumber());
+  LeaderCommand.Takeover takeover(long session) {
+    return new LeaderCommand.Takeover(session, session(session).renewalNumber());
   }
 
-  DutyCommand.ForceFree force(Lease lease) {
+  LeaderCommand.ForceFree force(Lease lease) {
     Lease.Revocation revocation = lease.revocation();
-    return new DutyCommand.ForceFree(
+    return new LeaderCommand.ForceFree(
         lease.group(),
         lease.slot(),
         lease.epoch(),
@@ -222,15 +241,15 @@ final class StateFixture {
         group(lease.group()).info().specRevision());
   }
 
-  static AgentCommand.Stopped stopped(Lease lease) {
+  public static AgentCommand.Stopped stopped(Lease lease) {
     return new AgentCommand.Stopped(lease.session(), lease.group(), lease.slot(), lease.epoch());
   }
 
-  static AgentCommand.Started started(Lease lease) {
+  public static AgentCommand.Started started(Lease lease) {
     return new AgentCommand.Started(lease.session(), lease.group(), lease.slot(), lease.epoch());
   }
 
-  static AgentCommand.Lapsed lapsed(Lease lease, Cause cause) {
+  public static AgentCommand.Lapsed lapsed(Lease lease, Cause cause) {
     return new AgentCommand.Lapsed(
         lease.session(), lease.group(), lease.slot(), lease.epoch(), cause, "disk on fire");
   }

@@ -1,11 +1,18 @@
 package io.baton.coordinator.state;
 
-import static io.baton.coordinator.state.HistoryEvent.Type.LEASE_ENDED;
-import static io.baton.coordinator.state.HistoryEvent.Type.LEASE_GRANTED;
-import static io.baton.coordinator.state.HistoryEvent.Type.LEASE_REVOKED;
+import static io.baton.coordinator.state.model.HistoryEvent.Type.LEASE_ENDED;
+import static io.baton.coordinator.state.model.HistoryEvent.Type.LEASE_GRANTED;
+import static io.baton.coordinator.state.model.HistoryEvent.Type.LEASE_REVOKED;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.baton.coordinator.state.Outcome.Code;
+import io.baton.coordinator.state.command.CommandRequest;
+import io.baton.coordinator.state.command.OperatorCommand;
+import io.baton.coordinator.state.command.Outcome;
+import io.baton.coordinator.state.command.Outcome.Code;
+import io.baton.coordinator.state.model.Actor;
+import io.baton.coordinator.state.model.Cause;
+import io.baton.coordinator.state.model.Lease;
+import io.baton.coordinator.state.model.Readiness;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -45,7 +52,7 @@ final class SwitchoversTest {
   @Test
   void whoAskedAndWhyStandsInHistory() {
     Actor alice = new Actor("alice", "kernel update");
-    cluster.round(List.of(), new Request(null, alice, to("db-2")));
+    cluster.round(List.of(), new CommandRequest(null, alice, to("db-2")));
 
     assertThat(cluster.event(LEASE_REVOKED).actor()).isEqualTo(alice);
   }

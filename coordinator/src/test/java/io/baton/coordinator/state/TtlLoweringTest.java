@@ -1,10 +1,14 @@
 package io.baton.coordinator.state;
 
-import static io.baton.coordinator.state.HistoryEvent.Type.TTL_SETTLED;
+import static io.baton.coordinator.state.model.HistoryEvent.Type.TTL_SETTLED;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.baton.coordinator.state.GroupInfo.Hold;
-import io.baton.coordinator.state.Outcome.Code;
+import io.baton.coordinator.state.command.GroupCommand;
+import io.baton.coordinator.state.command.LeaderCommand;
+import io.baton.coordinator.state.command.Outcome.Code;
+import io.baton.coordinator.state.model.GroupInfo;
+import io.baton.coordinator.state.model.GroupInfo.Hold;
+import io.baton.coordinator.state.spec.GroupSpec;
 import org.junit.jupiter.api.Test;
 
 /** After each lowering the old TTL is remembered until it is settled (rule 8). */
@@ -59,7 +63,7 @@ final class TtlLoweringTest {
     long first = cluster.changeTtl("orders", 4_000);
     long second = cluster.changeTtl("orders", 2_000);
 
-    cluster.accept(new DutyCommand.Settle("orders", first));
+    cluster.accept(new LeaderCommand.Settle("orders", first));
 
     assertThat(cluster.types()).containsExactly(TTL_SETTLED);
     assertThat(info().holds()).containsExactly(new Hold(second, 4_000));
@@ -70,10 +74,10 @@ final class TtlLoweringTest {
   void settlingWhatIsNotHeldIsRejected() {
     long lowered = cluster.changeTtl("orders", 4_000);
 
-    cluster.refuse(Code.CONFLICT, "", new DutyCommand.Settle("orders", lowered + 1));
-    cluster.refuse(Code.CONFLICT, "", new DutyCommand.Settle("nowhere", lowered));
-    cluster.accept(new DutyCommand.Settle("orders", lowered));
-    cluster.refuse(Code.CONFLICT, "", new DutyCommand.Settle("orders", lowered));
+    cluster.refuse(Code.CONFLICT, "", new LeaderCommand.Settle("orders", lowered + 1));
+    cluster.refuse(Code.CONFLICT, "", new LeaderCommand.Settle("nowhere", lowered));
+    cluster.accept(new LeaderCommand.Settle("orders", lowered));
+    cluster.refuse(Code.CONFLICT, "", new LeaderCommand.Settle("orders", lowered));
   }
 
   @Test
@@ -83,7 +87,7 @@ final class TtlLoweringTest {
     cluster.accept(new GroupCommand.DeleteGroup("orders", 0));
 
     assertThat(info().holds()).containsExactly(new Hold(lowered, 5_000));
-    cluster.accept(new DutyCommand.Settle("orders", lowered));
+    cluster.accept(new LeaderCommand.Settle("orders", lowered));
   }
 
   private GroupInfo info() {

@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.baton.coordinator.disk.Disks;
 import io.baton.coordinator.service.FaultHandler;
-import io.baton.coordinator.service.Snapshots;
-import io.baton.coordinator.service.Snapshots.Position;
-import io.baton.coordinator.state.Chronicle;
-import io.baton.coordinator.state.ClusterInfo;
-import io.baton.coordinator.state.Entity;
-import io.baton.coordinator.state.HistoryEvent;
+import io.baton.coordinator.service.SnapshotStore;
+import io.baton.coordinator.service.SnapshotStore.Position;
+import io.baton.coordinator.state.model.ClusterInfo;
+import io.baton.coordinator.state.model.Entity;
+import io.baton.coordinator.state.model.HistoryEvent;
+import io.baton.coordinator.state.model.HistoryRetention;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
@@ -163,14 +163,14 @@ class HistoryModelTest {
     }
 
     private void touch(String group, Map<Entity.Key, Optional<Entity>> touched) {
-      touched.put(Chronicle.keyOf(group), Optional.ofNullable(chronicle(group)));
+      touched.put(HistoryRetention.keyOf(group), Optional.ofNullable(chronicle(group)));
     }
 
-    private @Nullable Chronicle chronicle(String group) {
+    private @Nullable HistoryRetention chronicle(String group) {
       Long oldest = model.oldest.get(group);
       return oldest == null
           ? null
-          : new Chronicle(group, List.of(new Chronicle.Page(oldest, 1, 0)));
+          : new HistoryRetention(group, List.of(new HistoryRetention.Page(oldest, 1, 0)));
     }
 
     private void snapshot() {
@@ -180,7 +180,7 @@ class HistoryModelTest {
           Stream.concat(
               Stream.of(new ClusterInfo("", revision, model.compacted, 0, 1, 1, 2, 0, null, "", 0)),
               model.oldest.keySet().stream().map(this::chronicle).filter(Objects::nonNull));
-      Snapshots.Draft draft = store.draft(state).orElseThrow();
+      SnapshotStore.Draft draft = store.draft(state).orElseThrow();
       saving = CompletableFuture.supplyAsync(draft::publish);
     }
 

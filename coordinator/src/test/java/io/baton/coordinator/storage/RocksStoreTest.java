@@ -3,15 +3,15 @@ package io.baton.coordinator.storage;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.baton.coordinator.disk.DiskSpace;
+import io.baton.coordinator.disk.DiskSpaceGuard;
 import io.baton.coordinator.disk.Disks;
-import io.baton.coordinator.service.Snapshots;
-import io.baton.coordinator.service.Snapshots.Position;
-import io.baton.coordinator.state.Chronicle;
+import io.baton.coordinator.service.SnapshotStore;
+import io.baton.coordinator.service.SnapshotStore.Position;
 import io.baton.coordinator.state.ClusterState;
-import io.baton.coordinator.state.Entity;
-import io.baton.coordinator.state.HistoryEvent;
-import io.baton.coordinator.state.SessionInfo;
+import io.baton.coordinator.state.model.Entity;
+import io.baton.coordinator.state.model.HistoryEvent;
+import io.baton.coordinator.state.model.HistoryRetention;
+import io.baton.coordinator.state.model.SessionInfo;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
@@ -67,7 +67,7 @@ final class RocksStoreTest extends StoreOnDisk {
     write(3, session(1, 10));
     Map<Path, Long> before = sizes();
 
-    Snapshots.Draft draft = store.draft(Stream.of(session(1, 11))).orElseThrow();
+    SnapshotStore.Draft draft = store.draft(Stream.of(session(1, 11))).orElseThrow();
 
     assertThat(sizes()).isEqualTo(before);
     assertThat(draft.publish()).isPresent();
@@ -92,7 +92,7 @@ final class RocksStoreTest extends StoreOnDisk {
         events(1, 9),
         List.of(),
         0);
-    Snapshots.Draft draft = store.draft(Stream.of(session(1, 10))).orElseThrow();
+    SnapshotStore.Draft draft = store.draft(Stream.of(session(1, 10))).orElseThrow();
     store.write(7, 4, Map.of(session(1, 10).key(), Optional.empty()), events(10, 20), List.of(), 5);
     write(5, session(2, 20));
 
@@ -107,7 +107,7 @@ final class RocksStoreTest extends StoreOnDisk {
   @Test
   void aSnapshotWhoseStoreWasReplacedMeanwhileIsNone() {
     write(3, session(1, 10));
-    Snapshots.Draft draft = store.draft(Stream.of()).orElseThrow();
+    SnapshotStore.Draft draft = store.draft(Stream.of()).orElseThrow();
     store.reload();
 
     assertThat(draft.publish()).isEmpty();
@@ -121,7 +121,7 @@ final class RocksStoreTest extends StoreOnDisk {
     snapshot();
     store.write(7, 4, Map.of(), events(1, 9), List.of(), 0);
 
-    try (Snapshots.Loaded loaded = store.load()) {
+    try (SnapshotStore.Loaded loaded = store.load()) {
       assertThat(store.eventsFrom(0, 100)).hasSize(9);
       loaded.use();
       assertThat(store.eventsFrom(0, 100)).isEmpty();
@@ -168,12 +168,12 @@ final class RocksStoreTest extends StoreOnDisk {
   void withoutHardLinksASnapshotWaitsForRoom() throws IOException {
     AtomicLong free = new AtomicLong(Long.MAX_VALUE);
     store.close();
-    try (DiskSpace disk = new DiskSpace(free::get, DiskSpace.Bounds.DEFAULT)) {
+    try (DiskSpaceGuard disk = new DiskSpaceGuard(free::get, DiskSpaceGuard.Bounds.DEFAULT)) {
       store = new RocksStore(directory, NO_LINKS, disk, FAULTS);
       store.reload();
       write(3, session(1, 10));
 
-      free.set(DiskSpace.Bounds.DEFAULT.watermarkBytes() + 1);
+      free.set(DiskSpaceGuard.Bounds.DEFAULT.watermarkBytes() + 1);
       disk.requireRoom(directory);
       assertThat(store.draft(Stream.of()).orElseThrow().publish()).isEmpty();
 
@@ -187,9 +187,9 @@ final class RocksStoreTest extends StoreOnDisk {
   void whatWasLeftUnfinishedIsDeletedBeforeRoomIsAskedFor() throws IOException {
     store.close();
     Path unfinished = Files.createDirectory(directory.resolve("snapshots/7_3-taken.tmp"));
-    DiskSpace.Gauge filledByIt = () -> Files.exists(unfinished) ? 0 : Long.MAX_VALUE;
+    DiskSpaceGuard.Gauge filledByIt = () -> Files.exists(unfinished) ? 0 : Long.MAX_VALUE;
 
-    try (DiskSpace disk = new DiskSpace(filledByIt, DiskSpace.Bounds.DEFAULT)) {
+    try (DiskSpaceGuard disk = new DiskSpaceGuard(filledByIt, DiskSpaceGuard.Bounds.DEFAULT)) {
       store = new RocksStore(directory, disk, FAULTS);
     }
 
@@ -276,11 +276,11 @@ final class RocksStoreTest extends StoreOnDisk {
   }
 
   private static Map<Entity.Key, Optional<Entity>> chronicle(String group, long oldest) {
-    Chronicle chronicle = chronicleOf(group, oldest);
+    HistoryRetention chronicle = chronicleOf(group, oldest);
     return Map.of(chronicle.key(), Optional.of(chronicle));
   }
 
-  private static Chronicle chronicleOf(String group, long oldest) {
-    return new Chronicle(group, List.of(new Chronicle.Page(oldest, 1, 0)));
+  private static HistoryRetention chronicleOf(String group, long oldest) {
+    return new HistoryRetention(group, List.of(new HistoryRetention.Page(oldest, 1, 0)));
   }
 }

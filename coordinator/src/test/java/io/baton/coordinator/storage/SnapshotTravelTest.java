@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.baton.coordinator.disk.Disks;
-import io.baton.coordinator.service.Snapshots;
-import io.baton.coordinator.service.Snapshots.Position;
+import io.baton.coordinator.service.SnapshotStore;
+import io.baton.coordinator.service.SnapshotStore.Position;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -36,7 +36,7 @@ final class SnapshotTravelTest extends StoreOnDisk {
 
   @Test
   void aReceivedFileStaysInItsDirectory() throws IOException {
-    try (Snapshots.Incoming incoming = store.receive(new Position(7, 3))) {
+    try (SnapshotStore.Incoming incoming = store.receive(new Position(7, 3))) {
       assertThatThrownBy(() -> incoming.append("../evil", ByteBuffer.allocate(1)))
           .isInstanceOf(IOException.class);
     }
@@ -84,7 +84,7 @@ final class SnapshotTravelTest extends StoreOnDisk {
 
     Files.delete(table);
     Files.move(aside, table);
-    try (Snapshots.Outgoing outgoing = store.openNewest().orElseThrow()) {
+    try (SnapshotStore.Outgoing outgoing = store.openNewest().orElseThrow()) {
       assertThat(outgoing.position()).isEqualTo(new Position(7, 3));
     }
   }
@@ -94,7 +94,7 @@ final class SnapshotTravelTest extends StoreOnDisk {
     snapshotOfHistory();
     String missing = String.valueOf(table("7_3").getFileName());
     try (RocksStore other = new RocksStore(elsewhere, Disks.ROOMY, FAULTS);
-        Snapshots.Outgoing whole = store.openNewest().orElseThrow()) {
+        SnapshotStore.Outgoing whole = store.openNewest().orElseThrow()) {
       assertThatThrownBy(() -> send(without(missing, whole), other))
           .isInstanceOf(IOException.class)
           .hasMessageContaining("damaged");
@@ -103,8 +103,8 @@ final class SnapshotTravelTest extends StoreOnDisk {
     }
   }
 
-  private static Snapshots.Outgoing without(String file, Snapshots.Outgoing outgoing) {
-    return new Snapshots.Outgoing() {
+  private static SnapshotStore.Outgoing without(String file, SnapshotStore.Outgoing outgoing) {
+    return new SnapshotStore.Outgoing() {
       @Override
       public Position position() {
         return outgoing.position();
@@ -129,7 +129,7 @@ final class SnapshotTravelTest extends StoreOnDisk {
   void aSnapshotThatComesDamagedIsNone(@TempDir Path elsewhere) throws IOException {
     snapshotOfHistory();
     try (RocksStore other = new RocksStore(elsewhere, Disks.ROOMY, FAULTS);
-        Snapshots.Outgoing outgoing = store.openNewest().orElseThrow()) {
+        SnapshotStore.Outgoing outgoing = store.openNewest().orElseThrow()) {
       flip(table("7_3"), 40);
 
       assertThatThrownBy(() -> send(outgoing, other))

@@ -3,13 +3,13 @@ package io.baton.coordinator.storage;
 import io.baton.coordinator.codec.StateHash;
 import io.baton.coordinator.disk.Disks;
 import io.baton.coordinator.service.FaultHandler;
-import io.baton.coordinator.service.Snapshots;
-import io.baton.coordinator.service.Snapshots.Position;
-import io.baton.coordinator.state.Actor;
+import io.baton.coordinator.service.SnapshotStore;
+import io.baton.coordinator.service.SnapshotStore.Position;
 import io.baton.coordinator.state.ClusterState;
-import io.baton.coordinator.state.Entity;
-import io.baton.coordinator.state.HistoryEvent;
-import io.baton.coordinator.state.SessionInfo;
+import io.baton.coordinator.state.model.Actor;
+import io.baton.coordinator.state.model.Entity;
+import io.baton.coordinator.state.model.HistoryEvent;
+import io.baton.coordinator.state.model.SessionInfo;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
@@ -58,14 +58,14 @@ abstract class StoreOnDisk {
     }
   }
 
-  static void send(Snapshots from, Snapshots to) throws IOException {
-    try (Snapshots.Outgoing outgoing = from.openNewest().orElseThrow()) {
+  static void send(SnapshotStore from, SnapshotStore to) throws IOException {
+    try (SnapshotStore.Outgoing outgoing = from.openNewest().orElseThrow()) {
       send(outgoing, to);
     }
   }
 
-  static void send(Snapshots.Outgoing outgoing, Snapshots to) throws IOException {
-    try (Snapshots.Incoming incoming = to.receive(outgoing.position())) {
+  static void send(SnapshotStore.Outgoing outgoing, SnapshotStore to) throws IOException {
+    try (SnapshotStore.Incoming incoming = to.receive(outgoing.position())) {
       ByteBuffer buffer = ByteBuffer.allocate(1000);
       for (String file : outgoing.files()) {
         while (outgoing.file(file).read(buffer.clear()) >= 0) {

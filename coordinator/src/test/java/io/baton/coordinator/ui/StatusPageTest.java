@@ -6,16 +6,16 @@ import static org.awaitility.Awaitility.await;
 import io.baton.coordinator.rpc.FakeCoordinator;
 import io.baton.coordinator.security.ClientLimits;
 import io.baton.coordinator.security.TlsMode;
-import io.baton.coordinator.security.Trust;
+import io.baton.coordinator.security.TrustSettings;
 import io.baton.coordinator.service.LeaderHint;
-import io.baton.coordinator.service.Refusal;
-import io.baton.coordinator.state.AccessCommand;
-import io.baton.coordinator.state.Account;
-import io.baton.coordinator.state.Command;
-import io.baton.coordinator.state.GroupCommand;
-import io.baton.coordinator.state.GroupSpec;
-import io.baton.http.HttpPort;
-import io.baton.http.PageGuard;
+import io.baton.coordinator.service.RequestFailure;
+import io.baton.coordinator.state.command.AccessCommand;
+import io.baton.coordinator.state.command.Command;
+import io.baton.coordinator.state.command.GroupCommand;
+import io.baton.coordinator.state.model.Account;
+import io.baton.coordinator.state.spec.GroupSpec;
+import io.baton.http.HttpServerPort;
+import io.baton.http.PageAuthorizer;
 import io.baton.tls.Audit;
 import io.baton.tls.Credentials;
 import io.baton.tls.Dialer;
@@ -59,14 +59,14 @@ final class StatusPageTest {
   private final Deque<AutoCloseable> opened = new ArrayDeque<>();
   private final Path directory;
   private final Authority authority;
-  private final Trust trust;
+  private final TrustSettings trust;
   private final FakeCoordinator leader;
   private int port;
 
   StatusPageTest(@TempDir Path directory) throws Exception {
     this.directory = directory;
     authority = Authority.create(directory.resolve("ca"), tomorrow);
-    trust = new Trust(issued("coordinator-n1"), TlsMode.REQUIRE, List.of("coordinator-*"));
+    trust = new TrustSettings(issued("coordinator-n1"), TlsMode.REQUIRE, List.of("coordinator-*"));
     leader = secured("n1");
     serve(leader, trust);
   }
@@ -155,8 +155,9 @@ final class StatusPageTest {
 
   @Test
   void withoutTlsEverybodyLooksAndNobodyChanges() throws Exception {
-    FakeCoordinator open = closing(new FakeCoordinator("n1", Trust.NONE, ClientLimits.DEFAULT));
-    serve(open, Trust.NONE);
+    FakeCoordinator open =
+        closing(new FakeCoordinator("n1", TrustSettings.NONE, ClientLimits.DEFAULT));
+    serve(open, TrustSettings.NONE);
 
     assertThat(next(send(PLAIN, "GET /ui/api/stream", "", ""), "tick"))
         .contains("\"mayOperate\":false", "\"tls\":false");
@@ -169,7 +170,7 @@ final class StatusPageTest {
   void aFollowerTakesChangesToTheLeaderAndLendsItsNameToNobodyElse() throws Exception {
     FakeCoordinator follower = secured("n2");
     follower.api.hint = new LeaderHint(1, "n1", "127.0.0.1:" + leader.server.port());
-    follower.api.refusal = new Refusal.NotLeader(follower.api.hint);
+    follower.api.refusal = new RequestFailure.NotLeader(follower.api.hint);
     serve(follower, trust);
     SocketFactory operator = tls("operator");
 
@@ -207,18 +208,18 @@ final class StatusPageTest {
   }
 
   /** Requests go to its page from now on. */
-  private void serve(FakeCoordinator coordinator, Trust its) throws IOException {
+  private void serve(FakeCoordinator coordinator, TrustSettings its) throws IOException {
     ManagedChannel toLeader =
         new Dialer(its.outward())
             .open(NettyChannelBuilder.forAddress("127.0.0.1", leader.server.port()));
     opened.push(toLeader::shutdownNow);
-    HttpPort http =
+    HttpServerPort http =
         closing(
-            new HttpPort(
+            new HttpServerPort(
                 new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
                 Duration.ofMinutes(1),
-                new PageGuard(its.credentials(), (name, page) -> true, new Audit(line -> {})),
-                (method, uri) -> new HttpPort.Answer(404, "")));
+                new PageAuthorizer(its.credentials(), (name, page) -> true, new Audit(line -> {})),
+                (method, uri) -> new HttpServerPort.Answer(404, "")));
     http.route(
         "/ui",
         closing(

@@ -13,7 +13,7 @@ final class GlueTableTest {
   @ParameterizedTest
   @ValueSource(strings = {"WithBaton", "WithShedLock", "WithCurator", "WithSpringIntegration"})
   void hasItsLines(String program) throws IOException {
-    long glue = lines(program) - lines("WithNothing");
+    long glue = lines(program) - lines("WithoutCoordination");
 
     assertThat(Files.readString(Path.of("../../docs/guides/spring.md")))
         .contains(program + ".java) | " + glue + " |");

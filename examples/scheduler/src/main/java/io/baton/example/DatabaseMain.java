@@ -24,11 +24,11 @@ public final class DatabaseMain {
 
   /** Runs until the process is stopped. */
   public static void main(String[] args) throws Exception {
-    Arguments arguments;
+    CommandLineArguments arguments;
     int port;
     int jobsPerSecond;
     try {
-      arguments = Arguments.parse(args, OPTIONS);
+      arguments = CommandLineArguments.parse(args, OPTIONS);
       port = arguments.number("--port", 9092);
       jobsPerSecond = arguments.number("--jobs-per-second", 50);
     } catch (IllegalArgumentException e) {
@@ -38,9 +38,10 @@ public final class DatabaseMain {
     }
     Path dir = Files.createDirectories(Path.of(arguments.orElse("--dir", "."))).toAbsolutePath();
     Server server = serve(dir, port);
-    Database database = new Database("jdbc:h2:tcp://127.0.0.1:" + server.getPort() + "/./jobs");
+    JobDatabase database =
+        new JobDatabase("jdbc:h2:tcp://127.0.0.1:" + server.getPort() + "/./jobs");
     database.createSchema();
-    EventLine.print("database-ready", "url=" + database.url());
+    EventOutput.print("database-ready", "url=" + database.url());
     if (jobsPerSecond > 0) {
       submitForEver(database, TimeUnit.SECONDS.toNanos(1) / jobsPerSecond);
     }
@@ -54,12 +55,12 @@ public final class DatabaseMain {
         .start();
   }
 
-  private static void submitForEver(Database database, long periodNanos) throws Exception {
+  private static void submitForEver(JobDatabase database, long periodNanos) throws Exception {
     try (Connection connection = database.connect()) {
       connection.setAutoCommit(true);
       for (long due = System.nanoTime(); ; due += periodNanos) {
         TimeUnit.NANOSECONDS.sleep(due - System.nanoTime());
-        Jobs.submit(connection);
+        JobRepository.submit(connection);
       }
     }
   }

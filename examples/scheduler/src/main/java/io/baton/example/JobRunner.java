@@ -22,7 +22,7 @@ final class JobRunner {
 
   private final Lease lease;
   private final String member;
-  private final Supervision supervision;
+  private final LoopMonitor supervision;
   private final Fence fence;
   private final CountDownLatch stopped = new CountDownLatch(1);
   private final Thread thread;
@@ -30,7 +30,7 @@ final class JobRunner {
   /** Whether a coordinator has confirmed the lease in time; of the thread that works. */
   private boolean confirmed = true;
 
-  private JobRunner(Fence fence, Lease lease, String member, Supervision supervision) {
+  private JobRunner(Fence fence, Lease lease, String member, LoopMonitor supervision) {
     this.fence = fence;
     this.lease = lease;
     this.member = member;
@@ -44,7 +44,7 @@ final class JobRunner {
    * @param supervision hears of each job, and of the end of the work where it has failed
    * @throws FencedException a newer active was here
    */
-  static JobRunner start(Database database, Lease lease, String member, Supervision supervision)
+  static JobRunner start(JobDatabase database, Lease lease, String member, LoopMonitor supervision)
       throws SQLException {
     Fence fence = database.fence(lease.group(), member);
     fence.claim(lease.epoch());
@@ -70,7 +70,7 @@ final class JobRunner {
     } catch (FencedException e) {
       refused("fence");
     } catch (RuntimeException | Error e) {
-      EventLine.print("work-failed", fields() + " error=\"" + e + '"');
+      EventOutput.print("work-failed", fields() + " error=\"" + e + '"');
       supervision.failed();
     }
   }
@@ -86,7 +86,7 @@ final class JobRunner {
         refused("clock");
         return;
       } catch (SQLException e) {
-        EventLine.print("database-trouble", fields() + " error=\"" + e.getMessage() + '"');
+        EventOutput.print("database-trouble", fields() + " error=\"" + e.getMessage() + '"');
         pause = WHEN_DATABASE_FAILS;
       }
     }
@@ -101,7 +101,7 @@ final class JobRunner {
     lease.assertHeld();
     if (confirmed != now) {
       confirmed = now;
-      EventLine.print(now ? "confirmed" : "unconfirmed", fields());
+      EventOutput.print(now ? "confirmed" : "unconfirmed", fields());
     }
   }
 
@@ -110,16 +110,16 @@ final class JobRunner {
     return fence.inTransaction(
         lease.epoch(),
         transaction -> {
-          OptionalLong job = Jobs.next(transaction);
+          OptionalLong job = JobRepository.next(transaction);
           if (job.isPresent()) {
-            Jobs.execute(transaction, job.getAsLong(), lease.epoch(), member);
+            JobRepository.execute(transaction, job.getAsLong(), lease.epoch(), member);
           }
           return job.isPresent();
         });
   }
 
   private void refused(String by) {
-    EventLine.print("refused", fields() + " by=" + by);
+    EventOutput.print("refused", fields() + " by=" + by);
   }
 
   private String fields() {

@@ -25,16 +25,16 @@ public final class NodeMain {
       NodeOptions options = NodeOptions.parse(args, OWN_OPTIONS);
       String url =
           options.arguments().orElse("--database-url", "jdbc:h2:tcp://127.0.0.1:9092/./jobs");
-      run(options, new Database(url));
+      run(options, new JobDatabase(url));
     } catch (IllegalArgumentException e) {
       System.err.println("node: " + e.getMessage());
       System.exit(2);
     }
   }
 
-  private static void run(NodeOptions options, Database database) throws InterruptedException {
+  private static void run(NodeOptions options, JobDatabase database) throws InterruptedException {
     CompletableFuture<Agent> started = new CompletableFuture<>();
-    Supervision supervision = new ByTheAgent(started, options);
+    LoopMonitor supervision = new ByTheAgent(started, options);
     SchedulerRole role = new SchedulerRole(database, options.member(), supervision);
     Agent agent = options.agent().listener(role).start();
     started.complete(agent);
@@ -42,18 +42,18 @@ public final class NodeMain {
     // Until then the member is SYNCING: no candidate, because it could not do the work.
     awaitDatabase(database, supervision);
     agent.ready();
-    EventLine.print("ready", "group=" + options.group() + " member=" + options.member());
+    EventOutput.print("ready", "group=" + options.group() + " member=" + options.member());
     standBy(role, supervision);
   }
 
-  private static void awaitDatabase(Database database, Supervision supervision)
+  private static void awaitDatabase(JobDatabase database, LoopMonitor supervision)
       throws InterruptedException {
     while (true) {
       try {
         database.createSchema();
         return;
       } catch (SQLException e) {
-        EventLine.print("database-trouble", "error=\"" + e.getMessage() + '"');
+        EventOutput.print("database-trouble", "error=\"" + e.getMessage() + '"');
         supervision.moved();
         TimeUnit.MILLISECONDS.sleep(RETRY_MILLIS);
       }
@@ -61,7 +61,7 @@ public final class NodeMain {
   }
 
   /** While no jobs are run there is no other loop that could say that this process is alive. */
-  private static void standBy(SchedulerRole role, Supervision supervision)
+  private static void standBy(SchedulerRole role, LoopMonitor supervision)
       throws InterruptedException {
     while (true) {
       if (!role.isActive()) {
@@ -73,7 +73,7 @@ public final class NodeMain {
 
   /** The agent makes a member UNHEALTHY whose loop stands still, and takes leases back. */
   private record ByTheAgent(CompletableFuture<Agent> agent, NodeOptions options)
-      implements Supervision {
+      implements LoopMonitor {
     @Override
     public void moved() {
       options.hangIfTold();

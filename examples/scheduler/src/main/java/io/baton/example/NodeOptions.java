@@ -16,9 +16,9 @@ import java.util.TreeSet;
  * BATON_ENDPOINTS}, else a coordinator on this machine), {@code --address} (what clients would
  * connect to; none), {@code --host}, {@code --zone} (none), {@code --weight} (1), {@code
  * --state-dir} (none), {@code --peers} (where other members reach it, host:port; none), {@code
- * --trouble-dir} (none; see {@link Trouble}).
+ * --trouble-dir} (none; see {@link InjectedFaults}).
  */
-record NodeOptions(Arguments arguments) {
+record NodeOptions(CommandLineArguments arguments) {
   /** The loop that has to come round; see {@link AgentBuilder#progress}. */
   static final String LOOP = "work";
 
@@ -48,7 +48,7 @@ record NodeOptions(Arguments arguments) {
   static NodeOptions parse(String[] line, Set<String> own) {
     Set<String> known = new TreeSet<>(NAMES);
     known.addAll(own);
-    return new NodeOptions(Arguments.parse(line, known));
+    return new NodeOptions(CommandLineArguments.parse(line, known));
   }
 
   String member() {
@@ -89,11 +89,13 @@ record NodeOptions(Arguments arguments) {
 
   /** What a loop does each time it comes round, before it says so to the agent. */
   void hangIfTold() {
-    trouble().ifPresent(Trouble::hangIfTold);
+    trouble().ifPresent(InjectedFaults::hangIfTold);
   }
 
-  private Optional<Trouble> trouble() {
-    return Optional.ofNullable(arguments.orNull("--trouble-dir")).map(Path::of).map(Trouble::new);
+  private Optional<InjectedFaults> trouble() {
+    return Optional.ofNullable(arguments.orNull("--trouble-dir"))
+        .map(Path::of)
+        .map(InjectedFaults::new);
   }
 
   private String endpoints() {

@@ -16,9 +16,9 @@ import org.jspecify.annotations.Nullable;
  * passivating} and {@code passive}.
  */
 final class SchedulerRole implements RoleListener {
-  private final Database database;
+  private final JobDatabase database;
   private final String member;
-  private final Supervision supervision;
+  private final LoopMonitor supervision;
 
   private volatile @Nullable JobRunner runner;
 
@@ -27,7 +27,7 @@ final class SchedulerRole implements RoleListener {
    *
    * @param supervision of the work; called by the thread that does it
    */
-  SchedulerRole(Database database, String member, Supervision supervision) {
+  SchedulerRole(JobDatabase database, String member, LoopMonitor supervision) {
     this.database = database;
     this.member = member;
     this.supervision = supervision;
@@ -41,21 +41,21 @@ final class SchedulerRole implements RoleListener {
    */
   @Override
   public void onActive(Lease lease) throws SQLException {
-    EventLine.print("activating", fields(lease));
+    EventOutput.print("activating", fields(lease));
     runner = JobRunner.start(database, lease, member, supervision);
-    EventLine.print("active", fields(lease));
+    EventOutput.print("active", fields(lease));
   }
 
   /** Returns when the job at hand is finished and no other will be started. */
   @Override
   public void onPassive(Lease lease, Cause cause) throws InterruptedException {
-    EventLine.print("passivating", fields(lease) + " cause=" + cause);
+    EventOutput.print("passivating", fields(lease) + " cause=" + cause);
     JobRunner ending = runner;
     runner = null;
     if (ending != null) {
       ending.stop();
     }
-    EventLine.print("passive", fields(lease) + " cause=" + cause);
+    EventOutput.print("passive", fields(lease) + " cause=" + cause);
   }
 
   @Override

@@ -29,7 +29,7 @@ public final class SlotNodeMain {
     SlotService service = new SlotService(options.member());
     Agent agent = options.agent().shards(service).start();
     agent.ready();
-    EventLine.print("ready", "group=" + options.group() + " member=" + options.member());
+    EventOutput.print("ready", "group=" + options.group() + " member=" + options.member());
     while (true) {
       options.hangIfTold();
       service.serve();

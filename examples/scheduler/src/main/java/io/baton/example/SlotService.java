@@ -25,7 +25,7 @@ final class SlotService implements ShardListener {
   public void onAssigned(List<Lease> leases) {
     for (Lease lease : leases) {
       slots.put(lease.slot(), new Slot(lease));
-      EventLine.print("active", fields(lease));
+      EventOutput.print("active", fields(lease));
     }
   }
 
@@ -35,7 +35,7 @@ final class SlotService implements ShardListener {
     for (Lease lease : leases) {
       Slot slot = slots.remove(lease.slot());
       long served = slot == null ? 0 : slot.end();
-      EventLine.print("passive", fields(lease) + " cause=" + cause + " served=" + served);
+      EventOutput.print("passive", fields(lease) + " cause=" + cause + " served=" + served);
     }
   }
 

@@ -4,7 +4,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 
 /** Counts what it is told. */
-final class NotedSupervision implements Supervision {
+final class NotedSupervision implements LoopMonitor {
   private final AtomicLong moves = new AtomicLong();
   private final AtomicInteger failures = new AtomicInteger();
 

@@ -19,7 +19,7 @@ class SchedulerRoleTest {
   private final ManualLease first = new ManualLease(17);
   private final ManualLease second = new ManualLease(18);
   private final NotedSupervision supervision = new NotedSupervision();
-  private Database database;
+  private JobDatabase database;
   private SchedulerRole nodeA;
   private SchedulerRole nodeB;
   private Connection reader;
@@ -45,8 +45,8 @@ class SchedulerRoleTest {
 
     nodeA.onActive(first);
 
-    await().atMost(LIMIT).until(() -> Proof.waiting(reader, 50) == 0);
-    assertThat(Proof.read(reader, 50).holds()).isTrue();
+    await().atMost(LIMIT).until(() -> JobAudit.waiting(reader, 50) == 0);
+    assertThat(JobAudit.read(reader, 50).holds()).isTrue();
   }
 
   @Test
@@ -57,8 +57,9 @@ class SchedulerRoleTest {
 
     nodeB.onActive(second);
 
-    await().atMost(LIMIT).until(() -> Proof.waiting(reader, 5) == 0);
-    assertThat(Proof.read(reader, 5).reigns()).containsExactly(new Proof.Reign(18, "node-b", 5));
+    await().atMost(LIMIT).until(() -> JobAudit.waiting(reader, 5) == 0);
+    assertThat(JobAudit.read(reader, 5).reigns())
+        .containsExactly(new JobAudit.Reign(18, "node-b", 5));
   }
 
   @Test
@@ -69,22 +70,24 @@ class SchedulerRoleTest {
     nodeA.onActive(first);
     nodeA.onPassive(first, Cause.DEADLINE);
 
-    assertThat(Proof.waiting(reader, 5)).isEqualTo(5);
+    assertThat(JobAudit.waiting(reader, 5)).isEqualTo(5);
   }
 
   @Test
   void activeThatDoesNotKnowItsLeaseIsOverLosesNoJobAndRunsNoneTwice() throws Exception {
     TestDatabase.submit(database, 200);
     nodeA.onActive(first);
-    await().atMost(LIMIT).until(() -> Proof.waiting(reader, 200) < 200);
+    await().atMost(LIMIT).until(() -> JobAudit.waiting(reader, 200) < 200);
 
     nodeB.onActive(second);
     TestDatabase.submit(database, 50);
 
-    await().atMost(LIMIT).until(() -> Proof.waiting(reader, 250) == 0);
-    Proof proof = Proof.read(reader, 250);
+    await().atMost(LIMIT).until(() -> JobAudit.waiting(reader, 250) == 0);
+    JobAudit proof = JobAudit.read(reader, 250);
     assertThat(proof.holds()).isTrue();
-    assertThat(proof.reigns()).extracting(Proof.Reign::member).containsExactly("node-a", "node-b");
+    assertThat(proof.reigns())
+        .extracting(JobAudit.Reign::member)
+        .containsExactly("node-a", "node-b");
   }
 
   @Test
@@ -94,7 +97,7 @@ class SchedulerRoleTest {
     first.loseConfirmation();
     TestDatabase.submit(database, 5);
 
-    await().atMost(LIMIT).until(() -> Proof.waiting(reader, 5) == 0);
+    await().atMost(LIMIT).until(() -> JobAudit.waiting(reader, 5) == 0);
   }
 
   @Test
@@ -106,8 +109,8 @@ class SchedulerRoleTest {
     nodeB.onActive(second);
     TestDatabase.submit(database, 50);
 
-    await().atMost(LIMIT).until(() -> Proof.waiting(reader, 250) == 0);
-    assertThat(Proof.read(reader, 250).holds()).isTrue();
+    await().atMost(LIMIT).until(() -> JobAudit.waiting(reader, 250) == 0);
+    assertThat(JobAudit.read(reader, 250).holds()).isTrue();
   }
 
   @Test

@@ -8,16 +8,17 @@ import java.util.UUID;
 final class TestDatabase {
   private TestDatabase() {}
 
-  static Database create() throws SQLException {
-    Database database = new Database("jdbc:h2:mem:" + UUID.randomUUID() + ";DB_CLOSE_DELAY=-1");
+  static JobDatabase create() throws SQLException {
+    JobDatabase database =
+        new JobDatabase("jdbc:h2:mem:" + UUID.randomUUID() + ";DB_CLOSE_DELAY=-1");
     database.createSchema();
     return database;
   }
 
-  static void submit(Database database, int jobs) throws SQLException {
+  static void submit(JobDatabase database, int jobs) throws SQLException {
     try (Connection connection = database.connect()) {
       for (int i = 0; i < jobs; i++) {
-        Jobs.submit(connection);
+        JobRepository.submit(connection);
       }
     }
   }

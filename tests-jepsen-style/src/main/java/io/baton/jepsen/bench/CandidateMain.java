@@ -5,6 +5,8 @@ import io.baton.agent.Cause;
 import io.baton.agent.Lease;
 import io.baton.agent.Readiness;
 import io.baton.agent.RoleListener;
+import io.baton.jepsen.bench.systems.EtcdNodes;
+import io.baton.jepsen.bench.systems.EtcdSession;
 import io.etcd.jetcd.api.CampaignRequest;
 import io.etcd.jetcd.api.ElectionGrpc;
 import io.grpc.ManagedChannel;
@@ -67,7 +69,7 @@ public final class CandidateMain {
   }
 
   private static void etcd(List<String> addresses, String role) {
-    ManagedChannel channel = Calls.channel(addresses.get(0));
+    ManagedChannel channel = GrpcCalls.channel(addresses.get(0));
     long lease = new EtcdSession(channel, ETCD_SECONDS).open().join();
     var unused =
         ElectionGrpc.newBlockingStub(channel)

@@ -23,7 +23,8 @@ record Latencies(List<Sample> answers, double seconds) {
 
   /** In milliseconds, the time within which half of all were answered. */
   double medianMillis() {
-    return Figures.share(0.5, answers.stream().map(answer -> answer.tookNanos() / 1e6).toList());
+    return BenchmarkResults.share(
+        0.5, answers.stream().map(answer -> answer.tookNanos() / 1e6).toList());
   }
 
   /** The longest time in which none came. */

@@ -1,6 +1,10 @@
 package io.baton.jepsen.bench;
 
-import io.baton.jepsen.cluster.Canary;
+import io.baton.jepsen.bench.systems.BatonLocks;
+import io.baton.jepsen.bench.systems.RatisLocks;
+import io.baton.jepsen.bench.systems.ShedLockLocks;
+import io.baton.jepsen.bench.systems.ZooKeeperLocks;
+import io.baton.jepsen.cluster.SchedulingDelayProbe;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -31,15 +35,15 @@ public final class LocksMain {
     Path home = Path.of(System.getProperty("baton.home", "."));
     Map<String, Callable<LockService>> contenders = new LinkedHashMap<>();
     contenders.put("Baton", () -> new BatonLocks(home, CLIENTS));
-    contenders.put("ShedLock on PostgreSQL", ShedLocks::new);
-    contenders.put("Curator's InterProcessMutex", () -> new KeeperLocks(CLIENTS));
+    contenders.put("ShedLock on PostgreSQL", ShedLockLocks::new);
+    contenders.put("Curator's InterProcessMutex", () -> new ZooKeeperLocks(CLIENTS));
     contenders.put("two writes to Ratis alone", () -> new RatisLocks(CLIENTS));
     System.out.println(
         """
         | a lock is taken and released | a second, by 100 clients | median · p99 then | median · p99 for one client |
         | --- | --- | --- | --- |\
         """);
-    try (Canary canary = Canary.start()) {
+    try (SchedulingDelayProbe canary = SchedulingDelayProbe.start()) {
       for (var contender : contenders.entrySet()) {
         try (LockService locks = contender.getValue().call()) {
           measure(contender.getKey(), locks);
@@ -65,7 +69,10 @@ public final class LocksMain {
 
   private static String spread(List<Double> millis) {
     return String.format(
-        Locale.ROOT, "%.1f · %.1f ms", Figures.share(0.5, millis), Figures.share(0.99, millis));
+        Locale.ROOT,
+        "%.1f · %.1f ms",
+        BenchmarkResults.share(0.5, millis),
+        BenchmarkResults.share(0.99, millis));
   }
 
   /** The milliseconds that each grant took, with its release. */

@@ -1,6 +1,11 @@
 package io.baton.jepsen.bench;
 
-import io.baton.jepsen.cluster.Canary;
+import io.baton.jepsen.bench.systems.BatonNodes;
+import io.baton.jepsen.bench.systems.BatonWithTls;
+import io.baton.jepsen.bench.systems.EtcdNodes;
+import io.baton.jepsen.bench.systems.RatisNodes;
+import io.baton.jepsen.bench.systems.ZooKeeperNodes;
+import io.baton.jepsen.cluster.SchedulingDelayProbe;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -27,22 +32,22 @@ public final class PeersMain {
       System.exit(USAGE);
       return;
     }
-    Figures figures = new Figures();
-    Series series = new Series();
+    BenchmarkResults figures = new BenchmarkResults();
+    ThroughputSeries series = new ThroughputSeries();
     List<String> names = new ArrayList<>(options.names());
     names.removeIf(name -> !options.takesPart(name));
-    try (Canary canary = Canary.start()) {
+    try (SchedulingDelayProbe canary = SchedulingDelayProbe.start()) {
       for (String name : names) {
-        try (Contender contender = contender(name, options)) {
-          Course.rehearse(contender, options);
+        try (SystemUnderTest contender = contender(name, options)) {
+          BenchmarkSequence.rehearse(contender, options);
         }
       }
       for (int round = 1; round <= options.rounds(); round++) {
-        Course course =
-            new Course(
+        BenchmarkSequence course =
+            new BenchmarkSequence(
                 figures, series, round == 1 ? options : options.later(), System.out::println);
         for (String name : names) {
-          try (Contender contender = contender(name, options)) {
+          try (SystemUnderTest contender = contender(name, options)) {
             course.run(contender);
           }
         }
@@ -51,26 +56,26 @@ public final class PeersMain {
           BatonWithTls.run(course, Objects.requireNonNull(options.homes().get("Baton")));
           columns.add(1, BatonWithTls.NAME);
         }
-        Table table = new Table(figures, columns);
+        ResultsTable table = new ResultsTable(figures, columns);
         System.out.printf(
             "%nRound %d of %d; a thread was late by up to %.0f ms%n%n%s",
             round, options.rounds(), canary.worstMillis(), table);
-        write(options, new Page(figures, series, names, table));
+        write(options, new ResultsPage(figures, series, names, table));
       }
     }
     System.exit(0);
   }
 
-  private static Contender contender(String name, PeersOptions options) {
+  private static SystemUnderTest contender(String name, PeersOptions options) {
     return switch (name) {
       case "etcd" -> new EtcdNodes();
-      case "ZooKeeper" -> new KeeperNodes();
+      case "ZooKeeper" -> new ZooKeeperNodes();
       case RatisNodes.NAME -> new RatisNodes();
       default -> new BatonNodes(name, Objects.requireNonNull(options.homes().get(name)));
     };
   }
 
-  private static void write(PeersOptions options, Page page) throws IOException {
+  private static void write(PeersOptions options, ResultsPage page) throws IOException {
     Path file = options.page();
     if (file != null) {
       Files.writeString(file, page.toString());

@@ -1,5 +1,6 @@
 package io.baton.jepsen.bench;
 
+import io.baton.jepsen.bench.systems.RatisNodes;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -9,7 +9,7 @@ import java.util.Optional;
  * shows its TTL tells it. Clients name in a conditional update only revisions that an answer told
  * them, so that such an update never names one that is still unseen.
  */
-public final class GroupModel implements Model<GroupModel.State, GroupAction> {
+public final class GroupModel implements SequentialModel<GroupModel.State, GroupAction> {
   /**
    * A group, or none.
    *

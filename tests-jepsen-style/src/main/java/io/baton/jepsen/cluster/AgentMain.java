@@ -27,14 +27,14 @@ public final class AgentMain {
   private final AgentArguments arguments;
   private final EventPrinter events;
   private final RegisterClient register;
-  private final Service service;
-  private final Fitness fitness;
-  private final Extension extension;
+  private final FencedService service;
+  private final SimulatedHealth fitness;
+  private final AgentExtension extension;
 
   private AgentMain(
       AgentArguments arguments,
       EventPrinter events,
-      BiFunction<AgentArguments, RegisterClient, Extension> extend) {
+      BiFunction<AgentArguments, RegisterClient, AgentExtension> extend) {
     this.arguments = arguments;
     this.events = events;
     this.register =
@@ -42,18 +42,18 @@ public final class AgentMain {
             arguments.register(),
             FencedRegister.writer(arguments.host(), ProcessHandle.current().pid()));
     this.extension = extend.apply(arguments, register);
-    this.fitness = new Fitness(events);
+    this.fitness = new SimulatedHealth(events);
     this.service =
-        new Service(
+        new FencedService(
             events, register, extension, arguments.leaveMillis(), arguments.troublePercent());
   }
 
   /** Runs until it is told to close. */
   public static void main(String[] args) throws IOException {
-    run(args, (arguments, register) -> Extension.NONE);
+    run(args, (arguments, register) -> AgentExtension.NONE);
   }
 
-  static void run(String[] args, BiFunction<AgentArguments, RegisterClient, Extension> extend)
+  static void run(String[] args, BiFunction<AgentArguments, RegisterClient, AgentExtension> extend)
       throws IOException {
     EventPrinter events = new EventPrinter(System.out);
     // Nothing but events goes there, whatever a library has to say.
@@ -68,10 +68,10 @@ public final class AgentMain {
       daemon(
           "pause-probe", new PauseProbe(arguments.pauseMillis(), service::held, register, events));
       if (arguments.writeMillis() > 0) {
-        daemon("writing", new Writing(arguments.writeMillis(), service::newest, register));
+        daemon("writing", new WriteLoop(arguments.writeMillis(), service::newest, register));
       }
       if (arguments.replica()) {
-        daemon("replica", new Replica(() -> service.held() != null, agent::position));
+        daemon("replica", new SimulatedReplica(() -> service.held() != null, agent::position));
       }
       if (arguments.checked()) {
         daemon("loop", () -> fitness.goRound(agent));

@@ -31,18 +31,23 @@ public final class AgentProcess implements AutoCloseable {
    */
   public record Plan(
       AgentArguments arguments,
-      Site site,
+      ProcessLocation site,
       Path directory,
       LongUnaryOperator trueNanos,
       String classPath) {
     /** Of this process's classes. */
-    public Plan(AgentArguments arguments, Site site, Path directory, LongUnaryOperator trueNanos) {
+    public Plan(
+        AgentArguments arguments,
+        ProcessLocation site,
+        Path directory,
+        LongUnaryOperator trueNanos) {
       this(arguments, site, directory, trueNanos, System.getProperty("java.class.path"));
     }
 
     /** Of one beside this process. */
     public static Plan here(AgentArguments arguments, Path directory) {
-      return new Plan(arguments, Site.loopback(), directory, LongUnaryOperator.identity());
+      return new Plan(
+          arguments, ProcessLocation.loopback(), directory, LongUnaryOperator.identity());
     }
 
     /** The same of other classes. */
@@ -191,7 +196,7 @@ public final class AgentProcess implements AutoCloseable {
   }
 
   /** SIGSTOP until that is released. */
-  public Hold hold() {
+  public ProcessSuspension hold() {
     return process.hold();
   }
 
@@ -206,7 +211,7 @@ public final class AgentProcess implements AutoCloseable {
   }
 
   /** A tenth of the time it asks for, until that is released. */
-  public Hold starve() {
+  public ProcessSuspension starve() {
     return process.starve();
   }
 

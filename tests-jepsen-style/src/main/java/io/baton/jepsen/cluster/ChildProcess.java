@@ -25,8 +25,8 @@ public final class ChildProcess {
 
   private final String name;
   private final Process process;
-  private final Set<Hold> holds = new HashSet<>();
-  private final List<Strobe> strobes = new ArrayList<>();
+  private final Set<ProcessSuspension> holds = new HashSet<>();
+  private final List<ProcessThrottle> strobes = new ArrayList<>();
   private volatile long endNanos;
 
   private ChildProcess(String name, Process process) {
@@ -106,12 +106,12 @@ public final class ChildProcess {
    *
    * @throws IllegalStateException it has ended
    */
-  public synchronized Hold hold() {
+  public synchronized ProcessSuspension hold() {
     if (!process.isAlive()) {
       throw new IllegalStateException(name + " is not running");
     }
     if (holds.isEmpty()) {
-      strobes.forEach(Strobe::pause);
+      strobes.forEach(ProcessThrottle::pause);
       signal("STOP");
     }
     ProcessHold hold = new ProcessHold();
@@ -132,8 +132,8 @@ public final class ChildProcess {
   }
 
   /** Gives it a tenth of the time it asks for, until that is released. */
-  synchronized Hold starve() {
-    Strobe strobe = Strobe.start(process.pid());
+  synchronized ProcessSuspension starve() {
+    ProcessThrottle strobe = ProcessThrottle.start(process.pid());
     if (!holds.isEmpty()) {
       strobe.pause();
     }
@@ -144,7 +144,7 @@ public final class ChildProcess {
   private void goOn() {
     if (process.isAlive()) {
       signal("CONT");
-      strobes.forEach(Strobe::resume);
+      strobes.forEach(ProcessThrottle::resume);
     }
   }
 
@@ -154,7 +154,7 @@ public final class ChildProcess {
     }
   }
 
-  private final class ProcessHold implements Hold {
+  private final class ProcessHold implements ProcessSuspension {
     @Override
     public void release() {
       synchronized (ChildProcess.this) {
@@ -176,10 +176,10 @@ public final class ChildProcess {
     }
   }
 
-  private final class Starving implements Hold {
-    private final Strobe strobe;
+  private final class Starving implements ProcessSuspension {
+    private final ProcessThrottle strobe;
 
-    Starving(Strobe strobe) {
+    Starving(ProcessThrottle strobe) {
       this.strobe = strobe;
     }
 

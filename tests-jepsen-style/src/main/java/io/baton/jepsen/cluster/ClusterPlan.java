@@ -13,7 +13,11 @@ import java.util.List;
  * @param placement where they run
  */
 public record ClusterPlan(
-    int coordinators, Path home, List<String> flags, List<String> jvmOptions, Placement placement) {
+    int coordinators,
+    Path home,
+    List<String> flags,
+    List<String> jvmOptions,
+    CoordinatorPlacement placement) {
   /** Many run at once; all else is as {@code bin/baton} has it for users. */
   private static final List<String> SMALL = List.of("-Xmx256m");
 
@@ -33,7 +37,11 @@ public record ClusterPlan(
           "set -Dbaton.home or BATON_HOME to the distribution (deploy/target/baton)");
     }
     return new ClusterPlan(
-        coordinators, Path.of(home).toAbsolutePath(), List.of(), SMALL, Placement.LOOPBACK);
+        coordinators,
+        Path.of(home).toAbsolutePath(),
+        List.of(),
+        SMALL,
+        CoordinatorPlacement.LOOPBACK);
   }
 
   /** The same of another distribution. */
@@ -52,7 +60,7 @@ public record ClusterPlan(
   }
 
   /** The same elsewhere. */
-  public ClusterPlan withPlacement(Placement other) {
+  public ClusterPlan withPlacement(CoordinatorPlacement other) {
     return new ClusterPlan(coordinators, home, flags, jvmOptions, other);
   }
 }

@@ -12,12 +12,12 @@ import java.nio.file.Path;
  */
 final class CoordinatorNode implements AutoCloseable {
   private final String id;
-  private final Site site;
+  private final ProcessLocation site;
   private final Path dataDirectory;
   private final Path log;
   private volatile ManagedChannel channel;
 
-  CoordinatorNode(String id, Site site, Path directory) {
+  CoordinatorNode(String id, ProcessLocation site, Path directory) {
     this.id = id;
     this.site = site;
     this.dataDirectory = directory.resolve(id);
@@ -26,7 +26,7 @@ final class CoordinatorNode implements AutoCloseable {
   }
 
   /** Its certificate has the name by which the other processes know it. */
-  private static ManagedChannel connect(Site site) {
+  private static ManagedChannel connect(ProcessLocation site) {
     return new Dialer(Credentials.ofThisProcess())
         .open(
             NettyChannelBuilder.forAddress(site.harnessHost(), site.apiPort())
@@ -44,7 +44,7 @@ final class CoordinatorNode implements AutoCloseable {
     return id;
   }
 
-  Site site() {
+  ProcessLocation site() {
     return site;
   }
 

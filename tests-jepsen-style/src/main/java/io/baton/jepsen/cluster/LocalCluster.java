@@ -51,7 +51,7 @@ public final class LocalCluster implements AutoCloseable {
 
   /** Chooses ports and writes the configuration; starts nothing. */
   public static LocalCluster prepared(ClusterPlan plan) {
-    return prepared(plan, Directories.temporary("baton-cluster."));
+    return prepared(plan, TemporaryDirectories.temporary("baton-cluster."));
   }
 
   /** The same in that directory, which goes with the cluster. */
@@ -61,7 +61,7 @@ public final class LocalCluster implements AutoCloseable {
 
   /** Starts every coordinator, and waits until all of them serve. */
   public static LocalCluster started(ClusterPlan plan) throws InterruptedException {
-    return started(plan, Directories.temporary("baton-cluster."));
+    return started(plan, TemporaryDirectories.temporary("baton-cluster."));
   }
 
   /** The same in that directory, which goes with the cluster. */
@@ -93,7 +93,7 @@ public final class LocalCluster implements AutoCloseable {
         IntStream.rangeClosed(nodes.size() + 1, nodes.size() + more)
             .mapToObj(i -> "n" + i)
             .toList();
-    List<Site> sites = plan.placement().sites(ids);
+    List<ProcessLocation> sites = plan.placement().sites(ids);
     for (int i = 0; i < more; i++) {
       nodes.add(new CoordinatorNode(ids.get(i), sites.get(i), directory));
     }
@@ -156,7 +156,7 @@ public final class LocalCluster implements AutoCloseable {
   }
 
   /** SIGSTOP until that is released. */
-  public Hold hold(int index) {
+  public ProcessSuspension hold(int index) {
     return process(index).hold();
   }
 
@@ -171,7 +171,7 @@ public final class LocalCluster implements AutoCloseable {
   }
 
   /** A tenth of the time it asks for, until that is released. */
-  public Hold starve(int index) {
+  public ProcessSuspension starve(int index) {
     return process(index).starve();
   }
 
@@ -411,7 +411,7 @@ public final class LocalCluster implements AutoCloseable {
     processes.values().stream().filter(ChildProcess::isAlive).forEach(ChildProcess::kill9);
     nodes.forEach(CoordinatorNode::close);
     if (!keepFiles) {
-      Directories.delete(directory);
+      TemporaryDirectories.delete(directory);
     }
   }
 }

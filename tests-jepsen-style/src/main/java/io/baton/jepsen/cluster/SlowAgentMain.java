@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  *   <li>{@code fail}: calls {@code Agent.fail}.
  * </ul>
  */
-public final class SlowAgentMain implements Extension {
+public final class SlowAgentMain implements AgentExtension {
   private static final long WRITE_EVERY_MILLIS = 50;
 
   private record Plan(long millis, boolean exclusive) {}

@@ -2,8 +2,8 @@ package io.baton.jepsen.database;
 
 import io.baton.jepsen.cluster.Await;
 import io.baton.jepsen.cluster.ChildProcess;
-import io.baton.jepsen.cluster.Directories;
-import io.baton.jepsen.cluster.Ports;
+import io.baton.jepsen.cluster.FreePorts;
+import io.baton.jepsen.cluster.TemporaryDirectories;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -71,8 +71,8 @@ public final class DatabaseServer implements AutoCloseable {
 
   /** Starts it; returns when it answers. */
   public static DatabaseServer start(Kind kind) throws InterruptedException {
-    Path directory = Directories.temporary("baton-database.");
-    int port = Ports.free(1).get(0);
+    Path directory = TemporaryDirectories.temporary("baton-database.");
+    int port = FreePorts.free(1).get(0);
     DatabaseServer server =
         switch (kind) {
           case POSTGRESQL -> postgresql(directory, port);
@@ -267,7 +267,7 @@ public final class DatabaseServer implements AutoCloseable {
     if (process.isAlive()) {
       process.kill9();
     }
-    Directories.delete(directory);
+    TemporaryDirectories.delete(directory);
   }
 
   @Override

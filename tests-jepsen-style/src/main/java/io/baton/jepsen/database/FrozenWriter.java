@@ -3,7 +3,7 @@ package io.baton.jepsen.database;
 import io.baton.fence.jdbc.Fence;
 import io.baton.jepsen.cluster.Await;
 import io.baton.jepsen.cluster.ChildProcess;
-import io.baton.jepsen.cluster.Hold;
+import io.baton.jepsen.cluster.ProcessSuspension;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -105,7 +105,7 @@ public final class FrozenWriter implements AutoCloseable {
     write(old);
     Await.until("a first write", PATIENCE, () -> wrote.get() > before);
     TimeUnit.MILLISECONDS.sleep(ThreadLocalRandom.current().nextInt(LONGEST_RUN_MILLIS));
-    Hold hold = process.hold();
+    ProcessSuspension hold = process.hold();
     long begun = System.nanoTime();
     successor.claim(epoch++);
     double claimMillis = (System.nanoTime() - begun) / 1e6;

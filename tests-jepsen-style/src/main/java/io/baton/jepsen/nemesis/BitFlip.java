@@ -1,7 +1,7 @@
 package io.baton.jepsen.nemesis;
 
 import io.baton.jepsen.cluster.Await;
-import io.baton.jepsen.scene.Scene;
+import io.baton.jepsen.environment.TestEnvironment;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
@@ -20,24 +20,26 @@ final class BitFlip implements Nemesis {
   }
 
   @Override
-  public Stroke strike(Scene scene, RandomGenerator random) {
-    int victim = Pick.running(scene, random);
+  public ActiveFault strike(TestEnvironment scene, RandomGenerator random) {
+    int victim = VictimPicker.running(scene, random);
     if (!scene.coordinators().canBeLost(victim)) {
       throw new IllegalStateException(
           scene.cluster().id(victim) + " can't be lost: the others would be no majority");
     }
-    Replacement replacement = new Replacement(scene, victim);
+    CoordinatorReplacement replacement = new CoordinatorReplacement(scene, victim);
     scene.coordinators().kill9(victim);
-    Optional<Rot> rot = Rot.in(scene.cluster().dataDirectory(victim), random);
-    rot.ifPresent(Rot::set);
+    Optional<BitRot> rot = BitRot.in(scene.cluster().dataDirectory(victim), random);
+    rot.ifPresent(BitRot::set);
     boolean mustBeSeen = rot.isPresent() && rot.get().mustBeSeen();
     String words =
-        scene.cluster().id(victim) + " " + rot.map(Rot::words).orElse("with nothing on its disk");
+        scene.cluster().id(victim)
+            + " "
+            + rot.map(BitRot::words).orElse("with nothing on its disk");
     scene.coordinators().excuse(victim);
     scene.coordinators().ensureRunning(victim);
     scene.coordinators().condemned(victim);
-    Background work =
-        Background.start(
+    BackgroundTask work =
+        BackgroundTask.start(
             name(),
             stop -> {
               Await.until(
@@ -47,10 +49,10 @@ final class BitFlip implements Nemesis {
                       !scene.cluster().isRunning(victim) || (!mustBeSeen && serves(scene, victim)));
               replacement.run(stop);
             });
-    return Stroke.settling(words + "; " + replacement.words(), work::close);
+    return ActiveFault.settling(words + "; " + replacement.words(), work::close);
   }
 
-  private static boolean serves(Scene scene, int coordinator) {
+  private static boolean serves(TestEnvironment scene, int coordinator) {
     return scene.cluster().localStatus(coordinator).isPresent();
   }
 }

@@ -1,8 +1,8 @@
 package io.baton.jepsen.nemesis;
 
 import io.baton.jepsen.cluster.SmallDisk;
-import io.baton.jepsen.scene.Hosts;
-import io.baton.jepsen.scene.Scene;
+import io.baton.jepsen.environment.HostFaults;
+import io.baton.jepsen.environment.TestEnvironment;
 import java.util.List;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
@@ -18,24 +18,24 @@ final class DiskFaults {
     return List.of(
         new FullDisk("disk-full", 0),
         new FullDisk("disk-low", BELOW_WATERMARK),
-        new Named("torn-tail", DiskFaults::tear),
+        new SimpleNemesis("torn-tail", DiskFaults::tear),
         new BitFlip());
   }
 
   /** Needs disks that can be filled. */
   private record FullDisk(String name, long freeBytes) implements Nemesis {
     @Override
-    public String obstacle(Hosts hosts) {
+    public String obstacle(HostFaults hosts) {
       return hosts.hasSmallDisks() ? "" : "may not mount small disks";
     }
 
     @Override
-    public Stroke strike(Scene scene, RandomGenerator random) {
-      int victim = Pick.leaderOrOther(scene, random);
+    public ActiveFault strike(TestEnvironment scene, RandomGenerator random) {
+      int victim = VictimPicker.leaderOrOther(scene, random);
       SmallDisk disk = scene.hosts().disk(scene.cluster().id(victim)).orElseThrow();
       scene.coordinators().excuse(victim);
       disk.fillTo(freeBytes);
-      return Stroke.until(
+      return ActiveFault.until(
           scene.cluster().id(victim),
           () -> {
             disk.empty();
@@ -44,12 +44,12 @@ final class DiskFaults {
     }
   }
 
-  private static Stroke tear(Scene scene, RandomGenerator random) {
-    int victim = Pick.running(scene, random);
+  private static ActiveFault tear(TestEnvironment scene, RandomGenerator random) {
+    int victim = VictimPicker.running(scene, random);
     scene.coordinators().kill9(victim);
     Optional<OpenSegment> segment = OpenSegment.in(scene.cluster().dataDirectory(victim));
     segment.ifPresent(s -> s.tear(RECORD_BYTES, 1 + random.nextInt(RECORD_BYTES - 1)));
-    return Stroke.until(
+    return ActiveFault.until(
         scene.cluster().id(victim) + segment.map(s -> " " + s.name()).orElse(": no open segment"),
         () -> scene.coordinators().ensureRunning(victim));
   }

@@ -14,21 +14,21 @@ public final class Nemeses {
   public static List<Nemesis> usual() {
     List<Nemesis> usual = new ArrayList<>();
     usual.addAll(ProcessFaults.all());
-    usual.addAll(Networks.all());
+    usual.addAll(NetworkFaults.all());
     usual.addAll(DiskFaults.all());
-    usual.addAll(Lies.all());
-    usual.add(new Memberships());
-    usual.addAll(Operators.all());
-    usual.addAll(Orders.all());
+    usual.addAll(ShimFaults.all());
+    usual.add(new MembershipFaults());
+    usual.addAll(OperatorActions.all());
+    usual.addAll(PolicyActions.all());
     usual.addAll(SlowHandovers.all());
-    usual.addAll(Ailments.all());
+    usual.addAll(HealthFaults.all());
     return usual;
   }
 
   /** These, and the one that goes beyond what is promised. */
   public static List<Nemesis> all() {
     List<Nemesis> all = usual();
-    all.add(Lies.wildClocks());
+    all.add(ShimFaults.wildClocks());
     return all;
   }
 }

@@ -1,7 +1,7 @@
 package io.baton.jepsen.nemesis;
 
-import io.baton.jepsen.scene.Hosts;
-import io.baton.jepsen.scene.Scene;
+import io.baton.jepsen.environment.HostFaults;
+import io.baton.jepsen.environment.TestEnvironment;
 import io.baton.proto.v1.Mode;
 import java.util.EnumSet;
 import java.util.Set;
@@ -22,7 +22,7 @@ public interface Nemesis {
   String name();
 
   /** What it lacks here, in words; empty where it can strike. */
-  default String obstacle(Hosts hosts) {
+  default String obstacle(HostFaults hosts) {
     return "";
   }
 
@@ -32,5 +32,5 @@ public interface Nemesis {
   }
 
   /** Begins a fault, drawn by lot; may block for a second. */
-  Stroke strike(Scene scene, RandomGenerator random) throws InterruptedException;
+  ActiveFault strike(TestEnvironment scene, RandomGenerator random) throws InterruptedException;
 }

@@ -1,9 +1,9 @@
 package io.baton.jepsen.nemesis;
 
-import io.baton.jepsen.cluster.Hold;
-import io.baton.jepsen.scene.Coordinators;
-import io.baton.jepsen.scene.Member;
-import io.baton.jepsen.scene.Scene;
+import io.baton.jepsen.cluster.ProcessSuspension;
+import io.baton.jepsen.environment.CoordinatorSet;
+import io.baton.jepsen.environment.MemberProcess;
+import io.baton.jepsen.environment.TestEnvironment;
 import java.util.List;
 import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
@@ -14,59 +14,61 @@ final class ProcessFaults {
 
   static List<Nemesis> all() {
     return List.of(
-        new Named("kill-one", (s, r) -> kill(s, List.of(Pick.coordinator(s, r)))),
-        new Named("kill-leader", (s, r) -> kill(s, List.of(Pick.leader(s, r)))),
-        new Named(
+        new SimpleNemesis("kill-one", (s, r) -> kill(s, List.of(VictimPicker.coordinator(s, r)))),
+        new SimpleNemesis("kill-leader", (s, r) -> kill(s, List.of(VictimPicker.leader(s, r)))),
+        new SimpleNemesis(
             "kill-majority",
-            (s, r) -> kill(s, Pick.shuffled(s, r).subList(0, s.coordinators().majority()))),
-        new Named("kill-all", (s, r) -> kill(s, s.coordinators().present())),
-        new Named("pause-leader", (s, r) -> freeze(s, Pick.leader(s, r))),
-        new Named("pause-follower", (s, r) -> freeze(s, Pick.follower(s, r))),
-        new Named("kill-active", (s, r) -> kill(Pick.active(s, r))),
-        new Named("kill-member", (s, r) -> kill(Pick.member(s, r))),
-        new Named("pause-active", (s, r) -> freeze(Pick.active(s, r))),
-        new Named("pause-member", (s, r) -> freeze(Pick.member(s, r))),
-        new Named("starve", ProcessFaults::starve),
-        new Named("twin", (s, r) -> twin(s, Pick.member(s, r))),
+            (s, r) -> kill(s, VictimPicker.shuffled(s, r).subList(0, s.coordinators().majority()))),
+        new SimpleNemesis("kill-all", (s, r) -> kill(s, s.coordinators().present())),
+        new SimpleNemesis("pause-leader", (s, r) -> freeze(s, VictimPicker.leader(s, r))),
+        new SimpleNemesis("pause-follower", (s, r) -> freeze(s, VictimPicker.follower(s, r))),
+        new SimpleNemesis("kill-active", (s, r) -> kill(VictimPicker.active(s, r))),
+        new SimpleNemesis("kill-member", (s, r) -> kill(VictimPicker.member(s, r))),
+        new SimpleNemesis("pause-active", (s, r) -> freeze(VictimPicker.active(s, r))),
+        new SimpleNemesis("pause-member", (s, r) -> freeze(VictimPicker.member(s, r))),
+        new SimpleNemesis("starve", ProcessFaults::starve),
+        new SimpleNemesis("twin", (s, r) -> twin(s, VictimPicker.member(s, r))),
         new RollingRestart());
   }
 
-  private static Stroke kill(Scene scene, List<Integer> victims) {
-    Coordinators all = scene.coordinators();
+  private static ActiveFault kill(TestEnvironment scene, List<Integer> victims) {
+    CoordinatorSet all = scene.coordinators();
     victims.forEach(all::kill9);
-    return Stroke.until(
-        String.join(" ", Pick.names(scene, victims)), () -> victims.forEach(all::ensureRunning));
+    return ActiveFault.until(
+        String.join(" ", VictimPicker.names(scene, victims)),
+        () -> victims.forEach(all::ensureRunning));
   }
 
-  private static Stroke freeze(Scene scene, int victim) {
-    Hold hold = scene.coordinators().freeze(victim);
-    return Stroke.until(scene.cluster().id(victim), hold::release);
+  private static ActiveFault freeze(TestEnvironment scene, int victim) {
+    ProcessSuspension hold = scene.coordinators().freeze(victim);
+    return ActiveFault.until(scene.cluster().id(victim), hold::release);
   }
 
-  private static Stroke kill(Member victim) {
+  private static ActiveFault kill(MemberProcess victim) {
     victim.kill9();
-    return Stroke.until(victim.id(), victim::ensureRunning);
+    return ActiveFault.until(victim.id(), victim::ensureRunning);
   }
 
-  private static Stroke freeze(Member victim) {
-    Hold hold = victim.freeze();
-    return Stroke.until(victim.id(), hold::release);
+  private static ActiveFault freeze(MemberProcess victim) {
+    ProcessSuspension hold = victim.freeze();
+    return ActiveFault.until(victim.id(), hold::release);
   }
 
   /** Two processes take themselves for the same member. */
-  private static Stroke twin(Scene scene, Member original) {
-    Member twin = scene.startTwin(original);
-    return Stroke.until(original.id() + " on " + twin.host(), twin::end);
+  private static ActiveFault twin(TestEnvironment scene, MemberProcess original) {
+    MemberProcess twin = scene.startTwin(original);
+    return ActiveFault.until(original.id() + " on " + twin.host(), twin::end);
   }
 
   /** A member and a coordinator get a tenth of the time they ask for. */
-  private static Stroke starve(Scene scene, RandomGenerator random) {
-    Member member = Pick.active(scene, random);
-    int coordinator = Pick.leaderOrOther(scene, random);
-    List<Hold> holds = List.of(member.process().starve(), scene.cluster().starve(coordinator));
+  private static ActiveFault starve(TestEnvironment scene, RandomGenerator random) {
+    MemberProcess member = VictimPicker.active(scene, random);
+    int coordinator = VictimPicker.leaderOrOther(scene, random);
+    List<ProcessSuspension> holds =
+        List.of(member.process().starve(), scene.cluster().starve(coordinator));
     String victims =
         List.of(member.id(), scene.cluster().id(coordinator)).stream()
             .collect(Collectors.joining(" "));
-    return Stroke.until(victims, () -> holds.forEach(Hold::release));
+    return ActiveFault.until(victims, () -> holds.forEach(ProcessSuspension::release));
   }
 }

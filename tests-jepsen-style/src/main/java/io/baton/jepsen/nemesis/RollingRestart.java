@@ -1,6 +1,6 @@
 package io.baton.jepsen.nemesis;
 
-import io.baton.jepsen.scene.Scene;
+import io.baton.jepsen.environment.TestEnvironment;
 import java.time.Duration;
 import java.util.List;
 import java.util.random.RandomGenerator;
@@ -15,13 +15,13 @@ final class RollingRestart implements Nemesis {
   }
 
   @Override
-  public Stroke strike(Scene scene, RandomGenerator random) {
-    List<Integer> order = Pick.shuffled(scene, random);
-    Background work = Background.start(name(), stop -> restart(scene, order, stop));
-    return Stroke.until(String.join(" ", Pick.names(scene, order)), work::close);
+  public ActiveFault strike(TestEnvironment scene, RandomGenerator random) {
+    List<Integer> order = VictimPicker.shuffled(scene, random);
+    BackgroundTask work = BackgroundTask.start(name(), stop -> restart(scene, order, stop));
+    return ActiveFault.until(String.join(" ", VictimPicker.names(scene, order)), work::close);
   }
 
-  private static void restart(Scene scene, List<Integer> order, Background.Stop stop)
+  private static void restart(TestEnvironment scene, List<Integer> order, BackgroundTask.Stop stop)
       throws InterruptedException {
     for (int next : order) {
       if (stop.wanted()) {
@@ -35,7 +35,7 @@ final class RollingRestart implements Nemesis {
         // Another fault is in the way; what it left is started after the storm.
         scene
             .history()
-            .add("note", System.nanoTime(), Background.note("rolling-restart", hindered));
+            .add("note", System.nanoTime(), BackgroundTask.note("rolling-restart", hindered));
       }
     }
   }

@@ -1,7 +1,7 @@
 package io.baton.jepsen.nemesis;
 
-import io.baton.jepsen.scene.Member;
-import io.baton.jepsen.scene.Scene;
+import io.baton.jepsen.environment.MemberProcess;
+import io.baton.jepsen.environment.TestEnvironment;
 import io.baton.proto.v1.AbortHandoverRequest;
 import io.baton.proto.v1.Actor;
 import io.baton.proto.v1.DrainRequest;
@@ -26,17 +26,17 @@ final class SlowHandovers {
 
   static List<Nemesis> all() {
     return List.of(
-        new Named("slow-handover", SlowHandovers::await),
-        new Named("force-handover", SlowHandovers::force),
-        new Named("abort-handover", SlowHandovers::abort),
-        new Named("slow-resign", SlowHandovers::resign),
-        new Named("slow-close", SlowHandovers::close));
+        new SimpleNemesis("slow-handover", SlowHandovers::await),
+        new SimpleNemesis("force-handover", SlowHandovers::force),
+        new SimpleNemesis("abort-handover", SlowHandovers::abort),
+        new SimpleNemesis("slow-resign", SlowHandovers::resign),
+        new SimpleNemesis("slow-close", SlowHandovers::close));
   }
 
   /** An active member whose next stop takes {@code millis}. */
-  private record SlowHolder(Member member, long millis) {
-    static SlowHolder draw(Scene scene, RandomGenerator random) {
-      Member member = Pick.active(scene, random);
+  private record SlowHolder(MemberProcess member, long millis) {
+    static SlowHolder draw(TestEnvironment scene, RandomGenerator random) {
+      MemberProcess member = VictimPicker.active(scene, random);
       long millis = random.nextInt(SHORTEST_STOP_MILLIS, LONGEST_STOP_MILLIS);
       if (member.team().isShared() || random.nextBoolean()) {
         member.stopSlowly(millis);
@@ -59,16 +59,16 @@ final class SlowHandovers {
     }
 
     /** Drains the member, and sends the given commands after {@code afterMillis}. */
-    Stroke drain(Scene scene, long afterMillis, Order.Command... then) {
+    ActiveFault drain(TestEnvironment scene, long afterMillis, TemporaryCommand.Command... then) {
       DrainRequest drain = DrainRequest.newBuilder().setActor(ACTOR).setMember(name()).build();
-      List<Order.Command> later = new ArrayList<>(List.of(then));
+      List<TemporaryCommand.Command> later = new ArrayList<>(List.of(then));
       later.add((stub, id) -> stub.drain(drain.toBuilder().setId(id).setUndrain(true).build()));
-      return Order.takenBack(
+      return TemporaryCommand.takenBack(
           scene,
           toString(),
           afterMillis,
           (stub, id) -> stub.drain(drain.toBuilder().setId(id).build()),
-          later.toArray(Order.Command[]::new));
+          later.toArray(TemporaryCommand.Command[]::new));
     }
 
     @Override
@@ -78,12 +78,12 @@ final class SlowHandovers {
   }
 
   /** The stop finishes, or the group's {@code on-demote-deadline} policy applies. */
-  private static Stroke await(Scene scene, RandomGenerator random) {
+  private static ActiveFault await(TestEnvironment scene, RandomGenerator random) {
     SlowHolder holder = SlowHolder.draw(scene, random);
     return holder.drain(scene, holder.millis);
   }
 
-  private static Stroke force(Scene scene, RandomGenerator random) {
+  private static ActiveFault force(TestEnvironment scene, RandomGenerator random) {
     SlowHolder holder = SlowHolder.draw(scene, random);
     ForceHandoverRequest.Builder request =
         ForceHandoverRequest.newBuilder().setActor(ACTOR).setSelector(holder.selector(random));
@@ -93,7 +93,7 @@ final class SlowHandovers {
         (stub, id) -> stub.forceHandover(request.setId(id).build()));
   }
 
-  private static Stroke abort(Scene scene, RandomGenerator random) {
+  private static ActiveFault abort(TestEnvironment scene, RandomGenerator random) {
     SlowHolder holder = SlowHolder.draw(scene, random);
     AbortHandoverRequest.Builder request =
         AbortHandoverRequest.newBuilder().setActor(ACTOR).setSelector(holder.selector(random));
@@ -103,15 +103,15 @@ final class SlowHandovers {
         (stub, id) -> stub.abortHandover(request.setId(id).build()));
   }
 
-  private static Stroke resign(Scene scene, RandomGenerator random) {
+  private static ActiveFault resign(TestEnvironment scene, RandomGenerator random) {
     SlowHolder holder = SlowHolder.draw(scene, random);
     holder.member.resign();
-    return Stroke.moment(holder.toString());
+    return ActiveFault.moment(holder.toString());
   }
 
-  private static Stroke close(Scene scene, RandomGenerator random) {
+  private static ActiveFault close(TestEnvironment scene, RandomGenerator random) {
     SlowHolder holder = SlowHolder.draw(scene, random);
     holder.member.close();
-    return Stroke.until(holder.toString(), holder.member::ensureRunning);
+    return ActiveFault.until(holder.toString(), holder.member::ensureRunning);
   }
 }

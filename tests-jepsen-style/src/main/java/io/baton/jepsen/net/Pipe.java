@@ -12,8 +12,8 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One direction of one connection through a {@link Link}: what is read at one end waits for its
- * time, and is written at the other. Lives on the links' one event loop.
+ * One direction of one connection through a {@link ProxyLink}: what is read at one end waits for
+ * its time, and is written at the other. Lives on the links' one event loop.
  */
 @SuppressWarnings("FutureReturnValueIgnored") // What a channel comes to is told to its listeners.
 final class Pipe extends ChannelInboundHandlerAdapter {
@@ -21,7 +21,7 @@ final class Pipe extends ChannelInboundHandlerAdapter {
 
   private record Piece(ByteBuf bytes, long dueNanos) {}
 
-  private final Condition condition;
+  private final LinkCondition condition;
   private final Channel from;
   private final Deque<Piece> waiting = new ArrayDeque<>();
   private @Nullable Channel to;
@@ -30,7 +30,7 @@ final class Pipe extends ChannelInboundHandlerAdapter {
   private boolean planned;
   private boolean ended;
 
-  Pipe(Condition condition, Channel from) {
+  Pipe(LinkCondition condition, Channel from) {
     this.condition = condition;
     this.from = from;
     this.lastDueNanos = System.nanoTime();

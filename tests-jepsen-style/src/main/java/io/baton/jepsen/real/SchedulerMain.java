@@ -70,7 +70,7 @@ public final class SchedulerMain {
           fence.inTransaction(
               epoch,
               connection -> {
-                Books.enter(connection, job, epoch);
+                JobLedger.enter(connection, job, epoch);
                 return true;
               });
     } catch (SQLException e) {

@@ -11,11 +11,11 @@ import java.util.List;
 public record Timeline(
     String title,
     long durationNanos,
-    List<Fact> summary,
-    List<Check> checks,
+    List<SummaryLine> summary,
+    List<CheckSummary> checks,
     List<Lane> lanes,
-    List<Band> bands,
-    List<Mark> marks) {
+    List<FaultBand> bands,
+    List<ViolationMark> marks) {
   public Timeline {
     requireOrder(0, durationNanos);
     summary = List.copyOf(summary);

@@ -1,6 +1,6 @@
 package io.baton.jepsen.report;
 
-import io.baton.jepsen.history.Json;
+import io.baton.jepsen.history.JsonWriter;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -11,7 +11,7 @@ final class TimelineJson {
   private TimelineJson() {}
 
   static String of(Timeline timeline) {
-    return Json.of(
+    return JsonWriter.of(
         object(
             "title", timeline.title(),
             "verdict", timeline.verdict().name(),
@@ -24,7 +24,7 @@ final class TimelineJson {
             "marks", timeline.marks().stream().map(TimelineJson::mark).toList()));
   }
 
-  private static Object check(Check check) {
+  private static Object check(CheckSummary check) {
     return object(
         "name", check.name(),
         "what", check.what(),
@@ -46,7 +46,7 @@ final class TimelineJson {
         bar.fromNanos(), bar.untilNanos(), bar.kind().name(), bar.label(), bar.tooltip());
   }
 
-  private static Object band(Band band) {
+  private static Object band(FaultBand band) {
     return object(
         "fault", band.fault(),
         "detail", band.detail(),
@@ -54,7 +54,7 @@ final class TimelineJson {
         "until", band.untilNanos());
   }
 
-  private static Object mark(Mark mark) {
+  private static Object mark(ViolationMark mark) {
     return object(
         "checker", mark.checker(),
         "text", mark.text(),

@@ -207,8 +207,8 @@ public final class ShimControl {
   }
 
   /** What was really done to the process. */
-  public Counters counters() {
-    return new Counters(
+  public ShimCounters counters() {
+    return new ShimCounters(
         page.get(ControlPage.PID),
         page.get(ControlPage.FSYNCS),
         page.get(ControlPage.FSYNCS_DELAYED),

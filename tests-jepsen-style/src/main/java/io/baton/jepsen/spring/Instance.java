@@ -1,8 +1,8 @@
 package io.baton.jepsen.spring;
 
 import io.baton.jepsen.cluster.ChildProcess;
-import io.baton.jepsen.cluster.Hold;
-import io.baton.jepsen.cluster.Ports;
+import io.baton.jepsen.cluster.FreePorts;
+import io.baton.jepsen.cluster.ProcessSuspension;
 import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.net.URI;
@@ -15,7 +15,7 @@ final class Instance implements AutoCloseable {
   private static final String MAIN_CLASS = "io.baton.example.billing.BillingApplication";
 
   private final String name;
-  private final int port = Ports.free(1).get(0);
+  private final int port = FreePorts.free(1).get(0);
   private final ProcessBuilder command;
   private ChildProcess process;
 
@@ -98,7 +98,7 @@ final class Instance implements AutoCloseable {
   }
 
   /** Sends SIGSTOP. Releasing the result sends SIGCONT. */
-  Hold freeze() {
+  ProcessSuspension freeze() {
     return process.hold();
   }
 

@@ -1,8 +1,8 @@
 package io.baton.jepsen.spring;
 
 import io.baton.jepsen.cluster.Await;
-import io.baton.jepsen.cluster.Hold;
 import io.baton.jepsen.cluster.LocalCluster;
+import io.baton.jepsen.cluster.ProcessSuspension;
 import io.baton.jepsen.supervised.GroupAdmin;
 import io.baton.proto.v1.GroupSpec;
 import java.time.Duration;
@@ -91,7 +91,7 @@ final class Scenario {
     awaitWork(predecessor, false);
     progress.accept(step.label() + " of " + predecessor.name() + ", backlogs " + backlogs());
 
-    Hold frozen = null;
+    ProcessSuspension frozen = null;
     switch (step.fault) {
       case SWITCHOVER -> group.switchoverTo(successor.name());
       case SIGTERM -> predecessor.terminate();

@@ -21,7 +21,7 @@ import java.util.stream.Stream;
 
 /** Two processes that embed the agent of the stage's distribution. */
 public final class EmbeddedGroup implements MemberPair {
-  private final SupervisedStage stage;
+  private final SupervisedCluster stage;
   private final GroupAdmin admin;
   private final long ttlMillis;
   private final Duration stopTime;
@@ -34,7 +34,7 @@ public final class EmbeddedGroup implements MemberPair {
    *
    * @param stopTime how long {@code onPassive} takes unless it is interrupted
    */
-  public EmbeddedGroup(SupervisedStage stage, String name, GroupSpec spec, Duration stopTime) {
+  public EmbeddedGroup(SupervisedCluster stage, String name, GroupSpec spec, Duration stopTime) {
     this.stage = stage;
     this.admin = stage.createGroup(name, spec);
     this.ttlMillis = spec.getTtlMillis();
@@ -56,7 +56,7 @@ public final class EmbeddedGroup implements MemberPair {
     }
     return Await.value(
         admin.name() + ": an active member and a ready standby",
-        SupervisedStage.PATIENCE,
+        SupervisedCluster.PATIENCE,
         POLL_INTERVAL,
         () ->
             MEMBERS.stream().allMatch(admin::isReady)

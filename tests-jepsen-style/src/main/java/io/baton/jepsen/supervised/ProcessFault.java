@@ -60,7 +60,7 @@ public record ProcessFault(Target target, Effect effect) {
   public void inject(Running running) {
     switch (effect) {
       case KILLED -> process(running).destroyForcibly();
-      case FROZEN -> Supervision.signal("STOP", List.of(process(running)));
+      case FROZEN -> SupervisorProcess.signal("STOP", List.of(process(running)));
     }
   }
 

@@ -25,15 +25,18 @@ public final class SupervisedGroup implements MemberPair {
 
   /** A running instance of the command, with the processes that are responsible for it. */
   public record Running(
-      Instance instance, ProcessHandle command, ProcessHandle guard, Supervision supervision) {}
+      Instance instance,
+      ProcessHandle command,
+      ProcessHandle guard,
+      SupervisorProcess supervision) {}
 
-  private final SupervisedStage stage;
+  private final SupervisedCluster stage;
   private final GroupAdmin admin;
   private final Path directory;
   private final CommandShape shape;
   private final List<String> options;
   private final RandomAccessFile lifeline;
-  private final Map<String, Supervision> supervisions = new LinkedHashMap<>();
+  private final Map<String, SupervisorProcess> supervisions = new LinkedHashMap<>();
 
   /**
    * Creates the group. {@link #settle} starts its members.
@@ -41,7 +44,7 @@ public final class SupervisedGroup implements MemberPair {
    * @param options for {@code baton run}, each as one word
    */
   public SupervisedGroup(
-      SupervisedStage stage, String name, GroupSpec spec, CommandShape shape, String... options)
+      SupervisedCluster stage, String name, GroupSpec spec, CommandShape shape, String... options)
       throws InterruptedException {
     this.stage = stage;
     this.admin = stage.createGroup(name, spec);
@@ -76,7 +79,7 @@ public final class SupervisedGroup implements MemberPair {
   public Running awaitRunning() throws InterruptedException {
     return Await.value(
         admin.name() + ": a running command and a ready standby",
-        SupervisedStage.PATIENCE,
+        SupervisedCluster.PATIENCE,
         POLL_INTERVAL,
         () -> {
           startMissingSupervisors();
@@ -87,14 +90,14 @@ public final class SupervisedGroup implements MemberPair {
   /** Called at every poll, because a supervisor that was just killed still looks alive at first. */
   private void startMissingSupervisors() {
     for (String member : MEMBERS) {
-      Supervision present = supervisions.get(member);
+      SupervisorProcess present = supervisions.get(member);
       if (present == null || !present.isAlive()) {
         supervisions.put(member, start(member));
       }
     }
   }
 
-  private Supervision start(String member) {
+  private SupervisorProcess start(String member) {
     List<String> all = new ArrayList<>(options);
     all.add("--endpoints=" + String.join(",", stage.endpoints()));
     all.add("--member=" + member);
@@ -105,7 +108,7 @@ public final class SupervisedGroup implements MemberPair {
     line.addAll(stage.distribution().supported(all));
     line.addAll(List.of("--", "bash", directory.resolve("command.sh").toString()));
     line.addAll(List.of(directory.toString(), shape.name(), Long.toString(SLOW_STOP.toSeconds())));
-    return Supervision.start(
+    return SupervisorProcess.start(
         stage.distribution().home(),
         stage.site(admin.name(), member),
         member,
@@ -123,13 +126,13 @@ public final class SupervisedGroup implements MemberPair {
         || supervision(MemberPair.other(last.member())).presentGuard().isEmpty()) {
       return Optional.empty();
     }
-    Supervision node = supervision(last.member());
+    SupervisorProcess node = supervision(last.member());
     return node.descendant(last.pid())
         .flatMap(
             command -> node.presentGuard().map(guard -> new Running(last, command, guard, node)));
   }
 
-  private Supervision supervision(String member) {
+  private SupervisorProcess supervision(String member) {
     return Objects.requireNonNull(supervisions.get(member));
   }
 
@@ -137,7 +140,7 @@ public final class SupervisedGroup implements MemberPair {
   public Instance awaitNext(Instance last) throws InterruptedException {
     return Await.value(
         admin.name() + ": an instance after " + last,
-        SupervisedStage.PATIENCE,
+        SupervisedCluster.PATIENCE,
         () -> instances().stream().skip(last.number() + 1L).findFirst());
   }
 
@@ -185,7 +188,9 @@ public final class SupervisedGroup implements MemberPair {
 
   @Override
   public void close() {
-    supervisions.values().stream().filter(Supervision::isAlive).forEach(Supervision::killNode);
+    supervisions.values().stream()
+        .filter(SupervisorProcess::isAlive)
+        .forEach(SupervisorProcess::killNode);
     try {
       lifeline.close();
     } catch (IOException e) {

@@ -1,6 +1,6 @@
 package io.baton.jepsen.torture;
 
-import io.baton.jepsen.history.History;
+import io.baton.jepsen.history.HistoryFile;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -13,12 +13,12 @@ final class FaultLog {
 
   private static final int OFTEN = 3;
 
-  private final History history;
+  private final HistoryFile history;
   private final List<LoggedFault> faults = new ArrayList<>();
   private final Map<String, Integer> counts = new TreeMap<>();
   private final Map<String, Integer> hindered = new TreeMap<>();
 
-  FaultLog(History history) {
+  FaultLog(HistoryFile history) {
     this.history = history;
   }
 

@@ -1,8 +1,8 @@
 package io.baton.jepsen.torture;
 
-import io.baton.jepsen.history.History;
-import io.baton.jepsen.workload.Coordinator;
-import io.baton.jepsen.workload.Target;
+import io.baton.jepsen.history.HistoryFile;
+import io.baton.jepsen.workload.TargetCluster;
+import io.baton.jepsen.workload.TargetCoordinator;
 import io.baton.proto.v1.AdminServiceGrpc;
 import io.baton.proto.v1.HelloRequest;
 import io.baton.proto.v1.HelloResponse;
@@ -25,12 +25,12 @@ final class LeaderLog implements AutoCloseable {
   private static final int PATIENCE_MILLIS = 400;
   private static final long PAUSE_MILLIS = 200;
 
-  private final Target target;
-  private final History history;
+  private final TargetCluster target;
+  private final HistoryFile history;
   private final TreeMap<Long, Reign> reigns = new TreeMap<>();
   private final Thread thread = new Thread(this::run, "leader-log");
 
-  LeaderLog(Target target) {
+  LeaderLog(TargetCluster target) {
     this.target = target;
     this.history = target.history();
     thread.setDaemon(true);
@@ -45,7 +45,7 @@ final class LeaderLog implements AutoCloseable {
   private void run() {
     try {
       while (true) {
-        for (Coordinator coordinator : target.coordinators().get()) {
+        for (TargetCoordinator coordinator : target.coordinators().get()) {
           AdminServiceGrpc.newStub(coordinator.channel())
               .withDeadlineAfter(PATIENCE_MILLIS, TimeUnit.MILLISECONDS)
               .hello(HelloRequest.getDefaultInstance(), new Hello());

@@ -1,6 +1,6 @@
 package io.baton.jepsen.torture;
 
-import io.baton.jepsen.checker.Life;
+import io.baton.jepsen.checker.ProcessLifetime;
 import io.baton.jepsen.cluster.AgentEvent;
 import io.baton.jepsen.cluster.SlotRanges;
 import java.util.ArrayList;
@@ -24,7 +24,7 @@ final class SlotBars {
   private SlotBars() {}
 
   /** One after the other; times without any slot are left out. */
-  static List<Served> of(Life life, long endNanos) {
+  static List<Served> of(ProcessLifetime life, long endNanos) {
     List<Served> served = new ArrayList<>();
     NavigableSet<Integer> slots = new TreeSet<>();
     long since = 0;

@@ -1,17 +1,17 @@
 package io.baton.jepsen.torture;
 
-import io.baton.jepsen.history.History;
+import io.baton.jepsen.environment.GroupPlans;
+import io.baton.jepsen.environment.HostFaults;
+import io.baton.jepsen.history.HistoryFile;
 import io.baton.jepsen.nemesis.Nemeses;
 import io.baton.jepsen.nemesis.Nemesis;
-import io.baton.jepsen.net.Fabric;
-import io.baton.jepsen.net.Namespaces;
-import io.baton.jepsen.net.Proxies;
-import io.baton.jepsen.report.Check;
-import io.baton.jepsen.report.Fact;
+import io.baton.jepsen.net.NamespaceNetwork;
+import io.baton.jepsen.net.ProxyNetwork;
+import io.baton.jepsen.net.TestNetwork;
+import io.baton.jepsen.report.CheckSummary;
 import io.baton.jepsen.report.HtmlReport;
+import io.baton.jepsen.report.SummaryLine;
 import io.baton.jepsen.report.Verdict;
-import io.baton.jepsen.scene.Hosts;
-import io.baton.jepsen.scene.Teams;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.io.UncheckedIOException;
@@ -65,7 +65,10 @@ public final class TortureMain {
         ? nemesis.name()
         : nemesis.name()
             + " (groups that are "
-            + nemesis.modes().stream().map(Teams::name).sorted().collect(Collectors.joining(", "))
+            + nemesis.modes().stream()
+                .map(GroupPlans::name)
+                .sorted()
+                .collect(Collectors.joining(", "))
             + ")";
   }
 
@@ -73,22 +76,24 @@ public final class TortureMain {
   static int run(TortureOptions options, PrintStream out) throws InterruptedException, IOException {
     Files.createDirectories(options.folder());
     boolean namespaces = Boolean.getBoolean("baton.torture.namespaces");
-    Interruption interruption = Interruption.reportedTo(out, options.folder());
-    try (History history = new History(options.folder().resolve("history.jsonl"))) {
-      Fabric fabric = namespaces ? new Namespaces(options.folder()) : new Proxies(options.folder());
+    InterruptHandler interruption = InterruptHandler.reportedTo(out, options.folder());
+    try (HistoryFile history = new HistoryFile(options.folder().resolve("history.jsonl"))) {
+      TestNetwork fabric =
+          namespaces ? new NamespaceNetwork(options.folder()) : new ProxyNetwork(options.folder());
       out.printf("%s, %s%n", options.words(), fabric.kind());
       if (!namespaces) {
         out.println("skipped: network namespaces: not root, without the tools, or not wanted");
       }
-      Hosts hosts = new Hosts(Boolean.getBoolean("baton.torture.mounts"));
-      Choice choice = Choice.of(options.nemeses(), hosts, options.modes());
+      HostFaults hosts = new HostFaults(Boolean.getBoolean("baton.torture.mounts"));
+      NemesisSelection choice = NemesisSelection.of(options.nemeses(), hosts, options.modes());
       choice.skipped().forEach(what -> out.println("skipped: " + what));
       if (choice.nemeses().isEmpty()) {
         hosts.close();
         System.err.println("torture: none of these nemeses can strike here");
         return USAGE;
       }
-      Outcome outcome = Torture.run(options, choice.nemeses(), fabric, hosts, history, out);
+      TortureResult outcome =
+          TortureRun.run(options, choice.nemeses(), fabric, hosts, history, out);
       return report(options, outcome, choice, history, fabric.kind(), out) ? 0 : BROKEN;
     } finally {
       interruption.close();
@@ -97,19 +102,19 @@ public final class TortureMain {
 
   private static boolean report(
       TortureOptions options,
-      Outcome outcome,
-      Choice choice,
-      History history,
+      TortureResult outcome,
+      NemesisSelection choice,
+      HistoryFile history,
       String network,
       PrintStream out)
       throws IOException {
-    Verdicts verdicts = new Verdicts(outcome);
-    List<Fact> facts = verdicts.facts(network, choice);
-    List<Check> checks = verdicts.checks();
+    ResultSummary verdicts = new ResultSummary(outcome);
+    List<SummaryLine> facts = verdicts.facts(network, choice);
+    List<CheckSummary> checks = verdicts.checks();
     Path page = options.folder().resolve("report.html");
     Files.writeString(page, HtmlReport.render(TorturePage.of(outcome, history, facts, checks)));
     facts.forEach(fact -> out.printf("%-36s %s%n", fact.name(), fact.value()));
-    for (Check check : checks) {
+    for (CheckSummary check : checks) {
       out.printf(
           "%-8s %-24s %,12d %s%n", check.verdict(), check.name(), check.count(), check.what());
     }

@@ -1,8 +1,8 @@
 package io.baton.jepsen.torture;
 
+import io.baton.jepsen.environment.GroupPlans;
 import io.baton.jepsen.nemesis.Nemeses;
 import io.baton.jepsen.nemesis.Nemesis;
-import io.baton.jepsen.scene.Teams;
 import io.baton.proto.v1.Mode;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -74,7 +74,7 @@ public record TortureOptions(
         .formatted(
             seed,
             minutes,
-            modes.size() > 1 ? EVERY : Teams.name(modes.get(0)),
+            modes.size() > 1 ? EVERY : GroupPlans.name(modes.get(0)),
             coordinators,
             members,
             workloads.stream()
@@ -161,11 +161,12 @@ public record TortureOptions(
   }
 
   private static List<Mode> modes(String name) {
-    List<Mode> chosen = MODES.stream().filter(mode -> Teams.name(mode).equals(name)).toList();
+    List<Mode> chosen = MODES.stream().filter(mode -> GroupPlans.name(mode).equals(name)).toList();
     if (chosen.isEmpty() && !name.equals(EVERY)) {
       throw new IllegalArgumentException(
           "--mode: '%s' is none of %s, every"
-              .formatted(name, MODES.stream().map(Teams::name).collect(Collectors.joining(", "))));
+              .formatted(
+                  name, MODES.stream().map(GroupPlans::name).collect(Collectors.joining(", "))));
     }
     return chosen.isEmpty() ? MODES : chosen;
   }

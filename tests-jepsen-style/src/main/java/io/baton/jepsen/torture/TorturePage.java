@@ -1,36 +1,40 @@
 package io.baton.jepsen.torture;
 
-import io.baton.jepsen.checker.Life;
+import io.baton.jepsen.checker.ProcessLifetime;
 import io.baton.jepsen.cluster.AgentEvent;
-import io.baton.jepsen.history.History;
-import io.baton.jepsen.report.Band;
+import io.baton.jepsen.environment.GroupPlan;
+import io.baton.jepsen.environment.GroupPlans;
+import io.baton.jepsen.environment.MemberProcess;
+import io.baton.jepsen.environment.OutageLog;
+import io.baton.jepsen.history.HistoryFile;
 import io.baton.jepsen.report.Bar;
 import io.baton.jepsen.report.BarKind;
-import io.baton.jepsen.report.Check;
-import io.baton.jepsen.report.Fact;
+import io.baton.jepsen.report.CheckSummary;
+import io.baton.jepsen.report.FaultBand;
 import io.baton.jepsen.report.Lane;
-import io.baton.jepsen.report.Mark;
+import io.baton.jepsen.report.SummaryLine;
 import io.baton.jepsen.report.Timeline;
-import io.baton.jepsen.scene.Member;
-import io.baton.jepsen.scene.Outages;
-import io.baton.jepsen.scene.Team;
-import io.baton.jepsen.scene.Teams;
+import io.baton.jepsen.report.ViolationMark;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
 
 /** A run as a picture: who led and who was active when, and what was broken meanwhile. Pure. */
 final class TorturePage {
-  private final Outcome outcome;
-  private final History history;
+  private final TortureResult outcome;
+  private final HistoryFile history;
   private final List<Lane> lanes = new ArrayList<>();
 
-  private TorturePage(Outcome outcome, History history) {
+  private TorturePage(TortureResult outcome, HistoryFile history) {
     this.outcome = outcome;
     this.history = history;
   }
 
-  static Timeline of(Outcome outcome, History history, List<Fact> facts, List<Check> checks) {
+  static Timeline of(
+      TortureResult outcome,
+      HistoryFile history,
+      List<SummaryLine> facts,
+      List<CheckSummary> checks) {
     TorturePage page = new TorturePage(outcome, history);
     page.leaders();
     outcome.scene().members().forEach(page::member);
@@ -42,17 +46,17 @@ final class TorturePage {
         checks,
         page.lanes,
         outcome.faults().faults().stream()
-            .map(f -> new Band(f.name(), f.detail(), f.from(), f.until()))
+            .map(f -> new FaultBand(f.name(), f.detail(), f.from(), f.until()))
             .toList(),
         outcome.findings().violations().stream()
             .map(
                 v ->
-                    new Mark(
+                    new ViolationMark(
                         v.checker(), v.text(), within(outcome, v.at()), within(outcome, v.at())))
             .toList());
   }
 
-  private static long within(Outcome outcome, long at) {
+  private static long within(TortureResult outcome, long at) {
     return Math.max(0, Math.min(outcome.durationNanos(), at));
   }
 
@@ -80,7 +84,7 @@ final class TorturePage {
   }
 
   private void outages(String host, List<Bar> bars) {
-    for (Outages.Outage outage : outcome.scene().outages().of(host)) {
+    for (OutageLog.Outage outage : outcome.scene().outages().of(host)) {
       long until =
           outage.untilNanos() == Long.MAX_VALUE
               ? outcome.durationNanos()
@@ -90,18 +94,18 @@ final class TorturePage {
     }
   }
 
-  private void member(Member member) {
+  private void member(MemberProcess member) {
     List<Bar> bars = new ArrayList<>();
-    for (Life life : member.lives()) {
+    for (ProcessLifetime life : member.lives()) {
       life(life, member.team(), bars);
     }
     outages(member.host(), bars);
-    String heading = member.group() + " (" + Teams.name(member.team().mode()) + ")";
+    String heading = member.group() + " (" + GroupPlans.name(member.team().mode()) + ")";
     lanes.add(new Lane(member.host(), "members of " + heading, bars));
   }
 
   /** Waiting from its first event to its end, and what it was in between. */
-  private void life(Life life, Team team, List<Bar> bars) {
+  private void life(ProcessLifetime life, GroupPlan team, List<Bar> bars) {
     if (life.events().isEmpty()) {
       return;
     }
@@ -115,7 +119,7 @@ final class TorturePage {
   }
 
   /** Under each lease that it had, one after the other. */
-  private void role(Life life, long end, List<Bar> bars) {
+  private void role(ProcessLifetime life, long end, List<Bar> bars) {
     AgentEvent begun = null;
     for (AgentEvent event : life.events()) {
       if (begun != null) {
@@ -132,7 +136,7 @@ final class TorturePage {
   }
 
   /** With as many slots as it had, from one change to the next. */
-  private void shared(Life life, List<Bar> bars) {
+  private void shared(ProcessLifetime life, List<Bar> bars) {
     for (SlotBars.Served served : SlotBars.of(life, life.endNanos())) {
       long until =
           served.untilNanos() == Long.MAX_VALUE

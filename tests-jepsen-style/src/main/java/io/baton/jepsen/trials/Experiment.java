@@ -3,7 +3,7 @@ package io.baton.jepsen.trials;
 import java.io.PrintStream;
 
 /** Something that {@code scripts/trials} can try. */
-interface Experiment {
+public interface Experiment {
   /** All promises kept, all bounds too. */
   int KEPT = 0;
 
@@ -19,5 +19,5 @@ interface Experiment {
   }
 
   /** Tries it, tells how it went, and returns the exit status; blocks for minutes. */
-  int run(Options options, PrintStream out) throws InterruptedException;
+  int run(TrialOptions options, PrintStream out) throws InterruptedException;
 }

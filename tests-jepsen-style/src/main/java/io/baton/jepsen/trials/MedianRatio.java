@@ -10,11 +10,11 @@ import java.util.Random;
  * @param low the interval's lower end
  * @param high the interval's upper end
  */
-record MedianRatio(double median, double baselineMedian, double low, double high) {
+public record MedianRatio(double median, double baselineMedian, double low, double high) {
   private static final int RESAMPLES = 2_000;
 
   /** Compares two samples, neither of them empty. The same samples give the same result. */
-  static MedianRatio of(List<Double> sample, List<Double> baseline) {
+  public static MedianRatio of(List<Double> sample, List<Double> baseline) {
     Random random = new Random(1);
     double[] ratios = new double[RESAMPLES];
     Arrays.setAll(
@@ -25,7 +25,7 @@ record MedianRatio(double median, double baselineMedian, double low, double high
         median(sample), median(baseline), ratios[tail], ratios[RESAMPLES - 1 - tail]);
   }
 
-  double ratio() {
+  public double ratio() {
     return median / baselineMedian;
   }
 

@@ -1,27 +1,27 @@
 package io.baton.jepsen.trials;
 
-import io.baton.jepsen.cluster.Canary;
+import io.baton.jepsen.cluster.SchedulingDelayProbe;
 import java.io.PrintStream;
 import java.util.List;
 
 /**
- * Repeats one fault on a {@link Stage} and judges the times; one or more variants of it, one after
- * the other.
+ * Repeats one fault on a {@link TrialCluster} and judges the times; one or more variants of it, one
+ * after the other.
  *
  * @param setting the stage's, but for a TTL that the options name
  */
-record TimedExperiment(Setting setting, List<Variant> variants) implements Experiment {
+public record TimedExperiment(ClusterSetup setting, List<Variant> variants) implements Experiment {
   /** One trial. */
   @FunctionalInterface
-  interface Trial {
+  public interface Trial {
     /** Does it to a stage that is settled. */
-    Finding on(Stage stage) throws InterruptedException;
+    TrialResult on(TrialCluster stage) throws InterruptedException;
   }
 
   /** Bounds that depend on the TTL in ms. */
   @FunctionalInterface
-  interface BoundsByTtl {
-    Bounds of(long ttlMillis);
+  public interface BoundsByTtl {
+    TimeBounds of(long ttlMillis);
   }
 
   /**
@@ -29,17 +29,17 @@ record TimedExperiment(Setting setting, List<Variant> variants) implements Exper
    *
    * @param warmUps how many trials come first whose times are not judged
    */
-  record Variant(String title, BoundsByTtl bounds, int warmUps, Trial trial) {
+  public record Variant(String title, BoundsByTtl bounds, int warmUps, Trial trial) {
     /** Where each trial counts. */
-    Variant(String title, BoundsByTtl bounds, Trial trial) {
+    public Variant(String title, BoundsByTtl bounds, Trial trial) {
       this(title, bounds, 0, trial);
     }
   }
 
   @Override
-  public int run(Options options, PrintStream out) throws InterruptedException {
-    try (Canary canary = Canary.start();
-        Stage stage = Stage.open(setting.withTtl(options.ttl()))) {
+  public int run(TrialOptions options, PrintStream out) throws InterruptedException {
+    try (SchedulingDelayProbe canary = SchedulingDelayProbe.start();
+        TrialCluster stage = TrialCluster.open(setting.withTtl(options.ttl()))) {
       int worst = KEPT;
       for (Variant variant : variants) {
         worst = Experiment.worse(worst, run(variant, options.trials(), stage, canary, out));
@@ -52,10 +52,11 @@ record TimedExperiment(Setting setting, List<Variant> variants) implements Exper
     }
   }
 
-  private static int run(Variant variant, int trials, Stage stage, Canary canary, PrintStream out)
+  private static int run(
+      Variant variant, int trials, TrialCluster stage, SchedulingDelayProbe canary, PrintStream out)
       throws InterruptedException {
     out.println(variant.title() + " (TTL " + stage.ttlMillis() + " ms)");
-    Judgement judgement = new Judgement(variant.bounds().of(stage.ttlMillis()));
+    TrialEvaluation judgement = new TrialEvaluation(variant.bounds().of(stage.ttlMillis()));
     for (int i = 0; i < variant.warmUps() && !judgement.isBroken(); i++) {
       out.println(judgement.addWarmUp(findings(variant, stage, canary), canary.worstMillis()));
     }
@@ -67,15 +68,18 @@ record TimedExperiment(Setting setting, List<Variant> variants) implements Exper
     return judgement.verdict();
   }
 
-  private static Finding findings(Variant variant, Stage stage, Canary canary)
+  private static TrialResult findings(
+      Variant variant, TrialCluster stage, SchedulingDelayProbe canary)
       throws InterruptedException {
     try {
       stage.settle();
       canary.begin();
       return variant.trial().on(stage);
     } catch (IllegalStateException inVain) {
-      return new Finding(
-          Stage.PATIENCE.toSeconds() * 1e3, "", List.of(String.valueOf(inVain.getMessage())));
+      return new TrialResult(
+          TrialCluster.PATIENCE.toSeconds() * 1e3,
+          "",
+          List.of(String.valueOf(inVain.getMessage())));
     }
   }
 }

@@ -3,6 +3,36 @@ package io.baton.jepsen.trials;
 import static java.util.Map.entry;
 
 import io.baton.jepsen.supervised.Containment;
+import io.baton.jepsen.trials.coordinator.CpuStarvationTrial;
+import io.baton.jepsen.trials.coordinator.DeposedLeaderTrial;
+import io.baton.jepsen.trials.coordinator.DiskFullTrial;
+import io.baton.jepsen.trials.coordinator.DiskLossTrial;
+import io.baton.jepsen.trials.coordinator.KillAllTrial;
+import io.baton.jepsen.trials.coordinator.LeaderLossTrial;
+import io.baton.jepsen.trials.coordinator.ReplacementTrial;
+import io.baton.jepsen.trials.coordinator.RestartTrial;
+import io.baton.jepsen.trials.coordinator.RestoreTrial;
+import io.baton.jepsen.trials.coordinator.SecurityRolloutTrial;
+import io.baton.jepsen.trials.member.AllActiveTrial;
+import io.baton.jepsen.trials.member.AllModesTrial;
+import io.baton.jepsen.trials.member.CrashTrial;
+import io.baton.jepsen.trials.member.DoubleFailureTrial;
+import io.baton.jepsen.trials.member.DrainTrial;
+import io.baton.jepsen.trials.member.FenceTrial;
+import io.baton.jepsen.trials.member.FreezeTrial;
+import io.baton.jepsen.trials.member.LongStopTrial;
+import io.baton.jepsen.trials.member.ManualFailoverTrial;
+import io.baton.jepsen.trials.member.ManyAgentsTrial;
+import io.baton.jepsen.trials.member.ManyLocksTrial;
+import io.baton.jepsen.trials.member.NActiveTrial;
+import io.baton.jepsen.trials.member.PeerAgreementTrial;
+import io.baton.jepsen.trials.member.QuickHandoverTrial;
+import io.baton.jepsen.trials.member.RoutingTrial;
+import io.baton.jepsen.trials.member.ShardsDrainTrial;
+import io.baton.jepsen.trials.member.ShardsTrial;
+import io.baton.jepsen.trials.member.SupervisedTrial;
+import io.baton.jepsen.trials.member.SwitchoverTrial;
+import io.baton.jepsen.trials.member.UnhealthyTrial;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Supplier;
@@ -14,38 +44,38 @@ public final class TrialsMain {
   private static final Map<String, Supplier<Experiment>> EXPERIMENTS =
       new TreeMap<>(
           Map.ofEntries(
-              entry("crash", Crash::experiment),
-              entry("switchover", Switchover::experiment),
-              entry("leader", LeaderLoss::experiment),
-              entry("both", Both::experiment),
-              entry("freeze", Freeze::experiment),
-              entry("deposed", Deposed::experiment),
-              entry("deposed-selfcheck", Deposed::selfCheck),
-              entry("many", Many::experiment),
-              entry("locks", ManyLocks::experiment),
-              entry("killall", KillAll::experiment),
-              entry("wipe", Wipe::experiment),
-              entry("full", Full::experiment),
-              entry("restart", Restart::experiment),
-              entry("starved", Starved::experiment),
-              entry("shards", Shards::experiment),
-              entry("modes", Modes::experiment),
-              entry("n-active", NActive::experiment),
-              entry("all-active", AllActive::experiment),
-              entry("shards-drain", ShardsDrain::experiment),
-              entry("drain", Drain::experiment),
-              entry("unhealthy", Unhealthy::experiment),
-              entry("manual", Manual::experiment),
-              entry("peers", Peers::experiment),
-              entry("supervised", () -> new Supervised(Containment.PID_NAMESPACE)),
-              entry("supervised-subreaper", () -> new Supervised(Containment.SUBREAPER)),
-              entry("long-stop", LongStop::new),
-              entry("quick-handover", QuickHandover::new),
-              entry("addresses", Addresses::new),
-              entry("secured", Secured::new),
-              entry("restored", Restored::experiment),
-              entry("replaced", Replaced::new),
-              entry("fence", Fenced::new)));
+              entry("crash", CrashTrial::experiment),
+              entry("switchover", SwitchoverTrial::experiment),
+              entry("leader", LeaderLossTrial::experiment),
+              entry("both", DoubleFailureTrial::experiment),
+              entry("freeze", FreezeTrial::experiment),
+              entry("deposed", DeposedLeaderTrial::experiment),
+              entry("deposed-selfcheck", DeposedLeaderTrial::selfCheck),
+              entry("many", ManyAgentsTrial::experiment),
+              entry("locks", ManyLocksTrial::experiment),
+              entry("killall", KillAllTrial::experiment),
+              entry("wipe", DiskLossTrial::experiment),
+              entry("full", DiskFullTrial::experiment),
+              entry("restart", RestartTrial::experiment),
+              entry("starved", CpuStarvationTrial::experiment),
+              entry("shards", ShardsTrial::experiment),
+              entry("modes", AllModesTrial::experiment),
+              entry("n-active", NActiveTrial::experiment),
+              entry("all-active", AllActiveTrial::experiment),
+              entry("shards-drain", ShardsDrainTrial::experiment),
+              entry("drain", DrainTrial::experiment),
+              entry("unhealthy", UnhealthyTrial::experiment),
+              entry("manual", ManualFailoverTrial::experiment),
+              entry("peers", PeerAgreementTrial::experiment),
+              entry("supervised", () -> new SupervisedTrial(Containment.PID_NAMESPACE)),
+              entry("supervised-subreaper", () -> new SupervisedTrial(Containment.SUBREAPER)),
+              entry("long-stop", LongStopTrial::new),
+              entry("quick-handover", QuickHandoverTrial::new),
+              entry("addresses", RoutingTrial::new),
+              entry("secured", SecurityRolloutTrial::new),
+              entry("restored", RestoreTrial::experiment),
+              entry("replaced", ReplacementTrial::new),
+              entry("fence", FenceTrial::new)));
 
   private TrialsMain() {}
 
@@ -61,9 +91,9 @@ public final class TrialsMain {
       System.exit(USAGE);
       return;
     }
-    Options options;
+    TrialOptions options;
     try {
-      options = Options.parse(args);
+      options = TrialOptions.parse(args);
     } catch (IllegalArgumentException wrong) {
       System.err.println("trials: " + wrong.getMessage());
       System.exit(USAGE);

@@ -1,6 +1,6 @@
 package io.baton.jepsen.workload;
 
-import io.baton.jepsen.workload.Answer.Kind;
+import io.baton.jepsen.workload.AcknowledgedResponse.Kind;
 import java.util.List;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicLong;
@@ -11,7 +11,7 @@ public final class Acknowledgements {
   public record Sent(Kind kind, String node, long nanos, long floor) {}
 
   private final ConcurrentLinkedQueue<Sent> requests = new ConcurrentLinkedQueue<>();
-  private final ConcurrentLinkedQueue<Answer> answers = new ConcurrentLinkedQueue<>();
+  private final ConcurrentLinkedQueue<AcknowledgedResponse> answers = new ConcurrentLinkedQueue<>();
   private final AtomicLong newest = new AtomicLong();
 
   /** To be called before the request is handed to anybody: its floor is what is known now. */
@@ -25,7 +25,7 @@ public final class Acknowledgements {
   /** The request was acknowledged. */
   public void acknowledged(Sent request, long revision) {
     answers.add(
-        new Answer(
+        new AcknowledgedResponse(
             request.kind, request.node, request.nanos, System.nanoTime(), request.floor, revision));
     newest.accumulateAndGet(revision, Math::max);
   }
@@ -41,7 +41,7 @@ public final class Acknowledgements {
   }
 
   /** What was acknowledged so far. */
-  public List<Answer> answers() {
+  public List<AcknowledgedResponse> answers() {
     return List.copyOf(answers);
   }
 }

@@ -23,9 +23,9 @@ import java.util.function.Function;
 import java.util.random.RandomGenerator;
 
 /**
- * Does one thing after another to {@link Register}s, through whichever coordinator it takes for the
- * leader, and writes down what was asked and answered. A command whose outcome is unknown is
- * sometimes repeated under its request id until it is known. One thread.
+ * Does one thing after another to {@link GroupRegister}s, through whichever coordinator it takes
+ * for the leader, and writes down what was asked and answered. A command whose outcome is unknown
+ * is sometimes repeated under its request id until it is known. One thread.
  */
 final class GroupClient {
   private static final Actor ACTOR = Actor.newBuilder().setName("torture").build();
@@ -33,7 +33,7 @@ final class GroupClient {
   private static final int REPETITIONS = 6;
 
   private final String name;
-  private final Target target;
+  private final TargetCluster target;
   private final RandomGenerator random;
   private final Listener observer;
   private final String client = UUID.randomUUID().toString();
@@ -46,7 +46,7 @@ final class GroupClient {
     void acknowledged(String group, long revision);
   }
 
-  GroupClient(String name, Target target, RandomGenerator random, Listener observer) {
+  GroupClient(String name, TargetCluster target, RandomGenerator random, Listener observer) {
     this.name = name;
     this.target = target;
     this.random = random;
@@ -54,7 +54,7 @@ final class GroupClient {
   }
 
   /** One operation, drawn by lot; blocks for some seconds at most. */
-  void act(Register register) {
+  void act(GroupRegister register) {
     int lot = random.nextInt(100);
     if (lot < 40) {
       read(register);
@@ -67,11 +67,11 @@ final class GroupClient {
     }
   }
 
-  void read(Register register) {
+  void read(GroupRegister register) {
     GetGroupRequest request = GetGroupRequest.newBuilder().setName(register.name()).build();
     long called = System.nanoTime();
-    Reply<Group> reply = ask(stub -> stub.getGroup(request).getGroup());
-    if (reply instanceof Reply.Done<Group> done) {
+    CallResult<Group> reply = ask(stub -> stub.getGroup(request).getGroup());
+    if (reply instanceof CallResult.Done<Group> done) {
       Group group = done.answer();
       register.told(group.getSpecRevision());
       note(
@@ -84,10 +84,10 @@ final class GroupClient {
     }
   }
 
-  private void create(Register register) {
+  private void create(GroupRegister register) {
     long ttl = register.nextTtlMillis();
     long called = System.nanoTime();
-    Reply<Long> reply =
+    CallResult<Long> reply =
         command(
             (stub, id) ->
                 stub.createGroup(
@@ -101,11 +101,11 @@ final class GroupClient {
     written(register, called, "create", reply, at -> new GroupAction.Create(ttl, at));
   }
 
-  private void update(Register register) {
+  private void update(GroupRegister register) {
     long ttl = register.nextTtlMillis();
     long ifRevision = random.nextBoolean() ? register.someRevision() : 0;
     long called = System.nanoTime();
-    Reply<Long> reply =
+    CallResult<Long> reply =
         command(
             (stub, id) ->
                 stub.updateGroup(
@@ -124,9 +124,9 @@ final class GroupClient {
   }
 
   /** Deletes it, whatever it is. */
-  void delete(Register register) {
+  void delete(GroupRegister register) {
     long called = System.nanoTime();
-    Reply<Long> reply =
+    CallResult<Long> reply =
         command(
             (stub, id) ->
                 stub.deleteGroup(
@@ -136,77 +136,78 @@ final class GroupClient {
                             .setName(register.name())
                             .build())
                     .getRevision());
-    if (reply instanceof Reply.Done<Long> done) {
+    if (reply instanceof CallResult.Done<Long> done) {
       target.told(done.answer());
       observer.acknowledged(register.name(), done.answer());
       note(register, called, "delete", new GroupAction.Delete(true));
     } else if (refusal(reply) == ErrorCode.ERROR_CODE_NOT_FOUND) {
       note(register, called, "delete", new GroupAction.Delete(false));
-    } else if (reply instanceof Reply.Unknown<Long>) {
+    } else if (reply instanceof CallResult.Unknown<Long>) {
       open(register, called, "delete", new GroupAction.Delete(false));
     }
   }
 
   private void written(
-      Register register,
+      GroupRegister register,
       long called,
       String what,
-      Reply<Long> reply,
+      CallResult<Long> reply,
       Function<Long, GroupAction> action) {
-    if (reply instanceof Reply.Done<Long> done) {
+    if (reply instanceof CallResult.Done<Long> done) {
       long revision = done.answer();
       target.told(revision);
       register.told(revision);
       observer.acknowledged(register.name(), revision);
       note(register, called, what, action.apply(revision));
-    } else if (reply instanceof Reply.Refused<Long>) {
+    } else if (reply instanceof CallResult.Refused<Long>) {
       note(register, called, what, action.apply(0L));
-    } else if (reply instanceof Reply.Unknown<Long>) {
+    } else if (reply instanceof CallResult.Unknown<Long>) {
       open(register, called, what, action.apply(0L));
     }
   }
 
-  private static ErrorCode refusal(Reply<?> reply) {
-    return reply instanceof Reply.Refused<?> refused
+  private static ErrorCode refusal(CallResult<?> reply) {
+    return reply instanceof CallResult.Refused<?> refused
         ? refused.code()
         : ErrorCode.ERROR_CODE_UNSPECIFIED;
   }
 
   // ------------------------------------------------------------------ the cluster
 
-  private <T> Reply<T> command(BiFunction<AdminServiceBlockingStub, RequestId, T> request) {
+  private <T> CallResult<T> command(BiFunction<AdminServiceBlockingStub, RequestId, T> request) {
     RequestId id =
         RequestId.newBuilder()
             .setClient(client)
             .setSequence(++sequence)
             .setBaseRevision(target.newest().get())
             .build();
-    Reply<T> first = ask(stub -> request.apply(stub, id));
-    if (!(first instanceof Reply.Unknown<T>) || random.nextInt(3) == 0) {
+    CallResult<T> first = ask(stub -> request.apply(stub, id));
+    if (!(first instanceof CallResult.Unknown<T>) || random.nextInt(3) == 0) {
       return first;
     }
     for (int i = 0; i < REPETITIONS; i++) {
       pause(50L << i);
-      Reply<T> again = ask(stub -> request.apply(stub, id));
+      CallResult<T> again = ask(stub -> request.apply(stub, id));
       boolean tooLate = refusal(again) == ErrorCode.ERROR_CODE_STALE_REQUEST;
-      if (again instanceof Reply.Done<T> || (again instanceof Reply.Refused<T> && !tooLate)) {
+      if (again instanceof CallResult.Done<T>
+          || (again instanceof CallResult.Refused<T> && !tooLate)) {
         return again;
       }
     }
     return first;
   }
 
-  private <T> Reply<T> ask(Function<AdminServiceBlockingStub, T> request) {
-    List<Coordinator> all = target.coordinators().get();
+  private <T> CallResult<T> ask(Function<AdminServiceBlockingStub, T> request) {
+    List<TargetCoordinator> all = target.coordinators().get();
     if (random.nextInt(10) == 0) {
       favourite = random.nextInt(all.size());
     }
-    Coordinator asked = all.get(favourite % all.size());
+    TargetCoordinator asked = all.get(favourite % all.size());
     AdminServiceBlockingStub stub =
         AdminServiceGrpc.newBlockingStub(asked.channel())
             .withDeadlineAfter(PATIENCE_MILLIS, TimeUnit.MILLISECONDS);
-    Reply<T> reply = Requests.ask(() -> request.apply(stub));
-    if (!(reply instanceof Reply.Done<T>) && !(reply instanceof Reply.Refused<T>)) {
+    CallResult<T> reply = CallResults.ask(() -> request.apply(stub));
+    if (!(reply instanceof CallResult.Done<T>) && !(reply instanceof CallResult.Refused<T>)) {
       favourite++;
       pause(20);
     }
@@ -223,19 +224,19 @@ final class GroupClient {
 
   // ------------------------------------------------------------------ what is written down
 
-  private void note(Register register, long called, String what, GroupAction action) {
+  private void note(GroupRegister register, long called, String what, GroupAction action) {
     long returned = System.nanoTime();
     register.add(Operation.of(name, called, returned, action));
     write(register, called, what, "ok", action, returned);
   }
 
-  private void open(Register register, long called, String what, GroupAction action) {
+  private void open(GroupRegister register, long called, String what, GroupAction action) {
     register.add(Operation.open(name, called, action));
     write(register, called, what, "unknown", action, System.nanoTime());
   }
 
   private void write(
-      Register register,
+      GroupRegister register,
       long called,
       String what,
       String outcome,

@@ -18,7 +18,7 @@ import java.util.concurrent.atomic.AtomicLong;
 public final class PinnedReaders implements AutoCloseable {
   private static final int PATIENCE_MILLIS = 4_000;
 
-  private final Target target;
+  private final TargetCluster target;
   private final String group;
   private final long everyMillis;
   private final AtomicLong answered = new AtomicLong();
@@ -32,7 +32,7 @@ public final class PinnedReaders implements AutoCloseable {
    *
    * @param group that exists
    */
-  public PinnedReaders(Target target, String group, long everyMillis) {
+  public PinnedReaders(TargetCluster target, String group, long everyMillis) {
     this.target = target;
     this.group = group;
     this.everyMillis = everyMillis;
@@ -63,7 +63,7 @@ public final class PinnedReaders implements AutoCloseable {
     GetGroupRequest request = GetGroupRequest.newBuilder().setName(group).build();
     try {
       while (!ended) {
-        for (Coordinator coordinator : target.coordinators().get()) {
+        for (TargetCoordinator coordinator : target.coordinators().get()) {
           AdminServiceGrpc.newStub(coordinator.channel())
               .withDeadlineAfter(PATIENCE_MILLIS, TimeUnit.MILLISECONDS)
               .getGroup(request, new ReadObserver(coordinator.id(), target.newest().get()));

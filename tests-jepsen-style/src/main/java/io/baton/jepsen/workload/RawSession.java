@@ -1,7 +1,7 @@
 package io.baton.jepsen.workload;
 
+import io.baton.jepsen.workload.AcknowledgedResponse.Kind;
 import io.baton.jepsen.workload.Acknowledgements.Sent;
-import io.baton.jepsen.workload.Answer.Kind;
 import io.baton.proto.v1.AgentMessage;
 import io.baton.proto.v1.CoordinatorMessage;
 import io.baton.proto.v1.KeepAlive;

@@ -2,7 +2,7 @@ package io.baton.jepsen.workload;
 
 import io.baton.jepsen.checker.GroupAction;
 import io.baton.jepsen.checker.GroupModel;
-import io.baton.jepsen.checker.Linearizability;
+import io.baton.jepsen.checker.LinearizabilityChecker;
 import io.baton.jepsen.checker.Operation;
 import io.baton.jepsen.cluster.Await;
 import java.time.Duration;
@@ -14,9 +14,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Clients that write and read {@link Register}s at the same time, a fresh one whenever the last has
- * enough of a history; and the judgement of these histories. What was acknowledged and is missing
- * when a register is read for the last time is found by that judgement too.
+ * Clients that write and read {@link GroupRegister}s at the same time, a fresh one whenever the
+ * last has enough of a history; and the judgement of these histories. What was acknowledged and is
+ * missing when a register is read for the last time is found by that judgement too.
  */
 public final class RegisterLoad implements AutoCloseable {
   /** A key's history is judged in well under a second up to this. */
@@ -27,19 +27,19 @@ public final class RegisterLoad implements AutoCloseable {
   private static final long PAUSE_MILLIS = 25;
   private static final Duration PATIENCE = Duration.ofSeconds(30);
 
-  private final Target target;
+  private final TargetCluster target;
   private final GroupClient.Listener observer;
   private final SplittableRandom random;
   private final List<Thread> threads = new ArrayList<>();
-  private final ConcurrentLinkedQueue<Register> retired = new ConcurrentLinkedQueue<>();
+  private final ConcurrentLinkedQueue<GroupRegister> retired = new ConcurrentLinkedQueue<>();
   private final AtomicLong operations = new AtomicLong();
   private long judged;
-  private volatile Register current = new Register("r-0");
+  private volatile GroupRegister current = new GroupRegister("r-0");
   private int registers;
   private volatile boolean ended;
 
   /** Begins. */
-  public RegisterLoad(Target target, int clients, long seed, Journal journal) {
+  public RegisterLoad(TargetCluster target, int clients, long seed, Journal journal) {
     this.target = target;
     this.random = new SplittableRandom(seed);
     this.observer = journal::acknowledged;
@@ -65,7 +65,7 @@ public final class RegisterLoad implements AutoCloseable {
   private void run(GroupClient client) {
     try {
       while (!ended) {
-        Register register = current();
+        GroupRegister register = current();
         try {
           client.act(register);
         } finally {
@@ -79,11 +79,11 @@ public final class RegisterLoad implements AutoCloseable {
     }
   }
 
-  private synchronized Register current() {
+  private synchronized GroupRegister current() {
     if (current.isFull(MOST_OPERATIONS, MOST_UNKNOWN)) {
       retired.add(current);
       registers++;
-      current = new Register("r-" + registers);
+      current = new GroupRegister("r-" + registers);
     }
     current.enter();
     return current;
@@ -106,7 +106,7 @@ public final class RegisterLoad implements AutoCloseable {
   public List<String> judge() throws InterruptedException {
     List<String> wrong = new ArrayList<>();
     GroupClient last = client("judge");
-    for (Register next = retired.poll(); next != null; next = retired.poll()) {
+    for (GroupRegister next = retired.poll(); next != null; next = retired.poll()) {
       Await.until(next.name() + " to be left alone", PATIENCE, next::isQuiet);
       readAtLeastOnce(last, next);
       last.delete(next);
@@ -115,7 +115,7 @@ public final class RegisterLoad implements AutoCloseable {
     return wrong;
   }
 
-  private static void readAtLeastOnce(GroupClient client, Register register)
+  private static void readAtLeastOnce(GroupClient client, GroupRegister register)
       throws InterruptedException {
     int before = register.operations().size();
     for (int i = 0; i < 100 && register.operations().size() == before; i++) {
@@ -124,11 +124,11 @@ public final class RegisterLoad implements AutoCloseable {
     }
   }
 
-  private List<String> judge(Register register) {
+  private List<String> judge(GroupRegister register) {
     List<Operation<GroupAction>> history = register.operations();
     judged += history.size();
-    Linearizability.SearchResult<GroupAction> verdict =
-        Linearizability.check(new GroupModel(), history, MOST_WAYS);
+    LinearizabilityChecker.SearchResult<GroupAction> verdict =
+        LinearizabilityChecker.check(new GroupModel(), history, MOST_WAYS);
     return switch (verdict.answer()) {
       case LINEARIZABLE -> List.of();
       case UNDECIDED -> List.of(register.name() + ": too many ways to be judged");
@@ -151,6 +151,6 @@ public final class RegisterLoad implements AutoCloseable {
       }
     }
     retired.add(current);
-    current = new Register("r-end");
+    current = new GroupRegister("r-end");
   }
 }

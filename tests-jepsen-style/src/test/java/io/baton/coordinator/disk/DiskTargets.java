@@ -12,11 +12,16 @@ public final class DiskTargets {
 
   public static List<FuzzTarget> all() {
     byte[] marker =
-        new Marker(
-                "trials", "n1", "d1", Marker.Phase.MEMBER, "g", new TreeMap<>(Map.of("n1", "d1")))
+        new DirectoryMarker(
+                "trials",
+                "n1",
+                "d1",
+                DirectoryMarker.Phase.MEMBER,
+                "g",
+                new TreeMap<>(Map.of("n1", "d1")))
             .encode();
     return List.of(
-        FuzzTarget.ofBytes("Marker", m -> m.bytes(marker), Marker::decode)
+        FuzzTarget.ofBytes("Marker", m -> m.bytes(marker), DirectoryMarker::decode)
             .refusingWith(IOException.class));
   }
 }

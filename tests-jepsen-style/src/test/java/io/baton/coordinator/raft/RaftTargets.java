@@ -1,7 +1,7 @@
 package io.baton.coordinator.raft;
 
 import com.google.protobuf.ByteString;
-import io.baton.coordinator.disk.DiskSpace;
+import io.baton.coordinator.disk.DiskSpaceGuard;
 import io.baton.coordinator.disk.DurableFiles;
 import io.baton.coordinator.storage.RocksStore;
 import io.baton.internal.v1.SnapshotChunk;
@@ -34,9 +34,9 @@ public final class RaftTargets {
             m -> m.text("#Thu Jan 01\nvotedFor=n1\nterm=17\n"),
             bytes -> VoteFile.termIn(bytes).isPresent()),
         FuzzTarget.of(
-            "CommitMark",
-            m -> m.bytes(CommitMark.encode(group, 17)),
-            bytes -> CommitMark.decode(group, bytes).isPresent()),
+            "CommitIndexFile",
+            m -> m.bytes(CommitIndexFile.encode(group, 17)),
+            bytes -> CommitIndexFile.decode(group, bytes).isPresent()),
         FuzzTarget.ofMessage(
                 "received snapshot", SnapshotChunk.getDefaultInstance(), RaftTargets::receive)
             .refusingWith(IOException.class)
@@ -52,7 +52,7 @@ public final class RaftTargets {
                 file("MANIFEST-000001", chunk.getData()).setLast(true).build())
             .iterator();
     Path directory = Files.createTempDirectory("baton-fuzz");
-    try (DiskSpace disk = DiskSpace.of(directory, DiskSpace.Bounds.DEFAULT);
+    try (DiskSpaceGuard disk = DiskSpaceGuard.of(directory, DiskSpaceGuard.Bounds.DEFAULT);
         RocksStore store =
             new RocksStore(directory.resolve("store"), disk, IllegalStateException::new)) {
       PeerClient.receive(chunk, rest::next, store);

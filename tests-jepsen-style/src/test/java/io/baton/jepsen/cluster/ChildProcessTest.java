@@ -24,8 +24,8 @@ final class ChildProcessTest {
 
   @Test
   void itStandsStillUntilTheLastHoldIsReleased() throws InterruptedException {
-    Hold one = child.hold();
-    Hold other = child.hold();
+    ProcessSuspension one = child.hold();
+    ProcessSuspension other = child.hold();
     awaitState(STOPPED);
 
     one.release();
@@ -39,9 +39,9 @@ final class ChildProcessTest {
 
   @Test
   void aHoldThatWasTakenAwayDoesNothingAnyMore() throws InterruptedException {
-    Hold first = child.hold();
+    ProcessSuspension first = child.hold();
     child.releaseAll();
-    Hold second = child.hold();
+    ProcessSuspension second = child.hold();
     awaitState(STOPPED);
 
     first.release();
@@ -53,8 +53,8 @@ final class ChildProcessTest {
 
   @Test
   void whoIsHeldIsNotWokenByStarvation() throws InterruptedException {
-    Hold starving = child.starve();
-    Hold hold = child.hold();
+    ProcessSuspension starving = child.starve();
+    ProcessSuspension hold = child.hold();
     awaitState(STOPPED);
 
     starving.release();

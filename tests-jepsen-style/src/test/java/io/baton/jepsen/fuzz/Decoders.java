@@ -2,20 +2,20 @@ package io.baton.jepsen.fuzz;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.baton.agent.internal.runtime.AgentTargets;
+import io.baton.agent.internal.watch.AgentTargets;
 import io.baton.cli.spec.SpecFile;
-import io.baton.cli.text.Moment;
+import io.baton.cli.text.TimeArgument;
 import io.baton.coordinator.codec.CorruptDataException;
+import io.baton.coordinator.codec.EntityCodec;
 import io.baton.coordinator.codec.HistoryCodec;
-import io.baton.coordinator.codec.ImageCodec;
 import io.baton.coordinator.codec.LogCodec;
 import io.baton.coordinator.config.ConfigLoader;
+import io.baton.coordinator.config.ConfigSources;
 import io.baton.coordinator.config.DataPath;
-import io.baton.coordinator.config.Sources;
 import io.baton.coordinator.disk.DiskTargets;
 import io.baton.coordinator.raft.RaftTargets;
-import io.baton.coordinator.rpc.RpcTargets;
-import io.baton.coordinator.state.CheckTarget;
+import io.baton.coordinator.rpc.query.RpcTargets;
+import io.baton.coordinator.state.spec.CheckTarget;
 import io.baton.coordinator.storage.StorageTargets;
 import io.baton.disk.v1.EntityImage;
 import io.baton.disk.v1.EventImage;
@@ -109,7 +109,9 @@ final class Decoders {
             FuzzTarget.ofBytes(
                 "LogCodec", m -> m.message(LogEntry.getDefaultInstance()), LogCodec::decode),
             FuzzTarget.ofBytes(
-                "ImageCodec", m -> m.message(EntityImage.getDefaultInstance()), ImageCodec::decode),
+                "EntityCodec",
+                m -> m.message(EntityImage.getDefaultInstance()),
+                EntityCodec::decode),
             FuzzTarget.ofBytes(
                 "HistoryCodec",
                 m -> m.message(EventImage.getDefaultInstance()),
@@ -133,7 +135,8 @@ final class Decoders {
     Path nowhere = Path.of("/nowhere");
     var places = new DataPath.Places(nowhere, nowhere, nowhere, directory -> false);
     ConfigLoader.load(
-        new Sources("baton.yaml", SavedText.decode(bytes), ENVIRONMENT, Map.of(), "n1", places));
+        new ConfigSources(
+            "baton.yaml", SavedText.decode(bytes), ENVIRONMENT, Map.of(), "n1", places));
   }
 
   private static List<FuzzTarget> words() {
@@ -143,7 +146,7 @@ final class Decoders {
         word("Quantities", Quantities::wholeNumber, "10_000", "1e+04", "-5.0", "1,000"),
         word(
             "Moment",
-            text -> Moment.parse(text, Instant.EPOCH),
+            text -> TimeArgument.parse(text, Instant.EPOCH),
             "30m",
             "8:15",
             "2026-11-21T08:06:57.980Z"),

@@ -5,8 +5,8 @@ import io.baton.internal.v1.PeerGrpc;
 import io.baton.jepsen.cluster.Await;
 import io.baton.jepsen.cluster.ChildProcess;
 import io.baton.jepsen.cluster.ClusterPlan;
+import io.baton.jepsen.cluster.FreePorts;
 import io.baton.jepsen.cluster.LocalCluster;
-import io.baton.jepsen.cluster.Ports;
 import io.baton.proto.v1.AccessServiceGrpc;
 import io.baton.proto.v1.AdminServiceGrpc;
 import io.baton.proto.v1.AgentMessage;
@@ -90,7 +90,7 @@ final class PortFuzz {
   }
 
   private void agent() throws Exception {
-    List<Integer> ports = Ports.free(2);
+    List<Integer> ports = FreePorts.free(2);
     int http = ports.get(0);
     ChildProcess agent = IdleMember.start(cluster, http, ports.get(1), traffic.memberCredentials());
     try {

@@ -1,7 +1,7 @@
 package io.baton.jepsen.fuzz;
 
-import io.baton.jepsen.cluster.Console;
 import io.baton.jepsen.cluster.LocalCluster;
+import io.baton.jepsen.cluster.OperatorShell;
 import io.baton.proto.v1.AccessRole;
 import io.baton.proto.v1.AccessServiceGrpc;
 import io.baton.proto.v1.Account;
@@ -31,7 +31,7 @@ final class SecuredCluster {
       throws IOException, GeneralSecurityException, InterruptedException {
     writeCredentials(cluster.directory());
     Path own = cluster.directory().resolve("coordinator");
-    cluster.configure(0, Console.tlsFlags(own, "require"));
+    cluster.configure(0, OperatorShell.tlsFlags(own, "require"));
     System.setProperty(Credentials.PROPERTY, own.toString());
     try {
       cluster.reconnect();

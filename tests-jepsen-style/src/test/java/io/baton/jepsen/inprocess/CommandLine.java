@@ -1,7 +1,7 @@
 package io.baton.jepsen.inprocess;
 
 import io.baton.cli.Main;
-import io.baton.cli.verb.Shell;
+import io.baton.cli.output.ProcessStreams;
 import java.io.ByteArrayOutputStream;
 import java.io.InputStream;
 import java.io.PrintStream;
@@ -24,7 +24,7 @@ public record CommandLine(int status, String said) {
     Map<String, String> environment =
         Map.of("BATON_ENDPOINTS", coordinator.endpoint(), "USER", "test", "HOSTNAME", "here");
     int status =
-        new Main(new Shell(out, out, InputStream.nullInputStream(), false, environment))
+        new Main(new ProcessStreams(out, out, InputStream.nullInputStream(), false, environment))
             .run(
                 Stream.concat(Stream.of(words), Stream.of("--timeout", PATIENCE))
                     .toArray(String[]::new));

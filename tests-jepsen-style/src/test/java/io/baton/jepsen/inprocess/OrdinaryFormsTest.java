@@ -7,9 +7,9 @@ import com.google.gson.GsonBuilder;
 import io.baton.cli.spec.GroupFile;
 import io.baton.cli.spec.SpecFile;
 import io.baton.coordinator.config.ConfigLoader;
+import io.baton.coordinator.config.ConfigSources;
 import io.baton.coordinator.config.DataPath;
 import io.baton.coordinator.config.ServerConfig;
-import io.baton.coordinator.config.Sources;
 import io.baton.files.InvalidSettingsException;
 import io.baton.files.SavedText;
 import io.baton.proto.v1.GroupSpec;
@@ -182,7 +182,8 @@ final class OrdinaryFormsTest {
     Path here = Path.of("/etc/baton");
     DataPath.Places places = new DataPath.Places(here, here, here, path -> false);
     return ConfigLoader.load(
-            new Sources("baton.yaml", SavedText.decode(file), Map.of(), Map.of(), "host", places))
+            new ConfigSources(
+                "baton.yaml", SavedText.decode(file), Map.of(), Map.of(), "host", places))
         .config();
   }
 

@@ -1,7 +1,7 @@
 package io.baton.jepsen.inprocess;
 
-import io.baton.coordinator.memory.MemoryCoordinator;
-import io.baton.coordinator.state.FeatureLevel;
+import io.baton.coordinator.memory.InMemoryCoordinator;
+import io.baton.coordinator.state.spec.FeatureLevel;
 import io.grpc.ManagedChannel;
 import io.grpc.netty.shaded.io.grpc.netty.NettyChannelBuilder;
 import java.io.IOException;
@@ -14,7 +14,7 @@ import java.util.concurrent.Executors;
  */
 public final class TimelessCoordinator implements AutoCloseable {
   private final ExecutorService core = Executors.newSingleThreadExecutor();
-  private final MemoryCoordinator coordinator;
+  private final InMemoryCoordinator coordinator;
   private final ManagedChannel channel;
   private volatile long nowNanos = 1;
 
@@ -25,7 +25,7 @@ public final class TimelessCoordinator implements AutoCloseable {
 
   /** The same for a cluster at the given feature level. */
   public TimelessCoordinator(int level) throws IOException {
-    coordinator = new MemoryCoordinator(core, () -> nowNanos, level, node -> node);
+    coordinator = new InMemoryCoordinator(core, () -> nowNanos, level, node -> node);
     channel = NettyChannelBuilder.forTarget(endpoint()).usePlaintext().build();
   }
 

@@ -4,7 +4,7 @@ import static io.baton.jepsen.programs.Scenario.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.baton.jepsen.supervised.Containment;
-import io.baton.jepsen.supervised.Supervision;
+import io.baton.jepsen.supervised.SupervisorProcess;
 import java.nio.file.Files;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -53,7 +53,7 @@ final class ContainmentAcceptance {
     Redis first = new Redis(scenario.file("first"));
     Redis second = new Redis(scenario.file("second"));
     scenario.member("m1").at(level).options("--forking").startActive(first.command());
-    Supervision m2 =
+    SupervisorProcess m2 =
         scenario
             .member("m2")
             .at(level)
@@ -74,7 +74,7 @@ final class ContainmentAcceptance {
   void aCommandThatExitsWithZeroTakesItsDaemonWithIt() throws Exception {
     Nginx nginx = new Nginx(scenario.file("nginx"));
     String script = String.join(" ", nginx.command()) + "; until [ -e exit ]; do sleep 0.1; done";
-    Supervision member = scenario.member("m1").startActive(List.of("sh", "-c", script));
+    SupervisorProcess member = scenario.member("m1").startActive(List.of("sh", "-c", script));
     await("nginx responds").until(nginx::responds);
 
     Files.createFile(scenario.file("exit"));
@@ -98,7 +98,7 @@ final class ContainmentAcceptance {
   @ParameterizedTest
   @EnumSource
   void aThreadedDaemonDiesWithItsSupervisor(Containment level) throws Exception {
-    Supervision active = startThreadedDaemons(level, "main-exits");
+    SupervisorProcess active = startThreadedDaemons(level, "main-exits");
 
     active.supervisor().destroyForcibly();
 
@@ -109,15 +109,15 @@ final class ContainmentAcceptance {
   void inAPidNamespaceTheCommandDiesEvenIfSupervisorAndGuardAreKilledTogether() throws Exception {
     String script = "exec 9>lock; flock -n 9 && echo alone >$0 || echo overlap >$0; exec sleep 600";
     Containment level = Containment.PID_NAMESPACE;
-    Supervision active =
+    SupervisorProcess active =
         scenario.member("m1").at(level).startActive(List.of("sh", "-c", script, "m1"));
     scenario.member("m2").at(level).startReady(List.of("sh", "-c", script, "m2"));
     assertThat(awaitReport("m1")).isEqualTo("alone");
     List<ProcessHandle> both = List.of(active.supervisor(), active.guard());
 
     // Stopped first, so that neither reacts to the other's death.
-    Supervision.signal("STOP", both);
-    Supervision.signal("KILL", both);
+    SupervisorProcess.signal("STOP", both);
+    SupervisorProcess.signal("KILL", both);
 
     assertThat(awaitReport("m2")).isEqualTo("alone");
   }
@@ -142,9 +142,10 @@ final class ContainmentAcceptance {
   }
 
   /** Starts two members, and returns the active one. */
-  private Supervision startThreadedDaemons(Containment level, String mainThread) throws Exception {
+  private SupervisorProcess startThreadedDaemons(Containment level, String mainThread)
+      throws Exception {
     String program = Tools.compile("threads", scenario.directory());
-    Supervision active =
+    SupervisorProcess active =
         scenario
             .member("m1")
             .at(level)

@@ -1,9 +1,9 @@
 package io.baton.jepsen.programs;
 
 import io.baton.jepsen.cluster.ClusterPlan;
-import io.baton.jepsen.cluster.Hold;
+import io.baton.jepsen.cluster.CoordinatorPlacement;
 import io.baton.jepsen.cluster.LocalCluster;
-import io.baton.jepsen.cluster.Placement;
+import io.baton.jepsen.cluster.ProcessSuspension;
 import io.baton.jepsen.supervised.GroupAdmin;
 import io.baton.proto.v1.GroupSpec;
 import java.io.IOException;
@@ -18,8 +18,9 @@ final class Coordinator implements AutoCloseable {
 
   /** Starts the coordinator with additional environment variables, and waits until it serves. */
   Coordinator(Map<String, String> environment) throws InterruptedException {
-    Placement placement =
-        ids -> List.of(Placement.LOOPBACK.sites(ids).get(0).withEnvironment(environment));
+    CoordinatorPlacement placement =
+        ids ->
+            List.of(CoordinatorPlacement.LOOPBACK.sites(ids).get(0).withEnvironment(environment));
     // With -Xshare the launcher does not build a class-data archive in the background.
     cluster =
         LocalCluster.prepared(
@@ -40,7 +41,7 @@ final class Coordinator implements AutoCloseable {
   }
 
   /** Stops the process with SIGSTOP until the result is released. */
-  Hold freeze() {
+  ProcessSuspension freeze() {
     return cluster.hold(0);
   }
 

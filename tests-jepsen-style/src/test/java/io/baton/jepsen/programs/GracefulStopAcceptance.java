@@ -4,7 +4,7 @@ import static io.baton.jepsen.programs.Scenario.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.baton.jepsen.supervised.Containment;
-import io.baton.jepsen.supervised.Supervision;
+import io.baton.jepsen.supervised.SupervisorProcess;
 import io.baton.proto.v1.Handover;
 import io.baton.proto.v1.StopKind;
 import java.nio.file.Files;
@@ -97,7 +97,7 @@ final class GracefulStopAcceptance {
   @Test
   void whatACommandPrintsWhileBatonRunExitsIsReadToItsEnd() throws Exception {
     String script = "trap 'seq 50000; exit 0' TERM; touch started; while sleep 0.1; do :; done";
-    Supervision member = scenario.member("m1").startActive(List.of("sh", "-c", script));
+    SupervisorProcess member = scenario.member("m1").startActive(List.of("sh", "-c", script));
     await("the script has started").until(() -> Files.exists(scenario.file("started")));
 
     member.close();

@@ -3,9 +3,9 @@ package io.baton.jepsen.programs;
 import static io.baton.jepsen.programs.Scenario.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.baton.jepsen.cluster.Ports;
+import io.baton.jepsen.cluster.FreePorts;
 import io.baton.jepsen.supervised.Containment;
-import io.baton.jepsen.supervised.Supervision;
+import io.baton.jepsen.supervised.SupervisorProcess;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.ArrayList;
@@ -73,7 +73,7 @@ final class InheritanceAcceptance {
             " -Dcom.sun.management.jmxremote.",
             "-Djava.rmi.server.hostname=127.0.0.1",
             "host=127.0.0.1",
-            "port=" + Ports.free(1).get(0),
+            "port=" + FreePorts.free(1).get(0),
             "authenticate=false",
             "ssl=false");
 
@@ -115,7 +115,8 @@ final class InheritanceAcceptance {
   }
 
   private List<String> dumpSupervised(List<String> launcher, Containment level) throws Exception {
-    Supervision member = scenario.member("m1").at(level).launchedBy(launcher).start(dumpCommand());
+    SupervisorProcess member =
+        scenario.member("m1").at(level).launchedBy(launcher).start(dumpCommand());
     await("the command has run")
         .until(() -> Files.exists(scenario.file("facts")) || !member.isAlive());
     return takeFacts();

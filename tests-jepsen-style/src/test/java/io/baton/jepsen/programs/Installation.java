@@ -1,6 +1,6 @@
 package io.baton.jepsen.programs;
 
-import io.baton.jepsen.cluster.Directories;
+import io.baton.jepsen.cluster.TemporaryDirectories;
 import io.baton.jepsen.supervised.Distribution;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -63,7 +63,7 @@ final class Installation {
   }
 
   void removeJava() {
-    Directories.delete(javaHome);
+    TemporaryDirectories.delete(javaHome);
   }
 
   /** Replaces every file of the JDK. */
@@ -78,7 +78,7 @@ final class Installation {
 
   /** Replaces every file of the distribution. The jars get other names, as with a new version. */
   void upgradeBaton() throws IOException, InterruptedException {
-    Directories.delete(batonHome);
+    TemporaryDirectories.delete(batonHome);
     installBaton();
     try (Stream<Path> files = Files.list(batonHome.resolve("lib"))) {
       for (Path jar : files.filter(file -> file.toString().endsWith(".jar")).toList()) {

@@ -2,7 +2,7 @@ package io.baton.jepsen.programs;
 
 import io.baton.jepsen.supervised.Containment;
 import io.baton.jepsen.supervised.Distribution;
-import io.baton.jepsen.supervised.Supervision;
+import io.baton.jepsen.supervised.SupervisorProcess;
 import java.io.File;
 import java.lang.ProcessBuilder.Redirect;
 import java.util.ArrayList;
@@ -67,7 +67,7 @@ final class MemberBuilder {
   }
 
   /** Starts the member, and does not wait. */
-  Supervision start(List<String> command) {
+  SupervisorProcess start(List<String> command) {
     List<String> line = Tools.concat(line(), "--");
     line.addAll(command);
     ProcessBuilder builder =
@@ -77,14 +77,14 @@ final class MemberBuilder {
             .redirectErrorStream(true)
             .redirectOutput(Redirect.appendTo(scenario.file(id + ".log").toFile()));
     builder.environment().putAll(environment);
-    Supervision member = Supervision.start(id, builder);
+    SupervisorProcess member = SupervisorProcess.start(id, builder);
     scenario.closeAfterwards(member::killNode);
     return member;
   }
 
   /** Starts the member, and waits until it is ready. */
-  Supervision startReady(List<String> command) {
-    Supervision member = start(command);
+  SupervisorProcess startReady(List<String> command) {
+    SupervisorProcess member = start(command);
     Scenario.await(id + " is ready")
         .failFast(id + " has exited", () -> !member.isAlive())
         .until(() -> scenario.admin().isReady(id));
@@ -92,8 +92,8 @@ final class MemberBuilder {
   }
 
   /** Starts the member, and waits until it is active. */
-  Supervision startActive(List<String> command) {
-    Supervision member = start(command);
+  SupervisorProcess startActive(List<String> command) {
+    SupervisorProcess member = start(command);
     Scenario.await(id + " is active")
         .failFast(id + " has exited", () -> !member.isAlive())
         .until(() -> scenario.admin().actives().contains(id));

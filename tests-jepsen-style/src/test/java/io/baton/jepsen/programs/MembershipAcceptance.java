@@ -4,9 +4,9 @@ import static io.baton.jepsen.programs.Scenario.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.baton.jepsen.cluster.ChildProcess;
-import io.baton.jepsen.cluster.Hold;
-import io.baton.jepsen.cluster.Ports;
-import io.baton.jepsen.supervised.Supervision;
+import io.baton.jepsen.cluster.FreePorts;
+import io.baton.jepsen.cluster.ProcessSuspension;
+import io.baton.jepsen.supervised.SupervisorProcess;
 import io.baton.proto.v1.Cause;
 import io.baton.proto.v1.CoordinatorLoss;
 import io.baton.proto.v1.Handover;
@@ -33,13 +33,13 @@ final class MembershipAcceptance {
         .getFailoverBuilder()
         .setOnCoordinatorLoss(CoordinatorLoss.COORDINATOR_LOSS_HOLD_IF_FENCED);
     scenario.useOwnCoordinator(Map.of());
-    int port = Ports.free(1).get(0);
+    int port = FreePorts.free(1).get(0);
     PythonService service = new PythonService(scenario, "m1");
-    Supervision member =
+    SupervisorProcess member =
         scenario.member("m1").options("--http=127.0.0.1:" + port).startActive(service.command());
     ProcessHandle command = service.process(member);
 
-    Hold outage = scenario.coordinator().freeze();
+    ProcessSuspension outage = scenario.coordinator().freeze();
     assertSurvivesTwoTtls(command);
     assertThat(Tools.get(port, "/active")).isPresent();
 
@@ -58,8 +58,8 @@ final class MembershipAcceptance {
         .setOnCoordinatorLoss(CoordinatorLoss.COORDINATOR_LOSS_HOLD_IF_PEERS_AGREE);
     scenario.useOwnCoordinator(Map.of());
     PythonService service = new PythonService(scenario, "m1");
-    Supervision active = withPeerPort("m1").startActive(service.command());
-    Supervision standby = withPeerPort("m2").startReady(IDLE);
+    SupervisorProcess active = withPeerPort("m1").startActive(service.command());
+    SupervisorProcess standby = withPeerPort("m2").startReady(IDLE);
     ProcessHandle command = service.process(active);
     await("the active relies on its peer")
         .until(() -> scenario.admin().group().getAgreement().getPeersList().contains("m2"));
@@ -74,7 +74,7 @@ final class MembershipAcceptance {
   private MemberBuilder withPeerPort(String member) {
     return scenario
         .member(member)
-        .options("--peers=127.0.0.1:" + Ports.free(1).get(0), "--insecure-peers")
+        .options("--peers=127.0.0.1:" + FreePorts.free(1).get(0), "--insecure-peers")
         .options("--state-directory=" + scenario.file(member + "-state"));
   }
 
@@ -91,8 +91,8 @@ final class MembershipAcceptance {
     scenario.spec().getFailoverBuilder().setFlapBudget(1);
     PythonService first = new PythonService(scenario, "m1");
     PythonService second = new PythonService(scenario, "m2");
-    Supervision m1 = withoutRestarts("m1").startActive(first.command());
-    Supervision m2 = withoutRestarts("m2").startReady(second.command());
+    SupervisorProcess m1 = withoutRestarts("m1").startActive(first.command());
+    SupervisorProcess m2 = withoutRestarts("m2").startReady(second.command());
 
     first.process(m1).destroyForcibly();
 
@@ -190,7 +190,7 @@ final class MembershipAcceptance {
   @Test
   void theStandbyInThePreferredZoneTakesOver() {
     scenario.spec().getPreferenceBuilder().addZones("b").addZones("a");
-    Supervision active = scenario.member("m1").options("--zone=a").startActive(IDLE);
+    SupervisorProcess active = scenario.member("m1").options("--zone=a").startActive(IDLE);
     scenario.idleMember("m2", "--zone=a");
     scenario.idleMember("m3", "--zone=b");
 
@@ -204,7 +204,7 @@ final class MembershipAcceptance {
   void activesAreSpreadOverHosts() {
     scenario.spec().setMode(Mode.MODE_N_ACTIVE).setSlots(2).setSpread(Spread.SPREAD_HOST);
     scenario.member("m1").options("--host=a").startActive(IDLE);
-    Supervision leaving = scenario.member("m2").options("--host=b").startActive(IDLE);
+    SupervisorProcess leaving = scenario.member("m2").options("--host=b").startActive(IDLE);
     scenario.idleMember("m3", "--host=a");
     scenario.idleMember("m4", "--host=c");
 

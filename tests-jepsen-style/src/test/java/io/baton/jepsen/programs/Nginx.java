@@ -1,6 +1,6 @@
 package io.baton.jepsen.programs;
 
-import io.baton.jepsen.cluster.Ports;
+import io.baton.jepsen.cluster.FreePorts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -9,7 +9,7 @@ import java.util.Optional;
 
 /** The configuration of an nginx that daemonizes, and serves one text on a port of its own. */
 final class Nginx {
-  private final int port = Ports.free(1).get(0);
+  private final int port = FreePorts.free(1).get(0);
   private final Path directory;
 
   Nginx(Path directory) throws IOException {

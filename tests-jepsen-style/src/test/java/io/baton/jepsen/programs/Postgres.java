@@ -1,6 +1,6 @@
 package io.baton.jepsen.programs;
 
-import io.baton.jepsen.cluster.Ports;
+import io.baton.jepsen.cluster.FreePorts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,7 +20,7 @@ final class Postgres {
           ? List.of("setpriv", "--reuid=65534", "--regid=65534", "--clear-groups")
           : List.of();
 
-  private final int port = Ports.free(1).get(0);
+  private final int port = FreePorts.free(1).get(0);
   private final Path programs = newestVersion().resolve("bin");
   private final String data;
 
@@ -68,12 +68,12 @@ final class Postgres {
   /** Returns a shell line that waits for the server, and allows or forbids writes. */
   String readOnlyHook(boolean readOnly) {
     return """
-        sql() { %s -X -At -h 127.0.0.1 -p %d -U baton -c "$1" postgres; }
-        until [ "$(sql 'show default_transaction_read_only')" = %3$s ]; do
-          sql 'alter system set default_transaction_read_only = %3$s' && sql 'select pg_reload_conf()'
-          sleep 0.1
-        done
-        """
+    sql() { %s -X -At -h 127.0.0.1 -p %d -U baton -c "$1" postgres; }
+    until [ "$(sql 'show default_transaction_read_only')" = %3$s ]; do
+      sql 'alter system set default_transaction_read_only = %3$s' && sql 'select pg_reload_conf()'
+      sleep 0.1
+    done
+    """
         .formatted(programs.resolve("psql"), port, readOnly ? "on" : "off");
   }
 

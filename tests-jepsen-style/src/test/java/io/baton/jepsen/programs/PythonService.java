@@ -1,6 +1,6 @@
 package io.baton.jepsen.programs;
 
-import io.baton.jepsen.supervised.Supervision;
+import io.baton.jepsen.supervised.SupervisorProcess;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -49,7 +49,7 @@ final class PythonService {
   }
 
   /** Returns the process of the latest start. */
-  ProcessHandle process(Supervision member) throws IOException {
+  ProcessHandle process(SupervisorProcess member) throws IOException {
     await("serving");
     List<Long> starts = starts();
     return member.descendant(starts.get(starts.size() - 1)).orElseThrow();

@@ -1,6 +1,6 @@
 package io.baton.jepsen.programs;
 
-import io.baton.jepsen.cluster.Ports;
+import io.baton.jepsen.cluster.FreePorts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -8,7 +8,7 @@ import java.util.List;
 
 /** The configuration of a Redis with {@code daemonize yes}, which saves its data at shutdown. */
 final class Redis {
-  private final int port = Ports.free(1).get(0);
+  private final int port = FreePorts.free(1).get(0);
   private final Path directory;
 
   Redis(Path directory) throws IOException {

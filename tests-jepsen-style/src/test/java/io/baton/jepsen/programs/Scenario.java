@@ -1,10 +1,10 @@
 package io.baton.jepsen.programs;
 
 import io.baton.jepsen.cluster.ClusterPlan;
-import io.baton.jepsen.cluster.Directories;
+import io.baton.jepsen.cluster.TemporaryDirectories;
 import io.baton.jepsen.supervised.Distribution;
 import io.baton.jepsen.supervised.GroupAdmin;
-import io.baton.jepsen.supervised.Supervision;
+import io.baton.jepsen.supervised.SupervisorProcess;
 import io.baton.proto.v1.GroupSpec;
 import io.baton.proto.v1.Handover;
 import java.io.IOException;
@@ -39,7 +39,7 @@ final class Scenario implements BeforeEachCallback, AfterEachCallback {
   private static final int LOG_LINES = 40;
   private static final AtomicInteger GROUPS = new AtomicInteger();
 
-  private final Path directory = Directories.temporary("baton-programs.");
+  private final Path directory = TemporaryDirectories.temporary("baton-programs.");
   private final GroupSpec.Builder spec = GroupSpec.newBuilder().setTtlMillis(TTL.toMillis());
   private final Deque<AutoCloseable> resources = new ArrayDeque<>();
   private @Nullable Coordinator coordinator;
@@ -117,7 +117,7 @@ final class Scenario implements BeforeEachCallback, AfterEachCallback {
   }
 
   /** Starts a member whose command only sleeps, and waits until it is ready. */
-  Supervision idleMember(String id, String... options) {
+  SupervisorProcess idleMember(String id, String... options) {
     return member(id).options(options).startReady(List.of("sleep", "600"));
   }
 

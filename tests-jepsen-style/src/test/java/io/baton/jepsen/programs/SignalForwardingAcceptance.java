@@ -4,7 +4,7 @@ import static io.baton.jepsen.programs.Scenario.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.baton.jepsen.supervised.Containment;
-import io.baton.jepsen.supervised.Supervision;
+import io.baton.jepsen.supervised.SupervisorProcess;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -21,14 +21,14 @@ final class SignalForwardingAcceptance {
   void sighupMakesNginxReloadItsConfiguration(Containment level, boolean forking) throws Exception {
     Nginx nginx = new Nginx(scenario.file("nginx"));
     MemberBuilder builder = scenario.member("m1").at(level);
-    Supervision member =
+    SupervisorProcess member =
         forking
             ? builder.options("--forking").startActive(nginx.command())
             : builder.startActive(Tools.concat(nginx.command(), "-g", "daemon off;"));
     await("nginx responds").until(nginx::responds);
     nginx.configure("reloaded");
 
-    Supervision.signal("HUP", List.of(member.supervisor()));
+    SupervisorProcess.signal("HUP", List.of(member.supervisor()));
 
     await("nginx has reloaded")
         .failFast("baton run has exited", () -> !member.isAlive())
@@ -40,11 +40,11 @@ final class SignalForwardingAcceptance {
   @EnumSource
   void usr1Usr2QuitAndWinchReachTheCommand(Containment level) throws Exception {
     PythonService service = new PythonService(scenario, "m1");
-    Supervision member = scenario.member("m1").at(level).startActive(service.command());
+    SupervisorProcess member = scenario.member("m1").at(level).startActive(service.command());
     service.await("serving");
 
     for (String signal : List.of("USR1", "USR2", "QUIT", "WINCH")) {
-      Supervision.signal(signal, List.of(member.supervisor()));
+      SupervisorProcess.signal(signal, List.of(member.supervisor()));
       await("the command gets SIG" + signal)
           .failFast("baton run has exited on SIG" + signal, () -> !member.isAlive())
           .until(() -> service.events().contains("SIG" + signal));

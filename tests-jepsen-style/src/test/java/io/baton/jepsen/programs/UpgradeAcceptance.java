@@ -3,7 +3,7 @@ package io.baton.jepsen.programs;
 import static io.baton.jepsen.programs.Scenario.await;
 
 import io.baton.jepsen.supervised.Containment;
-import io.baton.jepsen.supervised.Supervision;
+import io.baton.jepsen.supervised.SupervisorProcess;
 import java.nio.file.Files;
 import java.time.Duration;
 import java.util.List;
@@ -22,7 +22,7 @@ final class UpgradeAcceptance {
   void aStandbyStartsItsCommandAfterJavaAndBatonWereUpgraded(Containment level) throws Exception {
     Installation installation = new Installation(scenario);
     PythonService service = new PythonService(scenario, "m2");
-    Supervision active = scenario.member("m1").startActive(List.of("sleep", "600"));
+    SupervisorProcess active = scenario.member("m1").startActive(List.of("sleep", "600"));
     scenario.member("m2").at(level).from(installation).startReady(service.command());
     installation.upgradeJava();
     installation.upgradeBaton();
@@ -64,7 +64,7 @@ final class UpgradeAcceptance {
   void theCoordinatorsHookStillRunsAfterJavaWasUpgraded() throws Exception {
     Installation installation = new Installation(scenario);
     scenario.useOwnCoordinator(Map.of("JAVA_HOME", installation.javaHome().toString()));
-    Supervision active = scenario.member("m1").startActive(List.of("sleep", "600"));
+    SupervisorProcess active = scenario.member("m1").startActive(List.of("sleep", "600"));
     scenario.idleMember("m2");
     installation.upgradeJava();
 
@@ -79,7 +79,7 @@ final class UpgradeAcceptance {
   void aStandbyWhoseGuardCannotBeStartedIsNotReady() throws Exception {
     Installation installation = new Installation(scenario);
     scenario.member("m1").startActive(List.of("sleep", "600"));
-    Supervision standby =
+    SupervisorProcess standby =
         scenario.member("m2").from(installation).startReady(List.of("sleep", "600"));
     installation.removeJava();
 

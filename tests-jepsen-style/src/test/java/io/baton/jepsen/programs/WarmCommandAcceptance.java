@@ -4,7 +4,7 @@ import static io.baton.jepsen.programs.Scenario.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.baton.jepsen.supervised.Containment;
-import io.baton.jepsen.supervised.Supervision;
+import io.baton.jepsen.supervised.SupervisorProcess;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -26,7 +26,7 @@ final class WarmCommandAcceptance {
   void aFloatingAddressIsRemovedWhenTheSupervisorIsKilled() throws Exception {
     NetworkNamespace first = scenario.closeAfterwards(new NetworkNamespace());
     NetworkNamespace second = scenario.closeAfterwards(new NetworkNamespace());
-    Supervision active = withAddress("m1", first).startActive(IDLE);
+    SupervisorProcess active = withAddress("m1", first).startActive(IDLE);
     withAddress("m2", second).startReady(IDLE);
     assertThat(first.hasAddress(ADDRESS)).isTrue();
 
@@ -40,7 +40,7 @@ final class WarmCommandAcceptance {
   @Test
   void aFloatingAddressIsRemovedBeforeARestartedMemberIsReady() throws Exception {
     NetworkNamespace first = scenario.closeAfterwards(new NetworkNamespace());
-    Supervision active = withAddress("m1", first).startActive(IDLE);
+    SupervisorProcess active = withAddress("m1", first).startActive(IDLE);
     scenario.idleMember("m2");
     active.killNode();
     scenario.awaitActive("m2");
@@ -74,7 +74,7 @@ final class WarmCommandAcceptance {
   @ParameterizedTest
   @EnumSource
   void onPassiveRunsWhenTheSupervisorIsKilled(Containment level) throws Exception {
-    Supervision active = recordingItsRole(level).startActive(IDLE);
+    SupervisorProcess active = recordingItsRole(level).startActive(IDLE);
     assertThat(scenario.file("role")).hasContent("active");
 
     active.supervisor().destroyForcibly();
@@ -90,7 +90,7 @@ final class WarmCommandAcceptance {
   void aFormerPostgresPrimaryIsReadOnlyBeforeItsRestartedMemberIsReady() throws Exception {
     Postgres first = new Postgres(scenario.file("first"));
     Postgres second = new Postgres(scenario.file("second"));
-    Supervision primary = withReadOnlyHooks("m1", first).startActive(first.command());
+    SupervisorProcess primary = withReadOnlyHooks("m1", first).startActive(first.command());
     withReadOnlyHooks("m2", second).startReady(second.command());
     assertThat(first.acceptsWrites()).isTrue();
     primary.killNode();
@@ -111,7 +111,7 @@ final class WarmCommandAcceptance {
   @EnumSource
   void aMemberStandsByAfterOnPassiveHasStoppedItsPostgres(Containment level) throws Exception {
     Postgres postgres = new Postgres(scenario.file("postgres"));
-    Supervision member =
+    SupervisorProcess member =
         scenario
             .member("m1")
             .at(level)
@@ -133,7 +133,7 @@ final class WarmCommandAcceptance {
   @EnumSource
   void aSignalIsSentOnlyOnceTheCommandHandlesIt(Containment level) throws Exception {
     PythonService service = new PythonService(scenario, "m1");
-    Supervision member =
+    SupervisorProcess member =
         scenario
             .member("m1")
             .at(level)

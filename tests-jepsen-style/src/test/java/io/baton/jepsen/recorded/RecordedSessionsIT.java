@@ -2,7 +2,7 @@ package io.baton.jepsen.recorded;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.baton.coordinator.state.FeatureLevel;
+import io.baton.coordinator.state.spec.FeatureLevel;
 import io.baton.jepsen.inprocess.CommandLine;
 import io.baton.jepsen.inprocess.TimelessCoordinator;
 import java.io.IOException;

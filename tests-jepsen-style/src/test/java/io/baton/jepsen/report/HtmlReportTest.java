@@ -21,15 +21,15 @@ final class HtmlReportTest {
             new Timeline(
                 "A run",
                 5_000,
-                List.of(new Fact("seed", "7")),
-                List.of(new Check("one holder", "leases", 12, Verdict.FAILED, "two")),
+                List.of(new SummaryLine("seed", "7")),
+                List.of(new CheckSummary("one holder", "leases", 12, Verdict.FAILED, "two")),
                 List.of(
                     new Lane(
                         "n1",
                         "coordinators",
                         List.of(new Bar(1, 4, BarKind.LEADER, "term 2", "t")))),
-                List.of(new Band("isolate", "n1", 2, 3)),
-                List.of(new Mark("one holder", "n1 and n2", 3, 4))));
+                List.of(new FaultBand("isolate", "n1", 2, 3)),
+                List.of(new ViolationMark("one holder", "n1 and n2", 3, 4))));
     assertThat(data.get("title")).isEqualTo("A run");
     assertThat(data.get("verdict")).isEqualTo("FAILED");
     assertThat(data.get("duration")).isEqualTo(5_000);
@@ -72,11 +72,11 @@ final class HtmlReportTest {
         new Timeline(
             nasty,
             9,
-            List.of(new Fact(nasty, nasty)),
-            List.of(new Check(nasty, nasty, 1, Verdict.PASSED, nasty)),
+            List.of(new SummaryLine(nasty, nasty)),
+            List.of(new CheckSummary(nasty, nasty, 1, Verdict.PASSED, nasty)),
             List.of(new Lane(nasty, nasty, List.of(new Bar(0, 9, BarKind.ACTIVE, nasty, nasty)))),
-            List.of(new Band(nasty, nasty, 0, 1)),
-            List.of(new Mark(nasty, nasty, 0, 1)));
+            List.of(new FaultBand(nasty, nasty, 0, 1)),
+            List.of(new ViolationMark(nasty, nasty, 0, 1)));
     assertThat(dataOf(timeline).get("title")).isEqualTo(nasty);
     assertThat(HtmlReport.render(timeline))
         .doesNotContain("alert(1)</script>")

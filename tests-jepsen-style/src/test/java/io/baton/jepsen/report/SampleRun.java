@@ -24,8 +24,8 @@ final class SampleRun {
   private final SplittableRandom random;
   private final long end;
   private final List<Lane> lanes = new ArrayList<>();
-  private final List<Band> bands = new ArrayList<>();
-  private final List<Mark> marks = new ArrayList<>();
+  private final List<FaultBand> bands = new ArrayList<>();
+  private final List<ViolationMark> marks = new ArrayList<>();
 
   private SampleRun(int minutes, long seed) {
     random = new SplittableRandom(seed);
@@ -46,32 +46,32 @@ final class SampleRun {
         minutes + " minutes of faults, seed " + seed,
         run.end,
         List.of(
-            new Fact("seed", Long.toString(seed)),
-            new Fact("coordinators", "3"),
-            new Fact("agents", "12 in 4 groups"),
-            new Fact("TTL", "3 s"),
-            new Fact("commands acknowledged", String.format("%,d", acks)),
-            new Fact("role changes", "1,204"),
-            new Fact("changes of leader", "311"),
-            new Fact("commit", "3ebdee2")),
+            new SummaryLine("seed", Long.toString(seed)),
+            new SummaryLine("coordinators", "3"),
+            new SummaryLine("agents", "12 in 4 groups"),
+            new SummaryLine("TTL", "3 s"),
+            new SummaryLine("commands acknowledged", String.format("%,d", acks)),
+            new SummaryLine("role changes", "1,204"),
+            new SummaryLine("changes of leader", "311"),
+            new SummaryLine("commit", "3ebdee2")),
         List.of(
-            new Check(
+            new CheckSummary(
                 "one active at a time",
                 "pairs of tenures of one group",
                 48_211,
                 run.marks.isEmpty() ? Verdict.PASSED : Verdict.FAILED,
                 run.marks.isEmpty() ? "" : "2 overlaps, the longest of 212 ms: a-2.1 and a-2.3"),
-            new Check("epochs grow", "grants", 1_204, Verdict.PASSED, ""),
-            new Check(
+            new CheckSummary("epochs grow", "grants", 1_204, Verdict.PASSED, ""),
+            new CheckSummary(
                 "nothing acknowledged is lost", "acknowledged commands", acks, Verdict.PASSED, ""),
-            new Check(
+            new CheckSummary(
                 "linearizable",
                 "commands and reads, by group",
                 acks + 991,
                 Verdict.PASSED,
                 "4 histories, the longest search 212,000 ways"),
-            new Check("fences hold", "writes to the register", 93_112, Verdict.PASSED, ""),
-            new Check(
+            new CheckSummary("fences hold", "writes to the register", 93_112, Verdict.PASSED, ""),
+            new CheckSummary(
                 "disk full is noticed",
                 "",
                 0,
@@ -87,10 +87,11 @@ final class SampleRun {
     while (at < end - 15 * SECOND) {
       String fault = FAULTS.get(random.nextInt(FAULTS.size()));
       long until = at + between(500, 9000);
-      bands.add(new Band(fault, "n" + (1 + random.nextInt(3)), at, until));
+      bands.add(new FaultBand(fault, "n" + (1 + random.nextInt(3)), at, until));
       if (random.nextInt(4) == 0) {
         bands.add(
-            new Band("pause", "a-" + (1 + random.nextInt(4)) + ".1", at + SECOND, until + SECOND));
+            new FaultBand(
+                "pause", "a-" + (1 + random.nextInt(4)) + ".1", at + SECOND, until + SECOND));
       }
       at = until + between(2000, 9000);
     }
@@ -165,13 +166,13 @@ final class SampleRun {
   private void violations(int minutes) {
     if (minutes > 1) {
       marks.add(
-          new Mark(
+          new ViolationMark(
               "one active at a time",
               "a-2.1 (epoch 1456) and a-2.3 (epoch 1460) both active",
               end / 3,
               end / 3 + 212_000_000));
       marks.add(
-          new Mark(
+          new ViolationMark(
               "one active at a time", "a-2.1 and a-2.2 both active", end / 2, end / 2 + 9_000_000));
     }
   }

@@ -7,11 +7,11 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 final class TimelineTest {
-  private static final Check PASSED = new Check("a", "", 1, Verdict.PASSED, "");
-  private static final Check FAILED = new Check("b", "", 1, Verdict.FAILED, "");
-  private static final Check SKIPPED = new Check("c", "", 0, Verdict.SKIPPED, "");
+  private static final CheckSummary PASSED = new CheckSummary("a", "", 1, Verdict.PASSED, "");
+  private static final CheckSummary FAILED = new CheckSummary("b", "", 1, Verdict.FAILED, "");
+  private static final CheckSummary SKIPPED = new CheckSummary("c", "", 0, Verdict.SKIPPED, "");
 
-  private static Verdict verdict(List<Check> checks, List<Mark> marks) {
+  private static Verdict verdict(List<CheckSummary> checks, List<ViolationMark> marks) {
     return new Timeline("t", 10, List.of(), checks, List.of(), List.of(), marks).verdict();
   }
 
@@ -22,7 +22,7 @@ final class TimelineTest {
 
   @Test
   void aMarkFailsTheRunWhateverTheChecksSay() {
-    assertThat(verdict(List.of(PASSED), List.of(new Mark("a", "", 1, 1))))
+    assertThat(verdict(List.of(PASSED), List.of(new ViolationMark("a", "", 1, 1))))
         .isEqualTo(Verdict.FAILED);
   }
 
@@ -41,8 +41,10 @@ final class TimelineTest {
   void nothingEndsBeforeItBegins() {
     assertThatThrownBy(() -> new Bar(2, 1, BarKind.DOWN, "", ""))
         .isInstanceOf(IllegalArgumentException.class);
-    assertThatThrownBy(() -> new Band("f", "", 2, 1)).isInstanceOf(IllegalArgumentException.class);
-    assertThatThrownBy(() -> new Mark("c", "", 2, 1)).isInstanceOf(IllegalArgumentException.class);
+    assertThatThrownBy(() -> new FaultBand("f", "", 2, 1))
+        .isInstanceOf(IllegalArgumentException.class);
+    assertThatThrownBy(() -> new ViolationMark("c", "", 2, 1))
+        .isInstanceOf(IllegalArgumentException.class);
     assertThat(new Bar(2, 2, BarKind.DOWN, "", "").untilNanos()).isEqualTo(2);
   }
 }

@@ -3,7 +3,7 @@ package io.baton.jepsen.torture;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
-import io.baton.jepsen.checker.Life;
+import io.baton.jepsen.checker.ProcessLifetime;
 import io.baton.jepsen.cluster.AgentEvent;
 import io.baton.jepsen.cluster.AgentEvent.Kind;
 import java.util.List;
@@ -14,8 +14,8 @@ import org.junit.jupiter.api.Test;
 final class SlotBarsTest {
   @Test
   void aBarLastsFromOneChangeToTheNext() {
-    Life life =
-        new Life(
+    ProcessLifetime life =
+        new ProcessLifetime(
             "m1",
             List.of(
                 event(Kind.ACTIVE, 10, 0),

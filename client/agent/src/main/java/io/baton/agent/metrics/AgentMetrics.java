@@ -2,7 +2,7 @@ package io.baton.agent.metrics;
 
 import io.baton.agent.Agent;
 import io.baton.agent.internal.runtime.AgentMeters;
-import io.baton.metrics.Meters;
+import io.baton.metrics.MeterGroup;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.binder.MeterBinder;
 
@@ -29,6 +29,6 @@ public final class AgentMetrics implements MeterBinder {
    */
   @Override
   public void bindTo(MeterRegistry registry) {
-    AgentMeters.of(agent).ifPresent(meters -> meters.showIn(registry, new Meters(registry)));
+    AgentMeters.of(agent).ifPresent(meters -> meters.showIn(registry, new MeterGroup(registry)));
   }
 }

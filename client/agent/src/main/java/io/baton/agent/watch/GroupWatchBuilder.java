@@ -1,7 +1,7 @@
 package io.baton.agent.watch;
 
-import io.baton.agent.internal.runtime.RunningGroupWatch;
-import io.baton.agent.internal.runtime.WatchSettings;
+import io.baton.agent.internal.watch.RunningGroupWatch;
+import io.baton.agent.internal.watch.WatchSettings;
 import io.baton.agent.runtime.AgentRuntime;
 import java.util.ArrayList;
 import java.util.Collections;

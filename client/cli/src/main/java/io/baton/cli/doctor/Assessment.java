@@ -1,6 +1,6 @@
 package io.baton.cli.doctor;
 
-import io.baton.cli.text.Health;
+import io.baton.cli.text.HealthStatus;
 import io.baton.operator.ExitCode;
 import io.baton.proto.v1.GetStatusResponse;
 import java.time.Instant;
@@ -14,9 +14,9 @@ import java.util.function.Function;
  * @param cluster its name; empty where nobody has said it
  * @param code as {@code status --check} would end
  */
-public record Assessment(String cluster, Instant at, List<Subject> subjects, ExitCode code) {
+public record Assessment(String cluster, Instant at, List<CheckReport> subjects, ExitCode code) {
   /** What keeps the doctor from seeing the rest comes first. */
-  private static final List<Function<Facts, Subject>> CHECKS =
+  private static final List<Function<ClusterFacts, CheckReport>> CHECKS =
       List.of(
           EndpointCheck::of,
           CredentialCheck::of,
@@ -35,8 +35,8 @@ public record Assessment(String cluster, Instant at, List<Subject> subjects, Exi
   }
 
   /** Judges every subject. */
-  public static Assessment of(Facts facts) {
-    List<Subject> subjects = CHECKS.stream().map(check -> check.apply(facts)).toList();
+  public static Assessment of(ClusterFacts facts) {
+    List<CheckReport> subjects = CHECKS.stream().map(check -> check.apply(facts)).toList();
     return new Assessment(
         facts.roster().status().map(GetStatusResponse::getClusterName).orElse(""),
         facts.now(),
@@ -44,7 +44,7 @@ public record Assessment(String cluster, Instant at, List<Subject> subjects, Exi
         facts.confirmed().isPresent() ? bySeverity(subjects) : byObstacle(facts.roster()));
   }
 
-  private static ExitCode bySeverity(List<Subject> subjects) {
+  private static ExitCode bySeverity(List<CheckReport> subjects) {
     Finding.Severity worst =
         subjects.stream()
             .flatMap(subject -> subject.findings().stream())
@@ -58,25 +58,26 @@ public record Assessment(String cluster, Instant at, List<Subject> subjects, Exi
     };
   }
 
-  private static ExitCode byObstacle(Roster roster) {
-    List<Contact> contacts = roster.contacts();
+  private static ExitCode byObstacle(ClusterRoster roster) {
+    List<ContactResult> contacts = roster.contacts();
     if (contacts.stream().allMatch(contact -> contact.status().isEmpty())
         && contacts.stream().anyMatch(CredentialCheck::isRefusal)) {
       return ExitCode.PERMISSION;
     }
     return contacts.stream()
-            .anyMatch(contact -> contact.hello().isPresent() || contact.met(Obstacle.Kind.STARTING))
+            .anyMatch(
+                contact -> contact.hello().isPresent() || contact.met(ContactFailure.Kind.STARTING))
         ? ExitCode.NO_LEADER
         : ExitCode.UNREACHABLE;
   }
 
   /** In one word; UNKNOWN where the cluster could not be asked. */
-  public Health health() {
+  public HealthStatus health() {
     return switch (code) {
-      case OK -> Health.OK;
-      case WARNING -> Health.WARNING;
-      case DOWN, NO_LEADER -> Health.DOWN;
-      default -> Health.UNKNOWN;
+      case OK -> HealthStatus.OK;
+      case WARNING -> HealthStatus.WARNING;
+      case DOWN, NO_LEADER -> HealthStatus.DOWN;
+      default -> HealthStatus.UNKNOWN;
     };
   }
 }

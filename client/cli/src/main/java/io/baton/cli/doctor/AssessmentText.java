@@ -2,7 +2,7 @@ package io.baton.cli.doctor;
 
 import io.baton.cli.text.Display;
 import io.baton.cli.text.Table;
-import io.baton.operator.internal.Words;
+import io.baton.operator.internal.EnumNames;
 import java.util.Comparator;
 import java.util.List;
 
@@ -19,20 +19,21 @@ public final class AssessmentText {
             .toList();
     StringBuilder text = new StringBuilder(display.paint(assessment.health().name())).append(": ");
     if (!assessment.cluster().isEmpty()) {
-      text.append("cluster ").append(Words.printable(assessment.cluster())).append(", ");
+      text.append("cluster ").append(EnumNames.printable(assessment.cluster())).append(", ");
     }
-    text.append(findings.isEmpty() ? "no findings" : Figures.count(findings.size(), "finding"));
+    text.append(
+        findings.isEmpty() ? "no findings" : MeasurementFormat.count(findings.size(), "finding"));
     text.append("\n\n")
         .append(
-            new Table<Subject>()
-                .text("SUBJECT", Subject::name)
-                .text("RESULT", Subject::result)
-                .message("MEASURED", Subject::measured)
+            new Table<CheckReport>()
+                .text("SUBJECT", CheckReport::name)
+                .text("RESULT", CheckReport::result)
+                .message("MEASURED", CheckReport::measured)
                 .render(assessment.subjects(), display));
     for (Finding finding : findings) {
       text.append("\n\n").append(display.paint(finding.severity().name())).append(": ");
-      text.append(Words.printable(finding.text()));
-      text.append("\n  Try: ").append(Words.printable(finding.advice()));
+      text.append(EnumNames.printable(finding.text()));
+      text.append("\n  Try: ").append(EnumNames.printable(finding.advice()));
     }
     return text.toString();
   }

@@ -1,6 +1,6 @@
 package io.baton.cli.doctor;
 
-import io.baton.operator.internal.Times;
+import io.baton.operator.internal.TimeFormats;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -23,7 +23,7 @@ final class CertificateCheck {
 
   private CertificateCheck() {}
 
-  static Subject of(Facts facts) {
+  static CheckReport of(ClusterFacts facts) {
     Map<CertificateFacts, Set<String>> holders = holders(facts);
     List<Finding> findings = new ArrayList<>();
     holders.forEach((each, who) -> judge(each, who, facts.now()).ifPresent(findings::add));
@@ -35,18 +35,18 @@ final class CertificateCheck {
                     "%d seen; the first end is that of %s, at %s"
                         .formatted(holders.size(), first.name(), at(first.until())))
             .orElse("");
-    return new Subject("certificates", measured, findings);
+    return new CheckReport("certificates", measured, findings);
   }
 
   /** An authority that all trust is one certificate, and gets one finding. */
-  private static Map<CertificateFacts, Set<String>> holders(Facts facts) {
+  private static Map<CertificateFacts, Set<String>> holders(ClusterFacts facts) {
     Map<CertificateFacts, Set<String>> holders = new LinkedHashMap<>();
     BiConsumer<CertificateFacts, String> add =
         (each, who) -> holders.computeIfAbsent(each, any -> new LinkedHashSet<>()).add(who);
-    for (Examination examination : facts.examinations()) {
+    for (CoordinatorFacts examination : facts.examinations()) {
       examination.certificates().forEach(each -> add.accept(each, examination.id()));
     }
-    for (Contact contact : facts.roster().contacts()) {
+    for (ContactResult contact : facts.roster().contacts()) {
       contact
           .shown()
           .ifPresent(shown -> add.accept(shown.certificate(), facts.roster().about(contact)));
@@ -93,7 +93,7 @@ final class CertificateCheck {
               "certificate-ending",
               name,
               "%s ends in %s, at %s"
-                  .formatted(which, Times.span(left.toMillis()), at(certificate.until())),
+                  .formatted(which, TimeFormats.span(left.toMillis()), at(certificate.until())),
               renewal(certificate)));
     }
     return Optional.empty();

@@ -1,6 +1,6 @@
 package io.baton.cli.doctor;
 
-import io.baton.operator.internal.Times;
+import io.baton.operator.internal.TimeFormats;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -35,7 +35,7 @@ final class ClockCheck {
     }
   }
 
-  static Subject of(Facts facts) {
+  static CheckReport of(ClusterFacts facts) {
     Map<String, Range> offsets = ranges(facts, ClockCheck::offsetMillis);
     Map<String, Range> rates = ranges(facts, ClockCheck::fasterPercent);
     List<Finding> wrongRates = odd(rates, APART_PERCENT, ClockCheck::wrongRate);
@@ -44,7 +44,9 @@ final class ClockCheck {
     String measured =
         offsets.size() < 2
             ? ""
-            : "wall clocks at most " + Times.span((long) Math.ceil(spread(offsets))) + " apart";
+            : "wall clocks at most "
+                + TimeFormats.span((long) Math.ceil(spread(offsets)))
+                + " apart";
     if (rates.size() > 1) {
       measured +=
           wrongRates.isEmpty() && spread(rates) > 2 * APART_PERCENT
@@ -52,14 +54,14 @@ final class ClockCheck {
                   .formatted(percent(spread(rates)))
               : ", their rates at most " + percent(spread(rates));
     }
-    return new Subject("clocks", measured, findings);
+    return new CheckReport("clocks", measured, findings);
   }
 
   /** Each compared with this machine, which is the first. */
   private static Map<String, Range> ranges(
-      Facts facts, Function<List<ClockReading>, Optional<Range>> range) {
+      ClusterFacts facts, Function<List<ClockReading>, Optional<Range>> range) {
     Map<String, Range> ranges = new LinkedHashMap<>(Map.of(HERE, new Range(0, 0)));
-    for (Examination each : facts.examinations()) {
+    for (CoordinatorFacts each : facts.examinations()) {
       range.apply(each.clocks()).ifPresent(found -> ranges.put(each.id(), found));
     }
     return ranges;
@@ -127,7 +129,7 @@ final class ClockCheck {
         "the wall clock of %s is %s %s that of %s"
             .formatted(
                 who,
-                Times.span(Math.round(Math.abs(aheadMillis))),
+                TimeFormats.span(Math.round(Math.abs(aheadMillis))),
                 aheadMillis > 0 ? "ahead of" : "behind",
                 reference),
         "run NTP on " + who + ": certificates and history's times go by it, though leases don't");

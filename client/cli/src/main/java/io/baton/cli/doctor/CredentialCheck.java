@@ -13,14 +13,14 @@ import java.util.stream.Collectors;
 final class CredentialCheck {
   private CredentialCheck() {}
 
-  static Subject of(Facts facts) {
-    Roster roster = facts.roster();
-    Map<Obstacle, List<Contact>> refusals = new LinkedHashMap<>();
+  static CheckReport of(ClusterFacts facts) {
+    ClusterRoster roster = facts.roster();
+    Map<ContactFailure, List<ContactResult>> refusals = new LinkedHashMap<>();
     List<Finding> findings = new ArrayList<>();
-    for (Contact contact : roster.contacts()) {
-      if (contact.met(Obstacle.Kind.DISTRUSTED)) {
+    for (ContactResult contact : roster.contacts()) {
+      if (contact.met(ContactFailure.Kind.DISTRUSTED)) {
         distrusted(facts, contact).ifPresent(findings::add);
-      } else if (isRefusal(contact) || contact.met(Obstacle.Kind.PLAINTEXT)) {
+      } else if (isRefusal(contact) || contact.met(ContactFailure.Kind.PLAINTEXT)) {
         refusals
             .computeIfAbsent(contact.obstacle().orElseThrow(), any -> new ArrayList<>())
             .add(contact);
@@ -32,17 +32,18 @@ final class CredentialCheck {
         facts.asker().certificates().isEmpty()
             ? "none are shown, and none are asked for"
             : "taken at " + taken + " of " + roster.contacts().size() + " addresses";
-    return new Subject("credentials", taken == 0 ? "" : measured, findings);
+    return new CheckReport("credentials", taken == 0 ? "" : measured, findings);
   }
 
-  static boolean isRefusal(Contact contact) {
-    return contact.met(Obstacle.Kind.UNPROVEN) || contact.met(Obstacle.Kind.DENIED);
+  static boolean isRefusal(ContactResult contact) {
+    return contact.met(ContactFailure.Kind.UNPROVEN) || contact.met(ContactFailure.Kind.DENIED);
   }
 
-  private static Finding refused(Facts facts, Obstacle why, List<Contact> contacts) {
+  private static Finding refused(
+      ClusterFacts facts, ContactFailure why, List<ContactResult> contacts) {
     String who = contacts.stream().map(facts.roster()::who).collect(Collectors.joining(", "));
     String about = contacts.size() == 1 ? facts.roster().about(contacts.get(0)) : "";
-    if (why.kind() == Obstacle.Kind.PLAINTEXT) {
+    if (why.kind() == ContactFailure.Kind.PLAINTEXT) {
       return Finding.warning(
           "tls-missing",
           about,
@@ -51,7 +52,7 @@ final class CredentialCheck {
               + " BATON_CREDENTIALS");
     }
     String text = "this command is refused by " + who + ": " + why.text();
-    if (why.kind() == Obstacle.Kind.DENIED) {
+    if (why.kind() == ContactFailure.Kind.DENIED) {
       return Finding.warning(
           "role-missing", about, text, "have an admin run: baton access grant NAME viewer");
     }
@@ -64,7 +65,7 @@ final class CredentialCheck {
   }
 
   /** None where its time is to blame: that is {@link CertificateCheck}'s. */
-  private static Optional<Finding> distrusted(Facts facts, Contact contact) {
+  private static Optional<Finding> distrusted(ClusterFacts facts, ContactResult contact) {
     String who = facts.roster().who(contact);
     String about = facts.roster().about(contact);
     if (contact.shown().isEmpty()) {

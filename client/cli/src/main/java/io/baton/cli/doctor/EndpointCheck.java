@@ -10,9 +10,9 @@ import java.util.stream.Collectors;
 final class EndpointCheck {
   private EndpointCheck() {}
 
-  static Subject of(Facts facts) {
-    Roster roster = facts.roster();
-    List<Contact> given =
+  static CheckReport of(ClusterFacts facts) {
+    ClusterRoster roster = facts.roster();
+    List<ContactResult> given =
         facts.asker().endpoints().stream().flatMap(each -> roster.contact(each).stream()).toList();
     List<Finding> findings = new ArrayList<>();
     if (roster.status().isPresent()) {
@@ -22,7 +22,7 @@ final class EndpointCheck {
       if (facts.asker().standing() && findings.isEmpty()) {
         missing(roster, given).ifPresent(findings::add);
       }
-    } else if (roster.contacts().stream().allMatch(Contact::isAbsent)) {
+    } else if (roster.contacts().stream().allMatch(ContactResult::isAbsent)) {
       findings.add(
           Finding.down(
               "nobody-answers",
@@ -31,11 +31,11 @@ final class EndpointCheck {
               "start one (baton server), or name others with -e or BATON_ENDPOINTS"));
     }
     long ours = given.stream().filter(roster::isOurs).count();
-    return new Subject(
+    return new CheckReport(
         "endpoints", ours + " of " + given.size() + " answer for the cluster", findings);
   }
 
-  private static Optional<Finding> stale(Roster roster, Contact contact) {
+  private static Optional<Finding> stale(ClusterRoster roster, ContactResult contact) {
     String address = contact.address();
     if (roster.isForeign(contact)) {
       return Optional.of(
@@ -71,7 +71,7 @@ final class EndpointCheck {
     return Optional.empty();
   }
 
-  private static Optional<Finding> missing(Roster roster, List<Contact> given) {
+  private static Optional<Finding> missing(ClusterRoster roster, List<ContactResult> given) {
     List<String> missing =
         roster.coordinators().stream()
             .filter(each -> given.stream().noneMatch(contact -> leadsTo(contact, each)))
@@ -89,12 +89,12 @@ final class EndpointCheck {
                 mend(roster)));
   }
 
-  private static boolean leadsTo(Contact contact, Coordinator coordinator) {
+  private static boolean leadsTo(ContactResult contact, Coordinator coordinator) {
     return contact.id().equals(coordinator.getId())
         || contact.address().equals(coordinator.getApiAddress());
   }
 
-  private static String mend(Roster roster) {
+  private static String mend(ClusterRoster roster) {
     return roster.coordinators().stream()
         .map(Coordinator::getApiAddress)
         .collect(Collectors.joining(",", "set BATON_ENDPOINTS=", " here and for the services"));

@@ -16,21 +16,21 @@ import java.util.function.Function;
  * that does not run is {@link QuorumCheck}'s, and gets no finding for each of its ports.
  */
 final class PortCheck {
-  private final Facts facts;
-  private final Roster roster;
+  private final ClusterFacts facts;
+  private final ClusterRoster roster;
   private final List<Finding> findings = new ArrayList<>();
 
-  private PortCheck(Facts facts) {
+  private PortCheck(ClusterFacts facts) {
     this.facts = facts;
     this.roster = facts.roster();
   }
 
-  static Subject of(Facts facts) {
+  static CheckReport of(ClusterFacts facts) {
     PortCheck check = new PortCheck(facts);
     facts.roster().contacts().forEach(check::api);
     check.waysByTarget().forEach(check::ways);
     facts.examinations().forEach(check::http);
-    return new Subject("ports", check.measured(), check.findings);
+    return new CheckReport("ports", check.measured(), check.findings);
   }
 
   private String measured() {
@@ -47,7 +47,7 @@ final class PortCheck {
             : ", %d of %d ways between coordinators".formatted(open, ways.size()));
   }
 
-  private void api(Contact contact) {
+  private void api(ContactResult contact) {
     Optional<Coordinator> owner = roster.advertiser(contact.address());
     if (contact.isAbsent() && owner.map(facts::runs).orElse(roster.status().isEmpty())) {
       findings.add(
@@ -77,14 +77,14 @@ final class PortCheck {
     }
   }
 
-  private static String advice(Contact contact) {
-    if (contact.met(Obstacle.Kind.UNKNOWN_HOST)) {
+  private static String advice(ContactResult contact) {
+    if (contact.met(ContactFailure.Kind.UNKNOWN_HOST)) {
       return "see that the name is spelt right, and that this machine resolves it";
     }
-    if (contact.met(Obstacle.Kind.UNKNOWN_CALL)) {
+    if (contact.met(ContactFailure.Kind.UNKNOWN_CALL)) {
       return "name the API port (7000 by default), not the one for HTTP or Raft";
     }
-    return contact.met(Obstacle.Kind.SILENT)
+    return contact.met(ContactFailure.Kind.SILENT)
         ? "open the port in the firewall, and see that the process does not stand still"
         : "see that it runs and listens there (api.bind), and open the port in the firewall";
   }
@@ -119,7 +119,7 @@ final class PortCheck {
     // The Raft port is opened last.
     if (target
         .flatMap(each -> roster.contact(each.getApiAddress()))
-        .filter(contact -> !contact.met(Obstacle.Kind.STARTING))
+        .filter(contact -> !contact.met(ContactFailure.Kind.STARTING))
         .isPresent()) {
       failures(to, "Raft", ways, WayExamination::getRaftAddress, WayExamination::getRaftFailure)
           .map(
@@ -152,10 +152,10 @@ final class PortCheck {
         ? Optional.empty()
         : Optional.of(
             "the %s port of %s is not reached by other coordinators: %s"
-                .formatted(port, to, Figures.byValue(failed)));
+                .formatted(port, to, MeasurementFormat.byValue(failed)));
   }
 
-  private void http(Examination examination) {
+  private void http(CoordinatorFacts examination) {
     if (!examination.httpFailure().isEmpty()) {
       String id = examination.id();
       findings.add(

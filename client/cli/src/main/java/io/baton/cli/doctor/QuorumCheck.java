@@ -1,6 +1,6 @@
 package io.baton.cli.doctor;
 
-import io.baton.operator.internal.Times;
+import io.baton.operator.internal.TimeFormats;
 import io.baton.proto.v1.Coordinator;
 import io.baton.proto.v1.GetStatusResponse;
 import java.util.ArrayList;
@@ -11,24 +11,24 @@ final class QuorumCheck {
   /** Some seconds of a busy cluster's log. */
   private static final long BEHIND_ENTRIES = 5_000;
 
-  private final Facts facts;
+  private final ClusterFacts facts;
   private final List<Coordinator> voters;
   private final long running;
   private final List<Finding> findings = new ArrayList<>();
 
-  private QuorumCheck(Facts facts) {
+  private QuorumCheck(ClusterFacts facts) {
     this.facts = facts;
     this.voters = facts.roster().coordinators().stream().filter(Coordinator::getVoter).toList();
     this.running = voters.stream().filter(facts::runs).count();
   }
 
-  static Subject of(Facts facts) {
+  static CheckReport of(ClusterFacts facts) {
     QuorumCheck check = new QuorumCheck(facts);
     check.leader();
     facts.roster().contacts().forEach(check::serving);
     facts.roster().coordinators().forEach(check::following);
     check.number();
-    return new Subject("coordinators", check.measured(), check.findings);
+    return new CheckReport("coordinators", check.measured(), check.findings);
   }
 
   private String measured() {
@@ -49,7 +49,7 @@ final class QuorumCheck {
   }
 
   private void leader() {
-    Roster roster = facts.roster();
+    ClusterRoster roster = facts.roster();
     if (facts.confirmed().isPresent()
         || roster.contacts().stream().allMatch(contact -> contact.status().isEmpty())) {
       return;
@@ -80,9 +80,9 @@ final class QuorumCheck {
     }
   }
 
-  private void serving(Contact contact) {
-    Roster roster = facts.roster();
-    if (contact.met(Obstacle.Kind.STARTING)) {
+  private void serving(ContactResult contact) {
+    ClusterRoster roster = facts.roster();
+    if (contact.met(ContactFailure.Kind.STARTING)) {
       findings.add(
           new Finding(
               "coordinator-starting",
@@ -91,9 +91,9 @@ final class QuorumCheck {
               roster.who(contact) + " is starting, and does not serve yet",
               "if it stays so, its log says for whom it waits: a first start needs all"
                   + " coordinators, and a later one needs baton coordinator add"));
-    } else if (contact.met(Obstacle.Kind.BUSY)
+    } else if (contact.met(ContactFailure.Kind.BUSY)
         || (contact.hello().isPresent()
-            && contact.obstacle().filter(Obstacle::isAbsence).isPresent())) {
+            && contact.obstacle().filter(ContactFailure::isAbsence).isPresent())) {
       findings.add(
           Finding.warning(
               "coordinator-busy",
@@ -115,7 +115,7 @@ final class QuorumCheck {
               "coordinator-unheard",
               id,
               "%s runs, but its leader has not heard it for %s"
-                  .formatted(id, Times.span(coordinator.getLastContactMillis())),
+                  .formatted(id, TimeFormats.span(coordinator.getLastContactMillis())),
               "open the way to its Raft port %s; look at its log"
                   .formatted(coordinator.getRaftAddress())));
     } else if (!coordinator.getVoter()) {

@@ -1,7 +1,7 @@
 package io.baton.cli.doctor;
 
-import io.baton.cli.text.Diagnosis;
-import io.baton.cli.text.Health;
+import io.baton.cli.text.HealthStatus;
+import io.baton.cli.text.StatusDiagnosis;
 import io.baton.proto.v1.GetStatusResponse;
 import io.baton.proto.v1.Group;
 import java.util.ArrayList;
@@ -13,23 +13,23 @@ import java.util.Map;
 final class ServiceCheck {
   private ServiceCheck() {}
 
-  static Subject of(Facts facts) {
-    return facts.confirmed().map(ServiceCheck::of).orElse(new Subject("groups", "", List.of()));
+  static CheckReport of(ClusterFacts facts) {
+    return facts.confirmed().map(ServiceCheck::of).orElse(new CheckReport("groups", "", List.of()));
   }
 
-  private static Subject of(GetStatusResponse status) {
-    Map<Health, List<Group>> groups = new EnumMap<>(Health.class);
+  private static CheckReport of(GetStatusResponse status) {
+    Map<HealthStatus, List<Group>> groups = new EnumMap<>(HealthStatus.class);
     for (Group group : status.getGroupsList()) {
       // What a spec risks was said when it was applied; TTLs are judged with the round trips.
       Group plain = group.toBuilder().clearWarnings().build();
-      groups.computeIfAbsent(Health.of(status, plain), any -> new ArrayList<>()).add(plain);
+      groups.computeIfAbsent(HealthStatus.of(status, plain), any -> new ArrayList<>()).add(plain);
     }
     List<Finding> findings = new ArrayList<>();
-    List<Group> down = groups.getOrDefault(Health.DOWN, List.of());
+    List<Group> down = groups.getOrDefault(HealthStatus.DOWN, List.of());
     if (!down.isEmpty()) {
       findings.add(finding("no-active", Finding.Severity.DOWN, status, down));
     }
-    List<Group> troubled = groups.getOrDefault(Health.WARNING, List.of());
+    List<Group> troubled = groups.getOrDefault(HealthStatus.WARNING, List.of());
     if (!troubled.isEmpty()) {
       findings.add(finding("group-problem", Finding.Severity.WARNING, status, troubled));
     }
@@ -39,7 +39,7 @@ final class ServiceCheck {
               "old-copy",
               "",
               "the coordinators run on an older copy of their data, and grant nothing in "
-                  + Figures.count(status.getGroupsOfOldCopy(), "group"),
+                  + MeasurementFormat.count(status.getGroupsOfOldCopy(), "group"),
               "baton recover --help"));
     }
     if (status.hasPaused()) {
@@ -55,9 +55,12 @@ final class ServiceCheck {
               "host " + host + " is drained",
               "baton undrain --host " + host));
     }
-    return new Subject(
+    return new CheckReport(
         "groups",
-        Figures.count(status.getGroupsCount(), "group") + ", " + down.size() + " without an active",
+        MeasurementFormat.count(status.getGroupsCount(), "group")
+            + ", "
+            + down.size()
+            + " without an active",
         findings);
   }
 
@@ -65,13 +68,13 @@ final class ServiceCheck {
       String id, Finding.Severity severity, GetStatusResponse status, List<Group> groups) {
     Group first = groups.get(0);
     String problem =
-        Diagnosis.ofGroup(status, first).problems().get(0).split("\\. Try: |: see ", 2)[0];
+        StatusDiagnosis.ofGroup(status, first).problems().get(0).split("\\. Try: |: see ", 2)[0];
     List<String> others = groups.stream().skip(1).map(Group::getName).toList();
     return new Finding(
         id,
         severity,
         first.getName(),
-        problem + (others.isEmpty() ? "" : "; look also at " + Figures.some(others)),
+        problem + (others.isEmpty() ? "" : "; look also at " + MeasurementFormat.some(others)),
         others.isEmpty() ? "baton status " + first.getName() : "baton status");
   }
 }

@@ -1,6 +1,6 @@
 package io.baton.cli.doctor;
 
-import io.baton.operator.internal.Times;
+import io.baton.operator.internal.TimeFormats;
 import io.baton.proto.v1.ExamineResponse;
 import java.util.ArrayList;
 import java.util.List;
@@ -12,27 +12,27 @@ import java.util.function.Function;
 final class SettingCheck {
   private SettingCheck() {}
 
-  static Subject of(Facts facts) {
+  static CheckReport of(ClusterFacts facts) {
     SortedMap<String, String> elections = each(facts, SettingCheck::elections);
     SortedMap<String, String> modes =
         each(facts, told -> told.getTlsMode().isEmpty() ? "none" : told.getTlsMode());
     List<Finding> findings = new ArrayList<>();
-    if (Figures.differ(elections)) {
+    if (MeasurementFormat.differ(elections)) {
       findings.add(
           Finding.warning(
               "settings-differ",
               "timing.election-timeout",
               "timing.election-timeout differs, and with it the safe TTL: "
-                  + Figures.byValue(elections),
+                  + MeasurementFormat.byValue(elections),
               "give all the same, and restart them one at a time"));
     }
-    if (Figures.differ(modes)) {
+    if (MeasurementFormat.differ(modes)) {
       findings.add(
           Finding.warning(
               "settings-differ",
               "tls.mode",
               "tls.mode differs, and the cluster is as open as the most lenient: "
-                  + Figures.byValue(modes),
+                  + MeasurementFormat.byValue(modes),
               "bring all to the same step, up to require, one restart at a time"));
     }
     List<String> exposed =
@@ -51,18 +51,21 @@ final class SettingCheck {
               "give the coordinators certificates (baton certs --help), and tls.mode require"));
     }
     String measured =
-        "election timeout " + Figures.byValue(elections) + "; TLS " + Figures.byValue(modes);
-    return new Subject("settings", elections.isEmpty() ? "" : measured, findings);
+        "election timeout "
+            + MeasurementFormat.byValue(elections)
+            + "; TLS "
+            + MeasurementFormat.byValue(modes);
+    return new CheckReport("settings", elections.isEmpty() ? "" : measured, findings);
   }
 
   private static String elections(ExamineResponse told) {
-    return Times.setting(told.getElectionMinMillis())
+    return TimeFormats.setting(told.getElectionMinMillis())
         + ".."
-        + Times.setting(told.getElectionMaxMillis());
+        + TimeFormats.setting(told.getElectionMaxMillis());
   }
 
   private static SortedMap<String, String> each(
-      Facts facts, Function<ExamineResponse, String> setting) {
+      ClusterFacts facts, Function<ExamineResponse, String> setting) {
     SortedMap<String, String> values = new TreeMap<>();
     facts.told().forEach(told -> values.put(told.getCoordinatorId(), setting.apply(told)));
     return values;

@@ -18,7 +18,7 @@ final class StorageCheck {
 
   private StorageCheck() {}
 
-  static Subject of(Facts facts) {
+  static CheckReport of(ClusterFacts facts) {
     List<Finding> findings = new ArrayList<>();
     List<String> measured = new ArrayList<>();
     for (ExamineResponse told : facts.told()) {
@@ -29,7 +29,10 @@ final class StorageCheck {
       if (disk.getFsyncMicrosCount() > 0) {
         measured.add(
             "%s fsync %s, %s free"
-                .formatted(id, Figures.micros(usual(disk)), Figures.bytes(disk.getFreeBytes())));
+                .formatted(
+                    id,
+                    MeasurementFormat.micros(usual(disk)),
+                    MeasurementFormat.bytes(disk.getFreeBytes())));
       }
     }
     if (findings.isEmpty()) {
@@ -38,11 +41,11 @@ final class StorageCheck {
           .filter(GetStatusResponse::getReadOnly)
           .ifPresent(status -> findings.add(full(status.getLeaderId(), "too little")));
     }
-    return new Subject("disks", String.join("; ", measured), findings);
+    return new CheckReport("disks", String.join("; ", measured), findings);
   }
 
   private static long usual(DiskExamination disk) {
-    return Figures.median(disk.getFsyncMicrosList());
+    return MeasurementFormat.median(disk.getFsyncMicrosList());
   }
 
   private static Optional<Finding> speed(String id, DiskExamination disk) {
@@ -67,7 +70,10 @@ final class StorageCheck {
                 "disk-slow",
                 id,
                 "an fsync of %s takes %s; it should take well under %s"
-                    .formatted(id, Figures.micros(usual(disk)), Figures.micros(SLOW_MICROS)),
+                    .formatted(
+                        id,
+                        MeasurementFormat.micros(usual(disk)),
+                        MeasurementFormat.micros(SLOW_MICROS)),
                 QUICKER))
         : Optional.empty();
   }
@@ -77,7 +83,7 @@ final class StorageCheck {
     if (!disk.hasFreeBytes() || disk.getFreeBytes() / 2 >= watermark) {
       return Optional.empty();
     }
-    String free = Figures.bytes(disk.getFreeBytes());
+    String free = MeasurementFormat.bytes(disk.getFreeBytes());
     return Optional.of(
         disk.getFreeBytes() < watermark
             ? full(id, free)
@@ -85,7 +91,7 @@ final class StorageCheck {
                 "disk-low",
                 id,
                 "%s has %s free; below %s it takes no changes"
-                    .formatted(id, free, Figures.bytes(watermark)),
+                    .formatted(id, free, MeasurementFormat.bytes(watermark)),
                 makeRoom(id)));
   }
 

@@ -1,6 +1,6 @@
 package io.baton.cli.doctor;
 
-import io.baton.operator.internal.Times;
+import io.baton.operator.internal.TimeFormats;
 import io.baton.proto.v1.ExamineResponse;
 import io.baton.proto.v1.GetStatusResponse;
 import io.baton.proto.v1.Group;
@@ -19,7 +19,7 @@ final class TimingCheck {
 
   private TimingCheck() {}
 
-  static Subject of(Facts facts) {
+  static CheckReport of(ClusterFacts facts) {
     List<Finding> findings = new ArrayList<>();
     List<String> measured = new ArrayList<>();
     if (facts.confirmed().isPresent()) {
@@ -29,11 +29,12 @@ final class TimingCheck {
               .filter(group -> !group.getDeleting())
               .sorted(Comparator.comparingLong(TimingCheck::ttl))
               .toList();
-      long renewalMicros = Figures.median(facts.roundMicros());
-      measured.add("a renewal from here takes " + Figures.micros(renewalMicros));
+      long renewalMicros = MeasurementFormat.median(facts.roundMicros());
+      measured.add("a renewal from here takes " + MeasurementFormat.micros(renewalMicros));
       groups.stream()
           .findFirst()
-          .ifPresent(first -> measured.add("the shortest TTL is " + Times.setting(ttl(first))));
+          .ifPresent(
+              first -> measured.add("the shortest TTL is " + TimeFormats.setting(ttl(first))));
       unsafe(groups, safeTtlMillis(facts, status)).ifPresent(findings::add);
       tight(groups, renewalMicros, safeTtlMillis(facts, status), status.getMaxTtlMillis())
           .ifPresent(findings::add);
@@ -43,12 +44,13 @@ final class TimingCheck {
         .max(Comparator.comparingLong(Trip::micros))
         .ifPresent(
             longest ->
-                measured.add("between coordinators up to " + Figures.micros(longest.micros())));
+                measured.add(
+                    "between coordinators up to " + MeasurementFormat.micros(longest.micros())));
     trips.stream()
         .filter(trip -> trip.micros() > trip.electionMinMillis() * 1_000 / 2)
         .max(Comparator.comparingLong(Trip::micros))
         .ifPresent(longest -> findings.add(far(longest)));
-    return new Subject("round trips", String.join("; ", measured), findings);
+    return new CheckReport("round trips", String.join("; ", measured), findings);
   }
 
   private static long ttl(Group group) {
@@ -56,7 +58,7 @@ final class TimingCheck {
   }
 
   /** Whoever leads next may wait longer than this leader would. */
-  private static long safeTtlMillis(Facts facts, GetStatusResponse leaders) {
+  private static long safeTtlMillis(ClusterFacts facts, GetStatusResponse leaders) {
     return facts.roster().answering().stream()
         .flatMap(contact -> contact.status().stream())
         .mapToLong(GetStatusResponse::getSafeTtlMillis)
@@ -73,7 +75,7 @@ final class TimingCheck {
                     "ttl-unsafe",
                     first.getName(),
                     "the TTL of %s is below the safe TTL of %s: the loss of the leading coordinator ends leases"
-                        .formatted(named(below), Times.setting(safeMillis)),
+                        .formatted(named(below), TimeFormats.setting(safeMillis)),
                     set(below, safeMillis)));
   }
 
@@ -96,7 +98,7 @@ final class TimingCheck {
             "ttl-tight",
             first.getName(),
             "a renewal from here takes %s, and the TTL of %s leaves no room for %d in a row: an active as far away loses its lease by one hiccup"
-                .formatted(Figures.micros(renewalMicros), named(tight), RENEWALS),
+                .formatted(MeasurementFormat.micros(renewalMicros), named(tight), RENEWALS),
             enough.isPresent() ? set(tight, enough.getAsLong()) + "; or " + nearer : nearer));
   }
 
@@ -108,9 +110,9 @@ final class TimingCheck {
   }
 
   private static String named(List<Group> groups) {
-    return Figures.some(
+    return MeasurementFormat.some(
         groups.stream()
-            .map(each -> each.getName() + " (" + Times.setting(ttl(each)) + ")")
+            .map(each -> each.getName() + " (" + TimeFormats.setting(ttl(each)) + ")")
             .toList());
   }
 
@@ -118,13 +120,13 @@ final class TimingCheck {
     return "baton group set %s --ttl %s%s"
         .formatted(
             groups.get(0).getName(),
-            Times.setting(ttlMillis),
+            TimeFormats.setting(ttlMillis),
             groups.size() > 1 ? ", and likewise the others" : "");
   }
 
   private record Trip(String from, String to, long micros, long electionMinMillis) {}
 
-  private static List<Trip> trips(Facts facts) {
+  private static List<Trip> trips(ClusterFacts facts) {
     List<Trip> trips = new ArrayList<>();
     for (ExamineResponse from : facts.told()) {
       for (WayExamination way : from.getWaysList()) {
@@ -151,9 +153,9 @@ final class TimingCheck {
             .formatted(
                 trip.from(),
                 trip.to(),
-                Figures.micros(trip.micros()),
-                Times.setting(trip.electionMinMillis())),
+                MeasurementFormat.micros(trip.micros()),
+                TimeFormats.setting(trip.electionMinMillis())),
         "set timing.election-timeout to %s..%s on all coordinators, which raises the safe TTL; or place them closer"
-            .formatted(Times.setting(minMillis), Times.setting(2 * minMillis)));
+            .formatted(TimeFormats.setting(minMillis), TimeFormats.setting(2 * minMillis)));
   }
 }

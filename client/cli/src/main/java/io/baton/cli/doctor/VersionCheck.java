@@ -12,19 +12,19 @@ import java.util.TreeMap;
 final class VersionCheck {
   private VersionCheck() {}
 
-  static Subject of(Facts facts) {
+  static CheckReport of(ClusterFacts facts) {
     SortedMap<String, String> versions = new TreeMap<>();
     facts.examinations().stream()
         .filter(each -> !each.version().isEmpty())
         .forEach(each -> versions.put(each.id(), each.version()));
     List<Finding> findings = new ArrayList<>();
     String own = facts.asker().version();
-    if (Figures.differ(versions)) {
+    if (MeasurementFormat.differ(versions)) {
       findings.add(
           Finding.warning(
               "versions-differ",
               "",
-              "the coordinators run different versions: " + Figures.byValue(versions),
+              "the coordinators run different versions: " + MeasurementFormat.byValue(versions),
               "finish the upgrade, one coordinator at a time, the leader last"));
     } else if (!versions.isEmpty() && !versions.containsValue(own)) {
       findings.add(
@@ -39,8 +39,10 @@ final class VersionCheck {
     facts.examinations().forEach(each -> unexamined(each).ifPresent(findings::add));
     String level =
         facts.roster().status().map(status -> "; feature level " + levelOf(status)).orElse("");
-    return new Subject(
-        "versions", versions.isEmpty() ? "" : Figures.byValue(versions) + level, findings);
+    return new CheckReport(
+        "versions",
+        versions.isEmpty() ? "" : MeasurementFormat.byValue(versions) + level,
+        findings);
   }
 
   /** The first release says no level, and knows the first. */
@@ -48,7 +50,7 @@ final class VersionCheck {
     return Math.max(1, status.getFeatureLevel());
   }
 
-  private static Optional<Finding> level(Roster roster, GetStatusResponse status) {
+  private static Optional<Finding> level(ClusterRoster roster, GetStatusResponse status) {
     List<Integer> known =
         roster.answering().stream()
             .flatMap(contact -> contact.status().stream())
@@ -70,14 +72,14 @@ final class VersionCheck {
                     "once you need no way back to the old version: baton cluster raise-level"));
   }
 
-  private static Optional<Finding> unexamined(Examination examination) {
+  private static Optional<Finding> unexamined(CoordinatorFacts examination) {
     String id = examination.id();
     String lack = ": its disk, its certificate and its ways to the others are not looked at";
     return examination
         .obstacle()
         .map(
             why ->
-                why.kind() == Obstacle.Kind.UNKNOWN_CALL
+                why.kind() == ContactFailure.Kind.UNKNOWN_CALL
                     ? Finding.note(
                         "too-old", id, id + " is too old to be examined" + lack, "upgrade " + id)
                     : Finding.warning(

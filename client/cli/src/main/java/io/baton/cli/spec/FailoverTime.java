@@ -1,6 +1,6 @@
 package io.baton.cli.spec;
 
-import io.baton.operator.internal.Times;
+import io.baton.operator.internal.TimeFormats;
 import io.baton.proto.v1.CoordinatorLoss;
 import io.baton.proto.v1.FailoverKind;
 import io.baton.proto.v1.GroupSpec;
@@ -32,7 +32,7 @@ public final class FailoverTime {
       "  assumed, since each cluster may be set up otherwise: drift of "
           + DRIFT_PERMILLE / 10
           + "%, election in "
-          + Times.setting(ELECTION_MILLIS)
+          + TimeFormats.setting(ELECTION_MILLIS)
           + " (three timeouts of 600ms)";
 
   private FailoverTime() {}
@@ -58,7 +58,7 @@ public final class FailoverTime {
         "  granted to another: ttl + drift + tick + lock-delay = "
             + sum(ttl, drift, TICK_MILLIS, delay)
             + " = "
-            + Times.setting(granted),
+            + TimeFormats.setting(granted),
         "  active there: that"
             + (promise == 0 ? "" : " + what it has promised")
             + " + promote-deadline = "
@@ -66,14 +66,14 @@ public final class FailoverTime {
                 ? sum(granted, spec.getPromoteMillis())
                 : sum(granted, promise, spec.getPromoteMillis()))
             + " = "
-            + Times.setting(active),
+            + TimeFormats.setting(active),
         "  and the coordinator leader with it: granted after max(that, election + grace + tick +"
             + " lock-delay) = max("
-            + Times.setting(granted)
+            + TimeFormats.setting(granted)
             + ", "
             + sum(ELECTION_MILLIS, grace(spec), TICK_MILLIS, delay)
             + ") = "
-            + Times.setting(withLeader),
+            + TimeFormats.setting(withLeader),
         ASSUMED);
   }
 
@@ -89,13 +89,13 @@ public final class FailoverTime {
         "  its lease ends: ttl + drift + tick = "
             + sum(ttl, drift, TICK_MILLIS)
             + " = "
-            + Times.setting(ended),
+            + TimeFormats.setting(ended),
         "  and the coordinator leader with it: max(that, election + grace + tick) = max("
-            + Times.setting(ended)
+            + TimeFormats.setting(ended)
             + ", "
             + sum(ELECTION_MILLIS, grace(spec), TICK_MILLIS)
             + ") = "
-            + Times.setting(withLeader),
+            + TimeFormats.setting(withLeader),
         ASSUMED);
   }
 
@@ -119,7 +119,7 @@ public final class FailoverTime {
   private static String sum(long... millis) {
     StringBuilder sum = new StringBuilder();
     for (long each : millis) {
-      sum.append(sum.isEmpty() ? "" : " + ").append(each == 0 ? "0s" : Times.setting(each));
+      sum.append(sum.isEmpty() ? "" : " + ").append(each == 0 ? "0s" : TimeFormats.setting(each));
     }
     return sum.toString();
   }

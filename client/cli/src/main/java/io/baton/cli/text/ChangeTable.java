@@ -1,7 +1,7 @@
 package io.baton.cli.text;
 
-import io.baton.operator.internal.Times;
-import io.baton.operator.internal.Words;
+import io.baton.operator.internal.EnumNames;
+import io.baton.operator.internal.TimeFormats;
 import io.baton.proto.v1.Cause;
 import io.baton.proto.v1.StopKind;
 import java.util.List;
@@ -27,17 +27,17 @@ public final class ChangeTable {
 
   /** One row a change, in the order given. */
   public static String table(List<Row> rows, boolean severalSlots, Display display) {
-    Table<Row> table = new Table<Row>().text("AT", r -> Times.instant(r.atMillis()));
+    Table<Row> table = new Table<Row>().text("AT", r -> TimeFormats.instant(r.atMillis()));
     if (severalSlots) {
       table.text("SLOTS", Row::slots);
     }
     return table
         .text("FROM", r -> orNobody(r.from()))
         .text("TO", r -> orNobody(r.to()))
-        .text("CAUSE", r -> Words.of(r.cause()))
-        .text("STOP", r -> Words.of(r.stop()))
+        .text("CAUSE", r -> EnumNames.of(r.cause()))
+        .text("STOP", r -> EnumNames.of(r.stop()))
         .ifAny()
-        .number("FREE FOR", r -> r.freeMillis() < 0 ? "" : Times.span(r.freeMillis()))
+        .number("FREE FOR", r -> r.freeMillis() < 0 ? "" : TimeFormats.span(r.freeMillis()))
         .render(rows, display);
   }
 

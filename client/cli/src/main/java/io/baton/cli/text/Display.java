@@ -22,16 +22,18 @@ public record Display(int columns, boolean coloured) {
   /** A word about a state in its colour; any other as it is. */
   public String paint(String word) {
     String colour = coloured ? colourOf(word) : "";
-    return colour.isEmpty() ? word : colour + word + Lines.PLAIN;
+    return colour.isEmpty() ? word : colour + word + WrappedText.PLAIN;
   }
 
   private static String colourOf(String word) {
     return switch (word) {
-      case "ACTIVE", "OK", "READY", "LEADER" -> Lines.GREEN;
-      case "WARNING", "STARTING", "STOPPING", "SYNCING", "SUSPECT", "DELETING" -> Lines.YELLOW;
-      case "DOWN", "UNHEALTHY", "UNKNOWN", "UNREACHABLE", "NO" -> Lines.RED;
-      case "GONE", "PASSIVE", "SKIPPED" -> Lines.FAINT;
-      default -> word.startsWith("REVOKED") || word.startsWith("RELEASING") ? Lines.YELLOW : "";
+      case "ACTIVE", "OK", "READY", "LEADER" -> WrappedText.GREEN;
+      case "WARNING", "STARTING", "STOPPING", "SYNCING", "SUSPECT", "DELETING" ->
+          WrappedText.YELLOW;
+      case "DOWN", "UNHEALTHY", "UNKNOWN", "UNREACHABLE", "NO" -> WrappedText.RED;
+      case "GONE", "PASSIVE", "SKIPPED" -> WrappedText.FAINT;
+      default ->
+          word.startsWith("REVOKED") || word.startsWith("RELEASING") ? WrappedText.YELLOW : "";
     };
   }
 }

@@ -1,7 +1,7 @@
 package io.baton.cli.text;
 
-import io.baton.operator.internal.Times;
-import io.baton.operator.internal.Words;
+import io.baton.operator.internal.EnumNames;
+import io.baton.operator.internal.TimeFormats;
 import io.baton.proto.v1.Actor;
 import io.baton.proto.v1.Event;
 import java.util.Locale;
@@ -20,21 +20,22 @@ public final class EventLine {
    */
   public static String of(Event event, Display display) {
     if (display.columns() > 0) {
-      String line = "%-8d  %s  ".formatted(event.getRevision(), Times.instant(event.getAtMillis()));
-      return Words.printable(line + sentence(event)).stripTrailing();
+      String line =
+          "%-8d  %s  ".formatted(event.getRevision(), TimeFormats.instant(event.getAtMillis()));
+      return EnumNames.printable(line + sentence(event)).stripTrailing();
     }
     String line =
         String.format(
             Locale.ROOT,
             "%-8d  %s  %-18s  %-24s  %-10s  %-16s  %s",
             event.getRevision(),
-            Times.instant(event.getAtMillis()),
+            TimeFormats.instant(event.getAtMillis()),
             event.getType(),
             subject(event),
             event.getEpoch() == 0 ? "" : "epoch " + event.getEpoch(),
-            Words.of(event.getCause()),
+            EnumNames.of(event.getCause()),
             sentence(event));
-    return Words.printable(line).stripTrailing();
+    return EnumNames.printable(line).stripTrailing();
   }
 
   private static String subject(Event event) {

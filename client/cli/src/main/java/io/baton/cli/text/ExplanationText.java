@@ -1,7 +1,7 @@
 package io.baton.cli.text;
 
-import io.baton.operator.internal.Times;
-import io.baton.operator.internal.Words;
+import io.baton.operator.internal.EnumNames;
+import io.baton.operator.internal.TimeFormats;
 import io.baton.proto.v1.Candidate;
 import io.baton.proto.v1.Event;
 import io.baton.proto.v1.ExplainResponse;
@@ -29,7 +29,7 @@ public final class ExplanationText {
         + new Table<Candidate>()
             .text("MEMBER", Candidate::getMember)
             .text("RULE", Candidate::getRule)
-            .number("POSITION", c -> Words.orEmpty(c.getPosition()))
+            .number("POSITION", c -> EnumNames.orEmpty(c.getPosition()))
             .ifAny()
             .message("WHICH SAYS", c -> why.getRulesOrDefault(c.getRule(), ""))
             .render(why.getCandidatesList(), display);
@@ -49,7 +49,7 @@ public final class ExplanationText {
             .filter(c -> !c.getChosen() && !c.getRule().equals("NOT_FIRST"))
             .filter(c -> !c.getMember().equals(now.getHolder()))
             .toList();
-    return Words.printable(member.isEmpty() ? rules(others) : rule(member, others, now));
+    return EnumNames.printable(member.isEmpty() ? rules(others) : rule(member, others, now));
   }
 
   private static String rules(List<Candidate> others) {
@@ -81,9 +81,9 @@ public final class ExplanationText {
     return "Revision "
         + event.getRevision()
         + ", "
-        + Times.instant(event.getAtMillis())
+        + TimeFormats.instant(event.getAtMillis())
         + ": "
-        + Words.printable(event.getText())
+        + EnumNames.printable(event.getText())
         + "."
         + omitted;
   }

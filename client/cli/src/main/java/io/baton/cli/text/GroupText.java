@@ -2,7 +2,7 @@ package io.baton.cli.text;
 
 import io.baton.cli.spec.FailoverTime;
 import io.baton.cli.spec.SpecText;
-import io.baton.operator.internal.Words;
+import io.baton.operator.internal.EnumNames;
 import io.baton.proto.v1.Agreement;
 import io.baton.proto.v1.Group;
 import io.baton.proto.v1.Lease;
@@ -60,6 +60,6 @@ public final class GroupText {
   private static void line(StringBuilder text, String name, String value) {
     String label = name + ":";
     text.append(label).append(" ".repeat(22 - label.length()));
-    text.append(Words.printable(value)).append('\n');
+    text.append(EnumNames.printable(value)).append('\n');
   }
 }

@@ -1,7 +1,7 @@
 package io.baton.cli.text;
 
-import io.baton.operator.internal.Times;
-import io.baton.operator.internal.Words;
+import io.baton.operator.internal.EnumNames;
+import io.baton.operator.internal.TimeFormats;
 import io.baton.proto.v1.Actor;
 import io.baton.proto.v1.Event;
 import io.baton.proto.v1.Handover;
@@ -27,7 +27,7 @@ public final class HandoverTable {
 
   private static Table<Event> detected() {
     return new Table<Event>()
-        .text("DETECTED AT", e -> Times.instant(e.getHandover().getDetectedAtMillis()));
+        .text("DETECTED AT", e -> TimeFormats.instant(e.getHandover().getDetectedAtMillis()));
   }
 
   private static Table<Event> rest(Table<Event> table) {
@@ -35,8 +35,8 @@ public final class HandoverTable {
         .number("SLOT", Event::getSlot)
         .text("FROM", e -> e.getHandover().getFrom())
         .text("TO", Event::getMember)
-        .text("CAUSE", e -> Words.of(e.getHandover().getCause()))
-        .text("STOP", e -> Words.of(e.getHandover().getStop()))
+        .text("CAUSE", e -> EnumNames.of(e.getHandover().getCause()))
+        .text("STOP", e -> EnumNames.of(e.getHandover().getStop()))
         .ifAny()
         .number("SILENT FOR", e -> silent(e.getHandover()))
         .ifAny()
@@ -54,13 +54,13 @@ public final class HandoverTable {
   }
 
   private static String silent(Handover handover) {
-    return handover.getSilentMillis() == 0 ? "" : Times.span(handover.getSilentMillis());
+    return handover.getSilentMillis() == 0 ? "" : TimeFormats.span(handover.getSilentMillis());
   }
 
   /** Below 0 where another leader's clock was behind. */
   private static String after(Handover handover, long atMillis) {
     long after = atMillis - handover.getDetectedAtMillis();
-    return (after < 0 ? "-" : "+") + Times.span(Math.abs(after));
+    return (after < 0 ? "-" : "+") + TimeFormats.span(Math.abs(after));
   }
 
   private static String seen(Handover handover) {
@@ -76,7 +76,7 @@ public final class HandoverTable {
       parts.add("ordered by " + by.getName() + reason(by));
     }
     if (handover.getEndedCause() != handover.getCause()) {
-      parts.add("ended " + Words.of(handover.getEndedCause()));
+      parts.add("ended " + EnumNames.of(handover.getEndedCause()));
     }
     if (handover.getFailedAttempts() > 0) {
       parts.add("failed attempts: " + handover.getFailedAttempts());

@@ -1,8 +1,8 @@
 package io.baton.cli.text;
 
-import io.baton.operator.internal.Releases;
-import io.baton.operator.internal.Times;
-import io.baton.operator.internal.Words;
+import io.baton.operator.internal.EnumNames;
+import io.baton.operator.internal.ReleaseDescriptions;
+import io.baton.operator.internal.TimeFormats;
 import io.baton.proto.v1.Cause;
 import io.baton.proto.v1.Group;
 import io.baton.proto.v1.Lease;
@@ -17,24 +17,24 @@ final class LeaseText {
   /** The state in one word, with its cause if the lease is ending. */
   static String state(Lease lease) {
     if (lease.getRevokedAtRevision() != 0) {
-      return "REVOKED (" + Words.of(lease.getRevokeCause()) + ")";
+      return "REVOKED (" + EnumNames.of(lease.getRevokeCause()) + ")";
     }
     if (lease.hasRelease()) {
-      return "RELEASING (" + Words.of(lease.getRelease().getCause()) + ")";
+      return "RELEASING (" + EnumNames.of(lease.getRelease().getCause()) + ")";
     }
     return lease.getStarted() ? "ACTIVE" : "STARTING";
   }
 
   /** Details of a pending or aborted handover; empty if there is neither. */
   static String note(Lease lease) {
-    if (Releases.isPending(lease)) {
+    if (ReleaseDescriptions.isPending(lease)) {
       PendingRelease release = lease.getRelease();
       return "since "
-          + Times.second(release.getRequestedAtMillis())
+          + TimeFormats.second(release.getRequestedAtMillis())
           + " ("
-          + Releases.origin(release)
+          + ReleaseDescriptions.origin(release)
           + "); "
-          + Releases.deadline(release);
+          + ReleaseDescriptions.deadline(release);
     }
     return lease.getHandoverAbortedAtRevision() == 0
         ? ""
@@ -43,7 +43,7 @@ final class LeaseText {
 
   /** The group's leases whose holders are finishing their work. */
   static List<Lease> releasing(Group group) {
-    return group.getLeasesList().stream().filter(Releases::isPending).toList();
+    return group.getLeasesList().stream().filter(ReleaseDescriptions::isPending).toList();
   }
 
   /** The members that hold a lease of the group that they have not started yet. */
@@ -68,9 +68,9 @@ final class LeaseText {
             + " of "
             + group.getName()
             + " is finishing its work ("
-            + Releases.origin(first.getRelease())
+            + ReleaseDescriptions.origin(first.getRelease())
             + "), "
-            + Releases.progress(first.getRelease(), nowMillis)
+            + ReleaseDescriptions.progress(first.getRelease(), nowMillis)
             + (leases.size() == 1 ? "" : "; " + leases.size() + " handovers are pending")
             + ". Try: "
             + remedy(group, first));

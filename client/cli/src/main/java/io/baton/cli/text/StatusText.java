@@ -1,7 +1,7 @@
 package io.baton.cli.text;
 
-import io.baton.operator.internal.Times;
-import io.baton.operator.internal.Words;
+import io.baton.operator.internal.EnumNames;
+import io.baton.operator.internal.TimeFormats;
 import io.baton.proto.v1.Coordinator;
 import io.baton.proto.v1.GetStatusResponse;
 import io.baton.proto.v1.Group;
@@ -57,25 +57,25 @@ public final class StatusText {
       if (!members.isEmpty()) {
         text.append(members(members)).append('\n');
       }
-      List<HeldSlots> held = HeldSlots.of(status, group);
-      if (!held.isEmpty() && group.getMembersPresent() > 0 && !Health.isUnknown(status)) {
+      List<UnfilledSlots> held = UnfilledSlots.of(status, group);
+      if (!held.isEmpty() && group.getMembersPresent() > 0 && !HealthStatus.isUnknown(status)) {
         text.append("Slots without an active:\n")
-            .append(HeldSlots.tableOfGroup(held, display))
+            .append(UnfilledSlots.tableOfGroup(held, display))
             .append('\n');
       }
     }
     text.append('\n').append(problems(status, answering));
     if (possibleLevel > 0) {
-      text.append(Levels.canBeRaised(possibleLevel)).append('\n');
+      text.append(FeatureLevelText.canBeRaised(possibleLevel)).append('\n');
     }
     return text.toString();
   }
 
   static String clusterLine(GetStatusResponse status, Set<String> answering) {
-    Quorum quorum = Quorum.of(status, answering);
+    QuorumStatus quorum = QuorumStatus.of(status, answering);
     String leader = status.getLeaderId().isEmpty() ? "none" : status.getLeaderId();
     return "CLUSTER "
-        + Words.printable(status.getClusterName())
+        + EnumNames.printable(status.getClusterName())
         + "   quorum "
         + quorum.up()
         + "/"
@@ -87,9 +87,9 @@ public final class StatusText {
         + ")   revision "
         + status.getRevision()
         + "   safe TTL "
-        + Times.setting(status.getSafeTtlMillis())
+        + TimeFormats.setting(status.getSafeTtlMillis())
         + "   as of "
-        + Times.instant(status.getAtMillis())
+        + TimeFormats.instant(status.getAtMillis())
         + (status.getLocal() ? "   (local to " + status.getAnsweredBy() + ", may be stale)" : "");
   }
 
@@ -102,22 +102,22 @@ public final class StatusText {
         .optional()
         .number("MATCHED", Coordinator::getMatchIndex)
         .optional()
-        .number("LAST CONTACT", Tables::contact)
+        .number("LAST CONTACT", ListTables::contact)
         .text("ANSWERS", c -> answering.contains(c.getApiAddress()) ? "yes" : "NO")
         .render(status.getCoordinatorsList(), display);
   }
 
   private String groupLine(Group group) {
     StringBuilder line = new StringBuilder("GROUP " + group.getName());
-    Health health = Health.of(status, group);
+    HealthStatus health = HealthStatus.of(status, group);
     line.append("   ").append(display.paint(health.name()));
-    if (health == Health.UNKNOWN) {
-      return line.append(Health.since(status)).append(wasActive(group)).toString();
+    if (health == HealthStatus.UNKNOWN) {
+      return line.append(HealthStatus.since(status)).append(wasActive(group)).toString();
     }
     if (group.getLeasesCount() == 0) {
       return line.append("   no active").toString();
     }
-    Actives actives = Actives.of(status, group);
+    ActiveSummary actives = ActiveSummary.of(status, group);
     if (actives.wanted() > 1) {
       line.append("   ").append(actives.count()).append(" active");
     }
@@ -127,7 +127,7 @@ public final class StatusText {
     for (Lease lease : group.getLeasesList()) {
       line.append(lease.getStarted() ? "   active " : "   granted to ").append(lease.getMember());
       line.append("   epoch ").append(lease.getEpoch());
-      line.append("   since ").append(Times.instant(lease.getGrantedAtMillis()));
+      line.append("   since ").append(TimeFormats.instant(lease.getGrantedAtMillis()));
       if (!LeaseText.state(lease).equals("ACTIVE")) {
         line.append("   ").append(LeaseText.state(lease));
       }
@@ -136,8 +136,8 @@ public final class StatusText {
   }
 
   private static String wasActive(Group group) {
-    List<Lease> started = Actives.started(group);
-    return started.isEmpty() ? "   had no active" : "   active was " + Tables.actives(started);
+    List<Lease> started = ActiveSummary.started(group);
+    return started.isEmpty() ? "   had no active" : "   active was " + ListTables.actives(started);
   }
 
   private List<Member> membersOf(Group group) {
@@ -145,7 +145,7 @@ public final class StatusText {
     List<Member> gone = new ArrayList<>();
     for (Member member : status.getMembersList()) {
       if (member.getGroup().equals(group.getName())) {
-        (Tables.isGone(member) ? gone : shown).add(member);
+        (ListTables.isGone(member) ? gone : shown).add(member);
       }
     }
     shown.sort(Comparator.comparing((Member m) -> m.getEpoch() == 0).thenComparing(Member::getId));
@@ -155,18 +155,20 @@ public final class StatusText {
   }
 
   private String members(List<Member> members) {
-    return Tables.ofMembers(new Table<>(), Health.isUnknown(status) ? "LAST ROLE" : "ROLE")
+    return ListTables.ofMembers(
+            new Table<>(), HealthStatus.isUnknown(status) ? "LAST ROLE" : "ROLE")
         .render(members, display);
   }
 
   static String problems(GetStatusResponse status, Set<String> answering) {
-    List<String> problems = Problems.of(status, answering);
+    List<String> problems = ProblemFinder.of(status, answering);
     if (problems.isEmpty()) {
       return "No problems.\n";
     }
     String head = problems.size() == 1 ? "1 problem:" : problems.size() + " problems:";
     StringBuilder text = new StringBuilder(head).append('\n');
-    problems.forEach(problem -> text.append("  ").append(Words.printable(problem)).append('\n'));
+    problems.forEach(
+        problem -> text.append("  ").append(EnumNames.printable(problem)).append('\n'));
     return text.toString();
   }
 }

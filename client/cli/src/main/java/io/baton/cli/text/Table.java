@@ -1,6 +1,6 @@
 package io.baton.cli.text;
 
-import io.baton.operator.internal.Words;
+import io.baton.operator.internal.EnumNames;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
@@ -60,6 +60,6 @@ public final class Table<T> {
   }
 
   private static <T> String cell(ColumnSource<T> column, T row) {
-    return Words.printable(String.valueOf(column.value().apply(row)));
+    return EnumNames.printable(String.valueOf(column.value().apply(row)));
   }
 }

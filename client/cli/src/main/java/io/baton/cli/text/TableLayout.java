@@ -39,13 +39,13 @@ final class TableLayout {
   record Column(Kind kind, List<String> cells) {
     int width() {
       return Math.max(
-          kind.header().length(), cells.stream().mapToInt(Lines::width).max().orElse(0));
+          kind.header().length(), cells.stream().mapToInt(WrappedText::width).max().orElse(0));
     }
 
     int longestWord() {
       return cells.stream()
           .flatMap(cell -> Stream.of(cell.split(" ")))
-          .mapToInt(Lines::width)
+          .mapToInt(WrappedText::width)
           .max()
           .orElse(0);
     }
@@ -160,7 +160,8 @@ final class TableLayout {
     boolean beneath = aside == last;
     String indent = " ".repeat(beneath ? 2 * GAP.length() : taken(last) + GAP.length());
     List<String> message =
-        Lines.words(cells.get(last), beneath ? display.columns() - indent.length() : widths[last]);
+        WrappedText.words(
+            cells.get(last), beneath ? display.columns() - indent.length() : widths[last]);
     int first = beneath || message.isEmpty() ? 0 : 1;
     cells.set(last, first == 0 ? "" : message.get(0));
     lines.add(line(cells, display));
@@ -171,8 +172,8 @@ final class TableLayout {
     StringBuilder line = new StringBuilder();
     for (int i = 0; i < aside; i++) {
       Kind kind = columns.get(i).kind();
-      String text = kind.message() ? cells.get(i) : Lines.shortened(cells.get(i), widths[i]);
-      String blanks = " ".repeat(Math.max(0, widths[i] - Lines.width(text)));
+      String text = kind.message() ? cells.get(i) : WrappedText.shortened(cells.get(i), widths[i]);
+      String blanks = " ".repeat(Math.max(0, widths[i] - WrappedText.width(text)));
       String seen = kind.message() ? text : painter.paint(text);
       line.append(i == 0 ? "" : GAP).append(kind.number() ? blanks + seen : seen + blanks);
     }

@@ -1,7 +1,7 @@
 package io.baton.cli.text;
 
-import io.baton.operator.internal.Times;
-import io.baton.operator.internal.Words;
+import io.baton.operator.internal.EnumNames;
+import io.baton.operator.internal.TimeFormats;
 import io.baton.proto.v1.Actor;
 import io.baton.proto.v1.GetStatusResponse;
 import io.baton.proto.v1.Group;
@@ -31,28 +31,28 @@ public final class TopText {
     }
     parts.add("");
     parts.add(groups(status, display));
-    List<HeldSlots> held =
-        status.getGroupsList().stream().flatMap(g -> HeldSlots.of(status, g).stream()).toList();
-    if (!held.isEmpty() && !Health.isUnknown(status)) {
+    List<UnfilledSlots> held =
+        status.getGroupsList().stream().flatMap(g -> UnfilledSlots.of(status, g).stream()).toList();
+    if (!held.isEmpty() && !HealthStatus.isUnknown(status)) {
       parts.add("\nSlots without an active:");
-      parts.add(HeldSlots.tableOfAll(held, display));
+      parts.add(UnfilledSlots.tableOfAll(held, display));
     }
     parts.add("\n" + StatusText.problems(status, answering));
     return String.join("\n", parts);
   }
 
   private static String groups(GetStatusResponse status, Display display) {
-    String last = Health.isUnknown(status) ? "LAST " : "";
+    String last = HealthStatus.isUnknown(status) ? "LAST " : "";
     return status.getGroupsCount() == 0
         ? "No groups."
         : new Table<Group>()
             .text("GROUP", Group::getName)
-            .text("MODE", g -> Words.of(g.getSpec().getMode()))
+            .text("MODE", g -> EnumNames.of(g.getSpec().getMode()))
             .optional()
-            .text("HEALTH", g -> Health.of(status, g))
-            .number(last + "ACTIVE", g -> Actives.of(status, g).count())
-            .text(last + "BY", g -> Actives.of(status, g).names())
-            .number("TTL", g -> Times.setting(g.getSpec().getTtlMillis()))
+            .text("HEALTH", g -> HealthStatus.of(status, g))
+            .number(last + "ACTIVE", g -> ActiveSummary.of(status, g).count())
+            .text(last + "BY", g -> ActiveSummary.of(status, g).names())
+            .number("TTL", g -> TimeFormats.setting(g.getSpec().getTtlMillis()))
             .optional()
             .number("PRESENT", Group::getMembersPresent)
             .optional()
@@ -65,11 +65,11 @@ public final class TopText {
     List<String> notes = new ArrayList<>();
     List<String> starting = LeaseText.starting(group);
     if (!starting.isEmpty()) {
-      notes.add("starting: " + Actives.names(starting));
+      notes.add("starting: " + ActiveSummary.names(starting));
     }
     List<Lease> releasing = LeaseText.releasing(group);
     if (!releasing.isEmpty()) {
-      notes.add("releasing: " + Tables.actives(releasing));
+      notes.add("releasing: " + ListTables.actives(releasing));
     }
     if (group.hasPaused()) {
       notes.add("paused" + by(group.getPaused()));
@@ -77,14 +77,14 @@ public final class TopText {
     if (group.getFlappingSinceRevision() != 0) {
       notes.add("flapping: waits for an operator");
     }
-    if (Problems.waitsForOperator(group)) {
+    if (ProblemFinder.waitsForOperator(group)) {
       notes.add("failover waits for an operator");
     }
     String withheld = WithheldText.text(group);
     if (!withheld.isEmpty()) {
       notes.add("only observed: " + withheld);
     }
-    Set<String> drained = Members.drained(status, group);
+    Set<String> drained = MemberText.drained(status, group);
     if (!drained.isEmpty()) {
       notes.add("drained: " + String.join(", ", drained));
     }

@@ -1,6 +1,6 @@
 package io.baton.cli.text;
 
-import io.baton.operator.internal.Times;
+import io.baton.operator.internal.TimeFormats;
 import io.baton.proto.v1.FailoverKind;
 import io.baton.proto.v1.Group;
 
@@ -20,6 +20,6 @@ final class WithheldText {
     return "a lease would have moved "
         + (count == 1 ? "once" : count + " times, last")
         + " at "
-        + Times.instant(group.getLastWithheldAtMillis());
+        + TimeFormats.instant(group.getLastWithheldAtMillis());
   }
 }

@@ -7,7 +7,7 @@ import java.util.TreeMap;
 
 /** One member through time: what is known of it now, and its spans so far. */
 final class MemberTrack {
-  private final List<Span> spans = new ArrayList<>();
+  private final List<StateSpan> spans = new ArrayList<>();
   private final Map<Integer, MemberState> slots = new TreeMap<>();
   private MemberState presence;
   private boolean drained;
@@ -58,14 +58,14 @@ final class MemberTrack {
   }
 
   /** All of it, up to now. */
-  List<Span> until(long now) {
+  List<StateSpan> until(long now) {
     close(now);
     return List.copyOf(spans);
   }
 
   private void close(long now) {
     if (now > since) {
-      spans.add(new Span(since, now, shown));
+      spans.add(new StateSpan(since, now, shown));
       since = now;
     }
   }

@@ -66,7 +66,7 @@ public record Timeline(
   }
 
   /** One member: what it was, from where history begins, and how many slots it holds at the end. */
-  record Track(List<Span> spans, int slotsHeld) {
+  record Track(List<StateSpan> spans, int slotsHeld) {
     /** Whether it was a member at all within the given time. */
     boolean wasThere(long from, long to) {
       return spans.stream()
@@ -80,7 +80,7 @@ public record Timeline(
       spans.forEach(span -> parts.merge(span.state(), span.within(from, to), Long::sum));
       MemberState most = outside;
       long longest = 0;
-      for (Span span : spans) {
+      for (StateSpan span : spans) {
         long part = parts.getOrDefault(span.state(), 0L);
         if (span.within(from, to) > 0 && part >= longest) {
           longest = part;
@@ -97,7 +97,7 @@ public record Timeline(
    * @param nowMillis by the reader's clock; what happened later by the coordinators' is not cut off
    */
   public static Timeline of(History history, long nowMillis) {
-    Replay replay = new Replay(history);
+    HistoryReplay replay = new HistoryReplay(history);
     long to = Math.max(nowMillis, replay.now());
     return new Timeline(history, to, replay.rows(to), replay.changes(to), replay.hasSeveralSlots());
   }

@@ -2,8 +2,8 @@ package io.baton.cli.timeline;
 
 import io.baton.cli.text.ChangeTable;
 import io.baton.cli.text.Display;
-import io.baton.cli.text.Lines;
-import io.baton.operator.internal.Times;
+import io.baton.cli.text.WrappedText;
+import io.baton.operator.internal.TimeFormats;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -33,7 +33,7 @@ public final class TimelineText {
   private final boolean blocks;
   private final Display display;
   private final int nameWidth;
-  private final Steps steps;
+  private final TimeScale steps;
   private final List<ActiveChange> changes;
 
   private TimelineText(
@@ -51,7 +51,7 @@ public final class TimelineText {
             + 2;
     int held = timeline.severalSlots() ? "  16384 slots".length() : 0;
     int room = Math.max(LEAST_COLUMNS, width - nameWidth - held);
-    this.steps = Steps.between(fromMillis, timeline.toMillis(), room);
+    this.steps = TimeScale.between(fromMillis, timeline.toMillis(), room);
     this.changes =
         timeline.changes().stream().filter(change -> steps.of(change.atMillis()) >= 0).toList();
   }
@@ -86,18 +86,18 @@ public final class TimelineText {
   }
 
   private List<String> fitted(String line) {
-    return Lines.fit(line, display.columns()).lines().toList();
+    return WrappedText.fit(line, display.columns()).lines().toList();
   }
 
   private String head() {
     return "GROUP "
         + timeline.history().group()
         + "   from "
-        + Times.instant(steps.fromMillis())
+        + TimeFormats.instant(steps.fromMillis())
         + " to "
-        + Times.instant(timeline.toMillis())
+        + TimeFormats.instant(timeline.toMillis())
         + "   one column is "
-        + Times.setting(steps.stepMillis());
+        + TimeFormats.setting(steps.stepMillis());
   }
 
   private List<String> axis() {
@@ -106,7 +106,9 @@ public final class TimelineText {
     StringBuilder marks = new StringBuilder();
     for (int column = 0; column < steps.count(); column += tick) {
       String label =
-          steps.needDate() ? Times.day(steps.begin(column)) : Times.second(steps.begin(column));
+          steps.needDate()
+              ? TimeFormats.day(steps.begin(column))
+              : TimeFormats.second(steps.begin(column));
       boolean fits = column == 0 || column + label.length() <= steps.count();
       labels.append(String.format("%-" + tick + "s", fits ? label : ""));
       marks.append(String.format("%-" + tick + "s", "|"));
@@ -172,7 +174,7 @@ public final class TimelineText {
     }
     return List.of(
         "History reaches back to "
-            + Times.instant(history.begin())
+            + TimeFormats.instant(history.begin())
             + " only: events up to revision "
             + history.compactedRevision()
             + " are gone.",

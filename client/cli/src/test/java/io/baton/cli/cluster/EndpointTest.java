@@ -3,9 +3,9 @@ package io.baton.cli.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.baton.operator.internal.Channels;
+import io.baton.operator.internal.ChannelPool;
+import io.baton.operator.internal.CommandFailure;
 import io.baton.operator.internal.Endpoint;
-import io.baton.operator.internal.Failure;
 import io.baton.tls.Credentials;
 import io.grpc.ManagedChannel;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -29,7 +29,7 @@ class EndpointTest {
     Endpoint endpoint = Endpoint.parse(text);
 
     assertThat(endpoint).hasToString(read);
-    try (Channels channels = new Channels(Credentials.NONE)) {
+    try (ChannelPool channels = new ChannelPool(Credentials.NONE)) {
       ManagedChannel channel = channels.to(endpoint);
       assertThat(channel.authority()).isEqualTo(read);
     }
@@ -67,7 +67,7 @@ class EndpointTest {
       })
   void whatIsNoAddressIsNamed(String text) {
     assertThatThrownBy(() -> Endpoint.parse(text))
-        .isInstanceOf(Failure.class)
+        .isInstanceOf(CommandFailure.class)
         .hasMessageContaining("'" + text + "'");
   }
 }

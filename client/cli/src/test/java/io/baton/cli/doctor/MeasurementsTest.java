@@ -156,7 +156,7 @@ final class MeasurementsTest {
         Patient.answer(
             "n3:7000", "n3", patient.status.build().toBuilder().clearLatestLevel().build()));
     patient.versions.put("n3", "0.1.0");
-    patient.unexamined.put("n3", new Obstacle(Obstacle.Kind.UNKNOWN_CALL, ""));
+    patient.unexamined.put("n3", new ContactFailure(ContactFailure.Kind.UNKNOWN_CALL, ""));
     assertThat(patient.found()).containsExactly("versions-differ", "too-old n3");
 
     patient.contacts.clear();

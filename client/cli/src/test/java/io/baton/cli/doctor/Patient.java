@@ -40,14 +40,14 @@ final class Patient {
           .setFeatureLevel(2)
           .setLatestLevel(2);
   final Map<String, ExamineResponse.Builder> told = new TreeMap<>();
-  final Map<String, Obstacle> unexamined = new TreeMap<>();
+  final Map<String, ContactFailure> unexamined = new TreeMap<>();
   final Map<String, String> versions = new TreeMap<>();
   final Map<String, List<ClockReading>> clocks = new TreeMap<>();
   final Map<String, List<CertificateFacts>> certificates = new TreeMap<>();
   final Map<String, String> httpFailures = new TreeMap<>();
 
   /** By address, in the place of the healthy one or beside them. */
-  final Map<String, Contact> contacts = new LinkedHashMap<>();
+  final Map<String, ContactResult> contacts = new LinkedHashMap<>();
 
   final List<String> endpoints = new ArrayList<>();
   List<Long> roundMicros = List.of(2_000L, 3_000L, 2_500L);
@@ -144,47 +144,48 @@ final class Patient {
   }
 
   /** This command gets no further there. */
-  void meets(String address, Obstacle.Kind kind, Optional<Contact.Shown> shown) {
-    Obstacle obstacle = new Obstacle(kind, "as it said");
+  void meets(String address, ContactFailure.Kind kind, Optional<ContactResult.Shown> shown) {
+    ContactFailure obstacle = new ContactFailure(kind, "as it said");
     contacts.put(
         address,
-        new Contact(address, Optional.empty(), Optional.empty(), Optional.of(obstacle), shown));
+        new ContactResult(
+            address, Optional.empty(), Optional.empty(), Optional.of(obstacle), shown));
   }
 
-  void meets(String address, Obstacle.Kind kind) {
+  void meets(String address, ContactFailure.Kind kind) {
     meets(address, kind, Optional.empty());
   }
 
   void kill(int number) {
     String id = "n" + number;
-    meets(id + ":7000", Obstacle.Kind.CLOSED);
+    meets(id + ":7000", ContactFailure.Kind.CLOSED);
     waysTo(id, way -> way.setApiFailure("refused").setRaftFailure("refused"));
     coordinator(number).setRaftRole("UNREACHABLE").setLastContactMillis(12_000);
   }
 
-  static Contact answer(String address, String id, GetStatusResponse status) {
+  static ContactResult answer(String address, String id, GetStatusResponse status) {
     HelloResponse hello =
         HelloResponse.newBuilder().setCoordinatorId(id).setClusterId(status.getClusterId()).build();
-    return new Contact(
+    return new ContactResult(
         address, Optional.of(hello), Optional.of(status), Optional.empty(), Optional.empty());
   }
 
   Assessment assessment() {
-    Map<String, Contact> all = new LinkedHashMap<>();
+    Map<String, ContactResult> all = new LinkedHashMap<>();
     told.keySet().forEach(id -> all.put(id + ":7000", answer(id + ":7000", id, status.build())));
     all.putAll(contacts);
-    Roster roster = Roster.of(List.copyOf(all.values()));
+    ClusterRoster roster = ClusterRoster.of(List.copyOf(all.values()));
     return Assessment.of(
-        new Facts(
+        new ClusterFacts(
             NOW,
-            new Asker("0.2.0", endpoints, standing, certificates.getOrDefault("", List.of())),
+            new ClientFacts("0.2.0", endpoints, standing, certificates.getOrDefault("", List.of())),
             roster,
             roster.answering().stream().map(contact -> examination(contact.id())).toList(),
             roundMicros));
   }
 
-  private Examination examination(String id) {
-    return new Examination(
+  private CoordinatorFacts examination(String id) {
+    return new CoordinatorFacts(
         id,
         versions.getOrDefault(id, "0.2.0"),
         unexamined.containsKey(id) ? Optional.empty() : Optional.of(told(id).build()),

@@ -50,8 +50,8 @@ final class ReachTest {
 
   @Test
   void whoIsReachedByOthersIsNotDeadThoughThisMachineHearsNothing() {
-    patient.meets("n1:7000", Obstacle.Kind.SILENT);
-    patient.meets("n3:7000", Obstacle.Kind.UNKNOWN_HOST);
+    patient.meets("n1:7000", ContactFailure.Kind.SILENT);
+    patient.meets("n3:7000", ContactFailure.Kind.UNKNOWN_HOST);
     patient.coordinator(3).setRaftRole("UNKNOWN");
     patient.roundMicros = List.of();
 
@@ -63,7 +63,7 @@ final class ReachTest {
 
   @Test
   void whereNobodyAnswersEachEndpointHasItsReason() {
-    patient.endpoints.forEach(address -> patient.meets(address, Obstacle.Kind.CLOSED));
+    patient.endpoints.forEach(address -> patient.meets(address, ContactFailure.Kind.CLOSED));
     patient.roundMicros = List.of();
 
     assertThat(patient.found()).startsWith("nobody-answers", "api-unreachable n1:7000").hasSize(4);
@@ -79,7 +79,7 @@ final class ReachTest {
 
   @Test
   void aCoordinatorThatIsStartingHasNoRaftPortYet() {
-    patient.meets("n2:7000", Obstacle.Kind.STARTING);
+    patient.meets("n2:7000", ContactFailure.Kind.STARTING);
     patient.waysTo("n2", way -> way.setRaftFailure("refused"));
 
     assertThat(patient.found()).containsExactly("coordinator-starting n2");
@@ -111,7 +111,7 @@ final class ReachTest {
     patient.endpoints.addAll(List.of("gone:1", "removed:1", "foreign:1", "alias:1"));
     GetStatusResponse ours = patient.status.build();
     GetStatusResponse theirs = ours.toBuilder().setClusterId("c-2").setRevision(99).build();
-    patient.meets("gone:1", Obstacle.Kind.CLOSED);
+    patient.meets("gone:1", ContactFailure.Kind.CLOSED);
     patient.contacts.put("removed:1", Patient.answer("removed:1", "n0", ours));
     patient.contacts.put("foreign:1", Patient.answer("foreign:1", "n1", theirs));
     patient.contacts.put("alias:1", Patient.answer("alias:1", "n1", ours));
@@ -142,7 +142,7 @@ final class ReachTest {
 
   @Test
   void oneRefusalByAllIsOneFinding() {
-    patient.endpoints.forEach(address -> patient.meets(address, Obstacle.Kind.UNPROVEN));
+    patient.endpoints.forEach(address -> patient.meets(address, ContactFailure.Kind.UNPROVEN));
     patient.roundMicros = List.of();
 
     assertThat(patient.said())
@@ -166,6 +166,8 @@ final class ReachTest {
 
   private void shows(CertificateFacts certificate, boolean trusted) {
     patient.meets(
-        "n3:7000", Obstacle.Kind.DISTRUSTED, Optional.of(new Contact.Shown(certificate, trusted)));
+        "n3:7000",
+        ContactFailure.Kind.DISTRUSTED,
+        Optional.of(new ContactResult.Shown(certificate, trusted)));
   }
 }

@@ -2,7 +2,7 @@ package io.baton.cli.text;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.baton.operator.internal.Handover;
+import io.baton.operator.internal.HandoverTracker;
 import io.baton.proto.v1.Actor;
 import io.baton.proto.v1.Cause;
 import io.baton.proto.v1.Event;
@@ -13,15 +13,15 @@ import org.junit.jupiter.api.Test;
 final class HandoverTest {
   private static final long EPOCH = 42;
 
-  private final Handover handover = toldTo("m2");
+  private final HandoverTracker handover = toldTo("m2");
 
   @Test
   void whatIsDroppedBeforeItWasOrderedIsAnEarlierOrder() {
     handover.on(dropped(Cause.CAUSE_DEADLINE_PASSED));
-    assertThat(handover.state()).isEqualTo(Handover.State.RUNNING);
+    assertThat(handover.state()).isEqualTo(HandoverTracker.State.RUNNING);
 
     handover.on(planned("m2"));
-    assertThat(handover.state()).isEqualTo(Handover.State.WAITING);
+    assertThat(handover.state()).isEqualTo(HandoverTracker.State.WAITING);
     assertThat(handover.isOpen()).isTrue();
   }
 
@@ -31,13 +31,13 @@ final class HandoverTest {
     String line = handover.on(dropped(Cause.CAUSE_DEADLINE_PASSED));
 
     assertThat(line).endsWith("m2 was no candidate within 30s, so the order was dropped");
-    assertThat(handover.state()).isEqualTo(Handover.State.NOT_BEGUN);
+    assertThat(handover.state()).isEqualTo(HandoverTracker.State.NOT_BEGUN);
     assertThat(handover.isOpen()).isFalse();
   }
 
   @Test
   void anOrderThatNamesNobodyIsDroppedForWantOfAnybody() {
-    Handover anybody = toldTo("");
+    HandoverTracker anybody = toldTo("");
     assertThat(anybody.on(planned(""))).endsWith("waits up to 30s until somebody is a candidate");
     anybody.on(dropped(Cause.CAUSE_DEADLINE_PASSED));
 
@@ -58,7 +58,7 @@ final class HandoverTest {
     handover.on(planned("m2"));
     handover.on(planned("m3").toBuilder().setActor(Actor.newBuilder().setName("bob@desk")).build());
 
-    assertThat(handover.state()).isEqualTo(Handover.State.NOT_BEGUN);
+    assertThat(handover.state()).isEqualTo(HandoverTracker.State.NOT_BEGUN);
     assertThat(handover.why()).isEqualTo("another order took its place, to m3, by bob@desk");
   }
 
@@ -68,14 +68,15 @@ final class HandoverTest {
     handover.on(gone("m3", Cause.CAUSE_SESSION_EXPIRED));
     handover.on(gone("m2", Cause.CAUSE_SUPERSEDED));
     handover.on(gone("m2", Cause.CAUSE_PROVEN_DEAD));
-    assertThat(handover.state()).isEqualTo(Handover.State.WAITING);
+    assertThat(handover.state()).isEqualTo(HandoverTracker.State.WAITING);
 
     String line = handover.on(gone("m2", Cause.CAUSE_LEFT));
     assertThat(line).startsWith("00:00:00.000  g             m2 is gone (LEFT)");
-    assertThat(handover.state()).isEqualTo(Handover.State.NOT_BEGUN);
+    assertThat(handover.state()).isEqualTo(HandoverTracker.State.NOT_BEGUN);
     assertThat(handover.why())
         .isEqualTo(
-            "m2 is gone (LEFT); if it is back within 30s of the order, the handover may still begin");
+            "m2 is gone (LEFT); if it is back within 30s of the order, the handover may still"
+                + " begin");
   }
 
   @Test
@@ -83,7 +84,7 @@ final class HandoverTest {
     handover.on(revoked(Cause.CAUSE_SWITCHOVER, "m2"));
     handover.on(gone("m2", Cause.CAUSE_LEFT));
 
-    assertThat(handover.state()).isEqualTo(Handover.State.RUNNING);
+    assertThat(handover.state()).isEqualTo(HandoverTracker.State.RUNNING);
   }
 
   @Test
@@ -91,7 +92,7 @@ final class HandoverTest {
     handover.on(planned("m2"));
     handover.on(revoked(Cause.CAUSE_UNHEALTHY, ""));
 
-    assertThat(handover.state()).isEqualTo(Handover.State.NOT_BEGUN);
+    assertThat(handover.state()).isEqualTo(HandoverTracker.State.NOT_BEGUN);
     assertThat(handover.why()).isEqualTo("m1 was told to step down meanwhile: UNHEALTHY");
   }
 
@@ -105,21 +106,21 @@ final class HandoverTest {
 
   @Test
   void whereNobodyIsNamedAnybodyWillDo() {
-    Handover anybody = toldTo("");
+    HandoverTracker anybody = toldTo("");
     anybody.on(planned(""));
     anybody.on(revoked(Cause.CAUSE_SWITCHOVER, "m3"));
 
-    assertThat(anybody.state()).isEqualTo(Handover.State.RUNNING);
+    assertThat(anybody.state()).isEqualTo(HandoverTracker.State.RUNNING);
   }
 
   @Test
   void anActiveThatIsLostBeforeEndsIt() {
     handover.on(planned("m2"));
     handover.on(of("LEASE_STARTED", Cause.CAUSE_UNSPECIFIED));
-    assertThat(handover.state()).isEqualTo(Handover.State.WAITING);
+    assertThat(handover.state()).isEqualTo(HandoverTracker.State.WAITING);
 
     handover.on(of("LEASE_ENDED", Cause.CAUSE_SESSION_EXPIRED));
-    assertThat(handover.state()).isEqualTo(Handover.State.NOT_BEGUN);
+    assertThat(handover.state()).isEqualTo(HandoverTracker.State.NOT_BEGUN);
     assertThat(handover.why()).isEqualTo("m1's lease ended meanwhile: SESSION_EXPIRED");
   }
 
@@ -128,7 +129,7 @@ final class HandoverTest {
     handover.on(planned("m2"));
     handover.on(of("GROUP_DELETED", Cause.CAUSE_REQUESTED));
 
-    assertThat(handover.state()).isEqualTo(Handover.State.GROUP_DELETED);
+    assertThat(handover.state()).isEqualTo(HandoverTracker.State.GROUP_DELETED);
   }
 
   @Test
@@ -138,11 +139,11 @@ final class HandoverTest {
     handover.on(dropped(Cause.CAUSE_DEADLINE_PASSED).toBuilder().setGroup("other").build());
     handover.on(gone("m2", Cause.CAUSE_LEFT).toBuilder().setGroup("other").build());
 
-    assertThat(handover.state()).isEqualTo(Handover.State.WAITING);
+    assertThat(handover.state()).isEqualTo(HandoverTracker.State.WAITING);
   }
 
-  private static Handover toldTo(String member) {
-    return new Handover(
+  private static HandoverTracker toldTo(String member) {
+    return new HandoverTracker(
         SwitchoverRequest.newBuilder().setGroup("g").setTo(member).setWaitMillis(30_000).build(),
         EPOCH);
   }

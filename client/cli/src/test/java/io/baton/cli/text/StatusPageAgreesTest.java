@@ -2,8 +2,8 @@ package io.baton.cli.text;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.baton.coordinator.ui.Concern;
-import io.baton.coordinator.ui.GroupConcerns;
+import io.baton.coordinator.ui.GroupProblems;
+import io.baton.coordinator.ui.Problem;
 import io.baton.proto.v1.Agreement;
 import io.baton.proto.v1.GetStatusResponse;
 import io.baton.proto.v1.Group;
@@ -55,7 +55,7 @@ final class StatusPageAgreesTest {
   @ParameterizedTest
   @EnumSource(names = "MODE_(?!UNSPECIFIED).*", mode = EnumSource.Mode.MATCH_ALL)
   void inEveryStateOfAGroup(Mode mode) {
-    Set<Health> seen = EnumSet.noneOf(Health.class);
+    Set<HealthStatus> seen = EnumSet.noneOf(HealthStatus.class);
     for (Consumer<Group.Builder> state : STATES) {
       for (int held = 0; held <= 2; held++) {
         for (int standBys = 0; standBys <= 2; standBys++) {
@@ -64,10 +64,12 @@ final class StatusPageAgreesTest {
         }
       }
     }
-    assertThat(seen).containsExactly(Health.OK, Health.WARNING, Health.DOWN, Health.DELETING);
+    assertThat(seen)
+        .containsExactly(
+            HealthStatus.OK, HealthStatus.WARNING, HealthStatus.DOWN, HealthStatus.DELETING);
   }
 
-  private static Health compare(
+  private static HealthStatus compare(
       Mode mode, Consumer<Group.Builder> state, int held, int standBys, boolean oneUnhealthy) {
     List<Member> members = new ArrayList<>();
     for (int i = 0; i < held + standBys; i++) {
@@ -89,14 +91,14 @@ final class StatusPageAgreesTest {
     GetStatusResponse status =
         GetStatusResponse.newBuilder().setAtMillis(NOW_MILLIS).addAllMembers(members).build();
 
-    Health health = Health.of(status, group.build());
-    List<Concern> concerns = GroupConcerns.of(group.build(), members, NOW_MILLIS);
-    assertThat(concerns.stream().anyMatch(Concern::down))
+    HealthStatus health = HealthStatus.of(status, group.build());
+    List<Problem> concerns = GroupProblems.of(group.build(), members, NOW_MILLIS);
+    assertThat(concerns.stream().anyMatch(Problem::down))
         .as("%s", group)
-        .isEqualTo(health == Health.DOWN);
+        .isEqualTo(health == HealthStatus.DOWN);
     assertThat(concerns.isEmpty())
         .as("%s", group)
-        .isEqualTo(health == Health.OK || health == Health.DELETING);
+        .isEqualTo(health == HealthStatus.OK || health == HealthStatus.DELETING);
     return health;
   }
 

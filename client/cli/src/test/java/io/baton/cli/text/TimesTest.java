@@ -2,7 +2,7 @@ package io.baton.cli.text;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.baton.operator.internal.Times;
+import io.baton.operator.internal.TimeFormats;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -10,7 +10,7 @@ class TimesTest {
   @ParameterizedTest
   @CsvSource({"500,500ms", "3000,3s", "3500,3.5s", "10000,10s", "60000,1m", "90000,90s"})
   void aSettingIsShort(long millis, String text) {
-    assertThat(Times.setting(millis)).isEqualTo(text);
+    assertThat(TimeFormats.setting(millis)).isEqualTo(text);
   }
 
   @ParameterizedTest
@@ -23,6 +23,6 @@ class TimesTest {
     "1051200000,12d 4h"
   })
   void aSpanHasTwoUnitsAtMost(long millis, String text) {
-    assertThat(Times.span(millis)).isEqualTo(text);
+    assertThat(TimeFormats.span(millis)).isEqualTo(text);
   }
 }

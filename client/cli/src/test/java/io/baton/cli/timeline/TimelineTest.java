@@ -3,7 +3,7 @@ package io.baton.cli.timeline;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.baton.cli.text.Display;
-import io.baton.operator.internal.Times;
+import io.baton.operator.internal.TimeFormats;
 import io.baton.proto.v1.Cause;
 import io.baton.proto.v1.Event;
 import java.io.IOException;
@@ -203,9 +203,9 @@ class TimelineTest {
     "99999, 60, 48h,   35",
   })
   void aColumnIsARoundTime(long minutes, int atMost, String step, int columns) {
-    Steps steps = Steps.between(START, START + minutes * MINUTE, atMost);
+    TimeScale steps = TimeScale.between(START, START + minutes * MINUTE, atMost);
 
-    assertThat(Times.setting(steps.stepMillis())).isEqualTo(step);
+    assertThat(TimeFormats.setting(steps.stepMillis())).isEqualTo(step);
     assertThat(steps.count()).isEqualTo(columns);
     assertThat(steps.begin(steps.count())).isEqualTo(START + minutes * MINUTE);
     assertThat(steps.fromMillis()).isLessThanOrEqualTo(START);

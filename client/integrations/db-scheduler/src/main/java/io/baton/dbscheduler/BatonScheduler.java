@@ -56,10 +56,10 @@ public final class BatonScheduler {
           new NodeName(
               locks, Objects.requireNonNullElseGet(schedulerName, SchedulerName.Hostname::new));
       schedulerName = name;
-      CompletableFuture<Lookout> lookout = new CompletableFuture<>();
+      CompletableFuture<DeadNodeMonitor> lookout = new CompletableFuture<>();
       startTasks.add(new Start(lookout));
       Scheduler scheduler = super.build();
-      lookout.complete(new Lookout(scheduler, name, locks, picked()));
+      lookout.complete(new DeadNodeMonitor(scheduler, name, locks, picked()));
       return scheduler;
     }
 
@@ -84,7 +84,7 @@ public final class BatonScheduler {
     }
   }
 
-  private record Start(CompletableFuture<Lookout> lookout) implements OnStartup {
+  private record Start(CompletableFuture<DeadNodeMonitor> lookout) implements OnStartup {
     @Override
     public void onStartup(SchedulerClient client, Clock clock) {
       lookout.join().start();

@@ -129,56 +129,58 @@ public record CallFailure(
   }
 
   /** How the run ends if this is the last word. */
-  Failure toFailure() {
+  CommandFailure toFailure() {
     return switch (detail.getCode()) {
-      case ERROR_CODE_INVALID -> new Failure(ExitCode.USAGE, inField(), refusal());
+      case ERROR_CODE_INVALID -> new CommandFailure(ExitCode.USAGE, inField(), refusal());
       case ERROR_CODE_NOT_FOUND ->
-          new Failure(ExitCode.NOT_FOUND, message() + "; see what there is: " + listing());
+          new CommandFailure(ExitCode.NOT_FOUND, message() + "; see what there is: " + listing());
       case ERROR_CODE_ALREADY_EXISTS, ERROR_CODE_PRECONDITION ->
-          new Failure(ExitCode.PRECONDITION, message() + "; look at: baton status", refusal());
+          new CommandFailure(
+              ExitCode.PRECONDITION, message() + "; look at: baton status", refusal());
       case ERROR_CODE_CONFLICT ->
-          new Failure(ExitCode.PRECONDITION, message() + afterConflict(), refusal());
+          new CommandFailure(ExitCode.PRECONDITION, message() + afterConflict(), refusal());
       case ERROR_CODE_WRONG_CLUSTER ->
-          new Failure(ExitCode.PRECONDITION, message() + "; check -e / BATON_ENDPOINTS");
+          new CommandFailure(ExitCode.PRECONDITION, message() + "; check -e / BATON_ENDPOINTS");
       case ERROR_CODE_OVERLOADED ->
-          new Failure(
+          new CommandFailure(
               ExitCode.FAILED, by + " is overloaded and did not try; repeat a little later");
       case ERROR_CODE_NOT_LEADER ->
-          new Failure(
+          new CommandFailure(
               ExitCode.NO_LEADER, by + " knows of no leader; look at: baton status --local");
       case ERROR_CODE_OUTCOME_UNKNOWN -> unknownOutcome();
       case ERROR_CODE_COMPACTED ->
-          new Failure(ExitCode.FAILED, "COMPACTED: " + message() + "; what is left: baton history");
+          new CommandFailure(
+              ExitCode.FAILED, "COMPACTED: " + message() + "; what is left: baton history");
       case ERROR_CODE_STALE_REQUEST ->
-          new Failure(
+          new CommandFailure(
               ExitCode.FAILED,
               "the cluster no longer remembers whether this request ran; look at baton history"
                   + " before you repeat it");
       case ERROR_CODE_READ_ONLY ->
-          new Failure(
+          new CommandFailure(
               ExitCode.FAILED,
               "the cluster is read-only: a disk is nearly full (" + by + "); free space there");
-      case ERROR_CODE_LIMIT -> new Failure(ExitCode.FAILED, inField());
+      case ERROR_CODE_LIMIT -> new CommandFailure(ExitCode.FAILED, inField());
       case ERROR_CODE_UNAUTHENTICATED, ERROR_CODE_DENIED, ERROR_CODE_UNSPECIFIED, UNRECOGNIZED ->
           withoutDetail();
     };
   }
 
-  private Failure withoutDetail() {
+  private CommandFailure withoutDetail() {
     return switch (status) {
       case UNAVAILABLE, DEADLINE_EXCEEDED, UNKNOWN, CANCELLED -> unknownOutcome();
       case PERMISSION_DENIED ->
-          new Failure(ExitCode.PERMISSION, "permission denied by " + by + ": " + message());
+          new CommandFailure(ExitCode.PERMISSION, "permission denied by " + by + ": " + message());
       case UNAUTHENTICATED ->
-          new Failure(ExitCode.PERMISSION, by + " does not know who asks: " + message());
+          new CommandFailure(ExitCode.PERMISSION, by + " does not know who asks: " + message());
       case UNIMPLEMENTED ->
-          Failure.ofUnknownRequest(
+          CommandFailure.ofUnknownRequest(
               by + " does not know this request: is it a coordinator, and of this version?");
-      case INVALID_ARGUMENT -> new Failure(ExitCode.USAGE, message());
-      case NOT_FOUND -> new Failure(ExitCode.NOT_FOUND, message());
+      case INVALID_ARGUMENT -> new CommandFailure(ExitCode.USAGE, message());
+      case NOT_FOUND -> new CommandFailure(ExitCode.NOT_FOUND, message());
       case FAILED_PRECONDITION, ABORTED, ALREADY_EXISTS ->
-          new Failure(ExitCode.PRECONDITION, message());
-      default -> new Failure(ExitCode.FAILED, by + ": " + message() + " (" + status + ")");
+          new CommandFailure(ExitCode.PRECONDITION, message());
+      default -> new CommandFailure(ExitCode.FAILED, by + ": " + message() + " (" + status + ")");
     };
   }
 
@@ -200,8 +202,8 @@ public record CallFailure(
   }
 
   /** How the run ends if nothing better was heard of a command that somebody may have read. */
-  Failure unknownOutcome() {
-    return new Failure(
+  CommandFailure unknownOutcome() {
+    return new CommandFailure(
         ExitCode.OUTCOME_OPEN,
         "it may have been carried out ("
             + by
@@ -215,8 +217,8 @@ public record CallFailure(
     return detail.getCode() == ErrorCode.ERROR_CODE_OUTCOME_UNKNOWN ? "outcome unknown" : message();
   }
 
-  private Failure.Refusal refusal() {
-    return new Failure.Refusal(detail.getField(), message());
+  private CommandFailure.Refusal refusal() {
+    return new CommandFailure.Refusal(detail.getField(), message());
   }
 
   private String inField() {

@@ -29,14 +29,14 @@ import org.jspecify.annotations.Nullable;
  * command keeps its request id through all of that, so it runs at most once.
  *
  * <p>Methods block for at most the timeout (plus a second, to say who is there if nobody was of
- * use) and throw {@link Failure}. One thread. Long, since each kind of request has its own rule for
- * asking again.
+ * use) and throw {@link CommandFailure}. One thread. Long, since each kind of request has its own
+ * rule for asking again.
  */
 public final class ClusterClient implements AutoCloseable {
   /** A frozen coordinator accepts connections; another one may know better. */
   private static final Duration ATTEMPT = Duration.ofMillis(1_500);
 
-  private static final Duration HELLO = Greetings.PATIENCE;
+  private static final Duration HELLO = CoordinatorProbe.PATIENCE;
   private static final long PAUSE_MILLIS = 100;
 
   /** An attempt with less time than this would only cast doubt on a clear refusal before it. */
@@ -54,8 +54,8 @@ public final class ClusterClient implements AutoCloseable {
     ONCE
   }
 
-  private final Channels channels;
-  private final Route route;
+  private final ChannelPool channels;
+  private final CoordinatorSelector route;
   private final Duration timeout;
   private final Consumer<String> notices;
   private final String client = UUID.randomUUID().toString();
@@ -82,14 +82,14 @@ public final class ClusterClient implements AutoCloseable {
       Credentials credentials,
       Duration timeout,
       Consumer<String> notices) {
-    this(endpoints, new Channels(credentials), timeout, notices);
+    this(endpoints, new ChannelPool(credentials), timeout, notices);
   }
 
   /** The same over connections that others may use as well; closing it ends them for all. */
   ClusterClient(
-      List<Endpoint> endpoints, Channels channels, Duration timeout, Consumer<String> notices) {
+      List<Endpoint> endpoints, ChannelPool channels, Duration timeout, Consumer<String> notices) {
     this.channels = channels;
-    this.route = new Route(endpoints);
+    this.route = new CoordinatorSelector(endpoints);
     this.timeout = timeout;
     this.notices = notices;
   }
@@ -177,12 +177,12 @@ public final class ClusterClient implements AutoCloseable {
 
   /** The same, with what each says of itself. */
   public SortedMap<String, HelloResponse> greetings(Collection<String> addresses) {
-    return new Greetings(channels).at(addresses);
+    return new CoordinatorProbe(channels).at(addresses);
   }
 
   /** What the coordinator there has applied; -1 where it does not answer within a second. */
   public long revisionAt(String address) {
-    return new Greetings(channels).at(address).map(HelloResponse::getRevision).orElse(-1L);
+    return new CoordinatorProbe(channels).at(address).map(HelloResponse::getRevision).orElse(-1L);
   }
 
   /**
@@ -213,9 +213,9 @@ public final class ClusterClient implements AutoCloseable {
     return new EventStream(route, channels, this::hello, this::oldestRevision, notices, timeout);
   }
 
-  /** Follows a group's picture; see {@link PictureStream}. */
-  public PictureStream picture() {
-    return new PictureStream(route, channels, notices, timeout);
+  /** Follows a group's picture; see {@link GroupViewStream}. */
+  public GroupViewStream picture() {
+    return new GroupViewStream(route, channels, notices, timeout);
   }
 
   private long oldestRevision() {
@@ -230,7 +230,7 @@ public final class ClusterClient implements AutoCloseable {
     inDoubt = null;
     do {
       Endpoint endpoint = kind == Kind.LOCAL_READ ? route.any() : route.leaderOrAny();
-      HandedOver handedOver = new HandedOver();
+      DeliveryTracker handedOver = new DeliveryTracker();
       try {
         T answer = request.apply(stub(endpoint, kind, deadline).withInterceptors(handedOver));
         route.answered();
@@ -290,7 +290,7 @@ public final class ClusterClient implements AutoCloseable {
     return deadline.left().compareTo(LEAST_ATTEMPT) >= 0;
   }
 
-  private Failure outOfTime(CallFailure last, @Nullable CallFailure lastWord) {
+  private CommandFailure outOfTime(CallFailure last, @Nullable CallFailure lastWord) {
     if (lastWord != null && lastWord.notTried() && !lastWord.notLeader()) {
       return lastWord.toFailure();
     }
@@ -302,18 +302,18 @@ public final class ClusterClient implements AutoCloseable {
       return unreachable(last);
     }
     if (last.silent() && there.contains(last.by().toString())) {
-      return new Failure(
+      return new CommandFailure(
           ExitCode.OUTCOME_OPEN,
           last.by() + " did not answer in time, though it is there; allow it more: --timeout 1m");
     }
-    return new Failure(
+    return new CommandFailure(
         ExitCode.NO_LEADER,
         "coordinators answer, but none leads (no quorum?); look at: baton status --local");
   }
 
-  private Failure unreachable(CallFailure last) {
+  private CommandFailure unreachable(CallFailure last) {
     String all = route.known().stream().map(Endpoint::toString).collect(Collectors.joining(", "));
-    return new Failure(
+    return new CommandFailure(
         ExitCode.UNREACHABLE,
         "no coordinator answers at "
             + all
@@ -322,9 +322,9 @@ public final class ClusterClient implements AutoCloseable {
             + "); start one (baton server) or name others with -e or BATON_ENDPOINTS");
   }
 
-  public static Failure interrupted() {
+  public static CommandFailure interrupted() {
     Thread.currentThread().interrupt();
-    return new Failure(ExitCode.INTERRUPTED, "interrupted");
+    return new CommandFailure(ExitCode.INTERRUPTED, "interrupted");
   }
 
   @Override

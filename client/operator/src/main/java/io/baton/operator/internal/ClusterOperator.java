@@ -52,7 +52,7 @@ public final class ClusterOperator implements Operator {
       Duration timeout,
       Consumer<String> notices,
       String name) {
-    Channels channels = new Channels(credentials);
+    ChannelPool channels = new ChannelPool(credentials);
     ThreadLocal<ClusterClient> own =
         ThreadLocal.withInitial(() -> new ClusterClient(endpoints, channels, timeout, notices));
     return new ClusterOperator(own::get, name);
@@ -60,17 +60,17 @@ public final class ClusterOperator implements Operator {
 
   @Override
   public GetStatusResponse status() {
-    return new Everything(clients.get(), false).status();
+    return new PagedLister(clients.get(), false).status();
   }
 
   @Override
   public GetStatusResponse localStatus() {
-    return new Everything(clients.get(), true).status();
+    return new PagedLister(clients.get(), true).status();
   }
 
   @Override
   public List<LockClaim> locks(String group) {
-    return new Everything(clients.get(), false).locks(group).getClaimsList();
+    return new PagedLister(clients.get(), false).locks(group).getClaimsList();
   }
 
   @Override
@@ -79,7 +79,7 @@ public final class ClusterOperator implements Operator {
     SwitchoverRequest signed = order.toBuilder().setActor(signed(order.getActor())).build();
     Optional<SwitchoverResponse> forced =
         order.getForce() ? control().forcePending(signed) : Optional.empty();
-    return new Switching(clients, order, sent, forced.orElseGet(() -> send(signed)));
+    return new RunningSwitchover(clients, order, sent, forced.orElseGet(() -> send(signed)));
   }
 
   private SwitchoverResponse send(SwitchoverRequest order) {
@@ -111,16 +111,16 @@ public final class ClusterOperator implements Operator {
 
   @Override
   public Drain forceDrain(DrainRequest order) {
-    Leaving drain = startDrain(order);
+    RunningDrain drain = startDrain(order);
     drain.force();
     return drain;
   }
 
-  private Leaving startDrain(DrainRequest order) {
+  private RunningDrain startDrain(DrainRequest order) {
     Deadline sent = Deadline.in(Duration.ZERO);
     DrainRequest signed =
         order.toBuilder().setUndrain(false).setActor(signed(order.getActor())).build();
-    return new Leaving(clients, signed, sent, send(signed));
+    return new RunningDrain(clients, signed, sent, send(signed));
   }
 
   @Override
@@ -140,7 +140,7 @@ public final class ClusterOperator implements Operator {
 
   @Override
   public String verifyHost(String host) {
-    return HostCheck.verify(host, new Everything(clients.get(), false).members(""));
+    return HostCheck.verify(host, new PagedLister(clients.get(), false).members(""));
   }
 
   @Override
@@ -186,7 +186,7 @@ public final class ClusterOperator implements Operator {
     List<Map.Entry<String, AppliedGroup>> refused =
         results.entrySet().stream().filter(result -> result.getValue().hasRefusal()).toList();
     if (!refused.isEmpty()) {
-      throw new Failure(
+      throw new CommandFailure(
               GroupStore.code(refused.get(0).getValue().getRefusal()),
               refused.stream().map(each -> refusal(each.getKey(), each.getValue())).toList())
           .adding(rest);

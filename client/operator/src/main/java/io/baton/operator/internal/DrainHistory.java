@@ -36,7 +36,7 @@ final class DrainHistory {
   /**
    * Reads the events since the last call.
    *
-   * @param drained the drained members, as {@link LeasesLeft#holder} names them
+   * @param drained the drained members, as {@link RemainingLeases#holder} names them
    */
   void catchUp(ClusterClient cluster, Set<String> drained) {
     ListEventsResponse page;
@@ -45,7 +45,7 @@ final class DrainHistory {
           ListEventsRequest.newBuilder().setGroup(group).setFromRevision(next).build();
       page = cluster.read(false, stub -> stub.listEvents(request));
       for (Event event : page.getEventsList()) {
-        String holder = LeasesLeft.holder(event.getGroup(), event.getMember());
+        String holder = RemainingLeases.holder(event.getGroup(), event.getMember());
         if (drained.contains(holder)) {
           take(holder, event);
         }
@@ -70,7 +70,7 @@ final class DrainHistory {
   }
 
   /** Returns an aborted handover of a member that still holds a lease. */
-  Optional<Event> abortAmong(LeasesLeft left) {
+  Optional<Event> abortAmong(RemainingLeases left) {
     return aborts.entrySet().stream()
         .filter(abort -> left.holders().contains(abort.getKey()))
         .map(Map.Entry::getValue)

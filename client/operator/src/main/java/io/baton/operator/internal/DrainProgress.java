@@ -30,7 +30,7 @@ public final class DrainProgress {
             : order.getMember().getGroup() + " " + order.getMember().getMember());
   }
 
-  void update(LeasesLeft before, LeasesLeft left) {
+  void update(RemainingLeases before, RemainingLeases left) {
     List<String> changes = left.since(before);
     changes.forEach(progress);
     if (!changes.isEmpty()) {
@@ -42,26 +42,26 @@ public final class DrainProgress {
     left.releaseLines(System.currentTimeMillis()).forEach(progress);
     if (!optionsShown) {
       optionsShown = true;
-      progress.accept(Releases.options(command(order)));
+      progress.accept(ReleaseDescriptions.options(command(order)));
     }
   }
 
-  Failure timedOut(LeasesLeft left, Duration patience) {
+  CommandFailure timedOut(RemainingLeases left, Duration patience) {
     List<String> lines = new ArrayList<>();
     lines.add(
         name()
             + " is not empty after "
-            + Times.setting(patience.toMillis())
+            + TimeFormats.setting(patience.toMillis())
             + "; the drain goes on. What is left:");
     lines.addAll(left.lines(System.currentTimeMillis()));
     if (!left.releasing().isEmpty()) {
-      lines.add(Releases.options(command(order)));
+      lines.add(ReleaseDescriptions.options(command(order)));
     }
-    return new Failure(ExitCode.OUTCOME_OPEN, lines);
+    return new CommandFailure(ExitCode.OUTCOME_OPEN, lines);
   }
 
-  Failure aborted(Event abort) {
-    return new Failure(
+  CommandFailure aborted(Event abort) {
+    return new CommandFailure(
         ExitCode.FAILED,
         List.of(
             name()
@@ -78,6 +78,6 @@ public final class DrainProgress {
   private String name() {
     return order.hasHost()
         ? "Host " + order.getHost()
-        : LeasesLeft.holder(order.getMember().getGroup(), order.getMember().getMember());
+        : RemainingLeases.holder(order.getMember().getGroup(), order.getMember().getMember());
   }
 }

@@ -14,29 +14,29 @@ public record Endpoint(String host, int port) {
   /**
    * Reads what {@code -e} and BATON_ENDPOINTS hold, as an agent would.
    *
-   * @throws Failure where one of them is not an address
+   * @throws CommandFailure where one of them is not an address
    */
   public static List<Endpoint> parseList(String text) {
     if (text.replace(',', ' ').isBlank()) {
-      throw new Failure(
+      throw new CommandFailure(
           ExitCode.USAGE, "no endpoint given: use -e HOST:PORT[,HOST:PORT...] or BATON_ENDPOINTS");
     }
     try {
       return CoordinatorAddresses.parse(List.of(text)).stream().map(Endpoint::of).toList();
     } catch (IllegalArgumentException e) {
-      throw new Failure(ExitCode.USAGE, String.valueOf(e.getMessage()));
+      throw new CommandFailure(ExitCode.USAGE, String.valueOf(e.getMessage()));
     }
   }
 
   /**
    * Reads one address.
    *
-   * @throws Failure where it is not one
+   * @throws CommandFailure where it is not one
    */
   public static Endpoint parse(String text) {
     List<Endpoint> all = parseList(text);
     if (all.size() != 1) {
-      throw new Failure(ExitCode.USAGE, "'" + text + "' is more than one address");
+      throw new CommandFailure(ExitCode.USAGE, "'" + text + "' is more than one address");
     }
     return all.get(0);
   }

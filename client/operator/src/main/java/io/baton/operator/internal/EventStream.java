@@ -23,8 +23,8 @@ public final class EventStream extends WatchStream<WatchResponse> {
   private long next;
 
   EventStream(
-      Route route,
-      Channels channels,
+      CoordinatorSelector route,
+      ChannelPool channels,
       Supplier<HelloResponse> hello,
       LongSupplier oldestRevision,
       Consumer<String> notices,
@@ -42,7 +42,7 @@ public final class EventStream extends WatchStream<WatchResponse> {
    * @param until null: for ever
    * @param sink takes an event; false ends it
    * @return whether the sink has enough; false: the time is up
-   * @throws Failure where history does not reach back that far, or nobody answers any more
+   * @throws CommandFailure where history does not reach back that far, or nobody answers any more
    */
   public boolean follow(
       long fromRevision, String ofGroup, @Nullable Deadline until, Predicate<Event> sink) {
@@ -58,7 +58,7 @@ public final class EventStream extends WatchStream<WatchResponse> {
   }
 
   @Override
-  WatchCall<?, WatchResponse> open(Endpoint endpoint, Channels over) {
+  WatchCall<?, WatchResponse> open(Endpoint endpoint, ChannelPool over) {
     WatchRequest request = WatchRequest.newBuilder().setFromRevision(next).setGroup(group).build();
     return new WatchCall<>(endpoint, over.to(endpoint), WatchServiceStub::watch, request);
   }
@@ -82,7 +82,7 @@ public final class EventStream extends WatchStream<WatchResponse> {
   @Override
   void compacted() {
     long oldest = oldestRevision.getAsLong();
-    throw new Failure(
+    throw new CommandFailure(
         ExitCode.FAILED,
         "COMPACTED: the history from revision "
             + next

@@ -39,7 +39,7 @@ public record FeatureLevels(int current, int latest) {
         specs.stream()
             .anyMatch(s -> s.getOnDemoteDeadline() == OnDemoteDeadline.ON_DEMOTE_DEADLINE_ABORT);
     if ((aborts ? levels.current : levels.latest) < RELEASE_REQUESTS) {
-      throw new Failure(
+      throw new CommandFailure(
           ExitCode.PRECONDITION,
           "cannot set on-demote-deadline: " + levels.releaseRequestsMissing());
     }

@@ -43,7 +43,7 @@ public final class GroupStore {
     GetGroupRequest request = GetGroupRequest.newBuilder().setName(name).build();
     try {
       return Optional.of(cluster.read(false, stub -> stub.getGroup(request)).getGroup());
-    } catch (Failure failure) {
+    } catch (CommandFailure failure) {
       if (failure.code() == ExitCode.NOT_FOUND) {
         return Optional.empty();
       }
@@ -54,7 +54,7 @@ public final class GroupStore {
   /** All groups as they are now, by name. */
   public Map<String, Group> all() {
     Map<String, Group> all = new HashMap<>();
-    Pages.all(
+    Pagination.all(
         page -> {
           ListGroupsRequest request = ListGroupsRequest.newBuilder().setPage(page).build();
           ListGroupsResponse reply = cluster.read(false, stub -> stub.listGroups(request));
@@ -76,7 +76,7 @@ public final class GroupStore {
    * Makes groups what they are to be, or says what would come of it.
    *
    * @param known takes each group's result, in their order, as soon as it is known
-   * @throws Failure nobody answers; what {@code known} has not taken may not be done
+   * @throws CommandFailure nobody answers; what {@code known} has not taken may not be done
    */
   public void apply(
       List<GroupToApply> groups, Mode mode, BiConsumer<GroupToApply, AppliedGroup> known) {
@@ -84,7 +84,7 @@ public final class GroupStore {
     HelloResponse hello = cluster.hello();
     if (!hello.getFeaturesList().contains(APPLY_GROUPS)) {
       insistOnWholeSpecs(hello);
-      GroupsOneByOne each = new GroupsOneByOne(this, cluster, actor, mode);
+      LegacyGroupUpdates each = new LegacyGroupUpdates(this, cluster, actor, mode);
       groups.forEach(group -> known.accept(group, each.apply(group)));
       return;
     }
@@ -116,12 +116,12 @@ public final class GroupStore {
             .build();
     try {
       return send(request).getGroupsList();
-    } catch (Failure failure) {
+    } catch (CommandFailure failure) {
       if (!failure.isUnknownRequest()) {
         throw failure;
       }
       // While a cluster is upgraded, the leader may be older than who has said hello.
-      GroupsOneByOne each = new GroupsOneByOne(this, cluster, actor, mode);
+      LegacyGroupUpdates each = new LegacyGroupUpdates(this, cluster, actor, mode);
       return part.stream().map(each::apply).toList();
     }
   }
@@ -152,7 +152,7 @@ public final class GroupStore {
   /** An older coordinator would not see that a spec is only to be tried, or replaced as a whole. */
   private static void insistOnWholeSpecs(HelloResponse hello) {
     if (!hello.getFeaturesList().contains(WHOLE_SPECS)) {
-      throw new Failure(
+      throw new CommandFailure(
           ExitCode.FAILED,
           "coordinator "
               + hello.getCoordinatorId()

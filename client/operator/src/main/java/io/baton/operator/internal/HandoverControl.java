@@ -40,7 +40,7 @@ final class HandoverControl {
   void requireSupport(String verb) {
     FeatureLevels levels = FeatureLevels.of(cluster);
     if (!levels.hasReleaseRequests()) {
-      throw new Failure(
+      throw new CommandFailure(
           ExitCode.PRECONDITION,
           "cannot "
               + verb
@@ -90,7 +90,7 @@ final class HandoverControl {
 
   private static boolean matches(SwitchoverRequest order, Lease lease) {
     return lease.getSlot() == order.getSlot()
-        && Releases.isPending(lease)
+        && ReleaseDescriptions.isPending(lease)
         && lease.getRelease().getCause() != Cause.CAUSE_HANDOVER_ABORTED
         && (order.getFrom().isEmpty() || order.getFrom().equals(lease.getMember()))
         && (order.getTo().isEmpty() || order.getTo().equals(lease.getRelease().getTarget()));

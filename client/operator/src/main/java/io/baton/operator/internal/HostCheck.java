@@ -20,7 +20,7 @@ public final class HostCheck {
   /**
    * Returns the name under which the present members report the host.
    *
-   * @throws Failure if a drain of that name might leave a lease holder on the host
+   * @throws CommandFailure if a drain of that name might leave a lease holder on the host
    */
   public static String verify(String host, List<Member> members) {
     List<String> reported = reportedHosts(members);
@@ -50,7 +50,7 @@ public final class HostCheck {
         members.stream()
             .filter(member -> isPresent(member) && member.getSite().getHost().isEmpty())
             .filter(member -> member.getEpoch() != 0 || member.getSlotsHeld() > 0)
-            .map(member -> LeasesLeft.holder(member.getGroup(), member.getId()))
+            .map(member -> RemainingLeases.holder(member.getGroup(), member.getId()))
             .toList();
     if (!unknown.isEmpty()) {
       throw refuse(
@@ -108,8 +108,8 @@ public final class HostCheck {
         : first;
   }
 
-  private static Failure refuse(String host, String reason) {
-    return new Failure(
-        ExitCode.PRECONDITION, Words.printable("cannot verify host " + host + ": " + reason));
+  private static CommandFailure refuse(String host, String reason) {
+    return new CommandFailure(
+        ExitCode.PRECONDITION, EnumNames.printable("cannot verify host " + host + ": " + reason));
   }
 }

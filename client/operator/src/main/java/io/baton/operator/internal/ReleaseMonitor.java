@@ -20,7 +20,7 @@ final class ReleaseMonitor {
   private final ClusterClient cluster;
   private final SwitchoverRequest order;
   private final SwitchoverResponse begun;
-  private final Handover handover;
+  private final HandoverTracker handover;
   private final Consumer<Step> steps;
   private final ReportSchedule schedule = new ReportSchedule();
   private boolean reported;
@@ -29,7 +29,7 @@ final class ReleaseMonitor {
       ClusterClient cluster,
       SwitchoverRequest order,
       SwitchoverResponse begun,
-      Handover handover,
+      HandoverTracker handover,
       Consumer<Step> steps) {
     this.cluster = cluster;
     this.order = order;
@@ -45,14 +45,14 @@ final class ReleaseMonitor {
    * @return how much longer the handover may take by the group's settings; empty if not known now
    */
   Optional<Duration> poll(boolean urgent) {
-    if (handover.state() != Handover.State.RELEASING
+    if (handover.state() != HandoverTracker.State.RELEASING
         || !(schedule.takeIfDue() || (urgent && !reported))) {
       return Optional.empty();
     }
     Group group = readGroup();
     return group.getLeasesList().stream()
         .filter(lease -> lease.getSlot() == order.getSlot() && lease.getEpoch() == begun.getEpoch())
-        .filter(Releases::isPending)
+        .filter(ReleaseDescriptions::isPending)
         .findFirst()
         .flatMap(lease -> report(lease, group.getSpec()));
   }
@@ -60,11 +60,11 @@ final class ReleaseMonitor {
   private Optional<Duration> report(Lease lease, GroupSpec spec) {
     PendingRelease release = lease.getRelease();
     long now = System.currentTimeMillis();
-    tell(now, lease, "still finishing its work, " + Releases.progress(release, now));
+    tell(now, lease, "still finishing its work, " + ReleaseDescriptions.progress(release, now));
     boolean first = !reported;
     reported = true;
-    if (first && Releases.canAbort(release)) {
-      tell(now, lease, Releases.options(Handover.command(order, begun)));
+    if (first && ReleaseDescriptions.canAbort(release)) {
+      tell(now, lease, ReleaseDescriptions.options(HandoverTracker.command(order, begun)));
     }
     // A deadline that has passed must not extend the wait again: without a leader it never applies.
     long stopMillis =
@@ -87,7 +87,7 @@ final class ReleaseMonitor {
         GetGroupRequest.newBuilder().setName(order.getGroup()).setLocal(true).build();
     try {
       return cluster.read(true, stub -> stub.getGroup(request)).getGroup();
-    } catch (Failure unanswered) {
+    } catch (CommandFailure unanswered) {
       return Group.getDefaultInstance();
     }
   }

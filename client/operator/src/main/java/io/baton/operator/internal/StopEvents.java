@@ -44,7 +44,7 @@ public final class StopEvents {
    */
   static Optional<ForcedStop> forcedStop(Event ended, @Nullable Event revoked) {
     return reason(ended, revoked == null ? Event.getDefaultInstance() : revoked)
-        .map(Words::printable)
+        .map(EnumNames::printable)
         .map(
             reason ->
                 new ForcedStop(
@@ -69,7 +69,8 @@ public final class StopEvents {
     return switch (ended.getCause()) {
       case CAUSE_FORCED -> Optional.of("it did not report its stop within the TTL");
       case CAUSE_SESSION_EXPIRED, CAUSE_DISCONNECTED, CAUSE_SUPERSEDED, CAUSE_PROVEN_DEAD ->
-          Optional.of("its lease ended before it reported its stop: " + Words.of(ended.getCause()));
+          Optional.of(
+              "its lease ended before it reported its stop: " + EnumNames.of(ended.getCause()));
       default -> isForced(ended) ? Optional.of("its work was interrupted") : Optional.empty();
     };
   }
@@ -97,7 +98,7 @@ public final class StopEvents {
   private static String operator(Event event) {
     String name = event.getActor().getName();
     String reason = event.getActor().getReason();
-    return Words.printable(
+    return EnumNames.printable(
         (name.isEmpty() ? "an operator" : name) + (reason.isEmpty() ? "" : " (" + reason + ")"));
   }
 }

@@ -19,8 +19,8 @@ abstract class WatchStream<R> {
   /** Once there was contact, losing it is more likely to be temporary. */
   private static final Duration PATIENCE = Duration.ofMinutes(1);
 
-  private final Route route;
-  private final Channels channels;
+  private final CoordinatorSelector route;
+  private final ChannelPool channels;
   private final Consumer<String> notices;
   private final Duration timeout;
   private Deadline contactBy;
@@ -29,7 +29,8 @@ abstract class WatchStream<R> {
   /** Something came since the last loss. */
   private boolean alive;
 
-  WatchStream(Route route, Channels channels, Consumer<String> notices, Duration timeout) {
+  WatchStream(
+      CoordinatorSelector route, ChannelPool channels, Consumer<String> notices, Duration timeout) {
     this.route = route;
     this.channels = channels;
     this.notices = notices;
@@ -38,7 +39,7 @@ abstract class WatchStream<R> {
   }
 
   /** Opens a stream where the last one was. */
-  abstract WatchCall<?, R> open(Endpoint endpoint, Channels over);
+  abstract WatchCall<?, R> open(Endpoint endpoint, ChannelPool over);
 
   /** Whether who sends this does not know yet what was delivered before: another may. */
   boolean isBehind(R batch) {
@@ -48,7 +49,10 @@ abstract class WatchStream<R> {
   /** What has arrived; false: it is enough. */
   abstract boolean take(R batch);
 
-  /** History does not reach back to where it was: goes on otherwise, or throws {@link Failure}. */
+  /**
+   * History does not reach back to where it was: goes on otherwise, or throws {@link
+   * CommandFailure}.
+   */
   abstract void compacted();
 
   /** Where it goes on, for people: "resuming from revision 7". */
@@ -118,7 +122,7 @@ abstract class WatchStream<R> {
 
   private void lost(Endpoint endpoint, String cause) {
     if (contactBy.passed()) {
-      throw new Failure(
+      throw new CommandFailure(
           ExitCode.UNREACHABLE, "no coordinator serves the watch (" + cause + "); " + advice());
     }
     if (alive) {

@@ -72,7 +72,7 @@ final class ExamplesTest {
       assertThat(client.resource(object).inNamespace("test").create()).isNotNull();
     }
     ActiveMember active = new ActiveMember(0, 7, "a", "10.1.0.7:8080", Map.of(), true);
-    new SlicePointer(client, "test", "jobs").leadTo(Optional.of(active), 10);
+    new EndpointSliceRoute(client, "test", "jobs").leadTo(Optional.of(active), 10);
     assertThat(client.discovery().v1().endpointSlices().inNamespace("test").list().getItems())
         .hasSize(1);
   }

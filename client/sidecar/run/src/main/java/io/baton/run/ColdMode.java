@@ -10,10 +10,10 @@ import org.jspecify.annotations.Nullable;
 
 /** Runs the command only while the member is active. */
 final class ColdMode implements CommandMode {
-  private final Command command;
+  private final SupervisedCommand command;
   private final MemberStatus status;
 
-  ColdMode(Command command, MemberStatus status) {
+  ColdMode(SupervisedCommand command, MemberStatus status) {
     this.command = command;
     this.status = status;
   }

@@ -21,10 +21,10 @@ final class CommandKeeper {
   }
 
   private final CommandMode mode;
-  private final Command command;
+  private final SupervisedCommand command;
   private final MemberStatus status;
   private final CommandMetrics metrics;
-  private final Restarts restarts;
+  private final RestartPolicy restarts;
 
   /** Until when the member is not a candidate, after it has given up. */
   private Deadline retryAt = Deadline.after(Duration.ZERO);
@@ -35,14 +35,14 @@ final class CommandKeeper {
   CommandKeeper(
       RunSettings settings,
       CommandMode mode,
-      Command command,
+      SupervisedCommand command,
       MemberStatus status,
       CommandMetrics metrics) {
     this.mode = mode;
     this.command = command;
     this.status = status;
     this.metrics = metrics;
-    restarts = new Restarts(settings.restarts(), settings.restartWindow().toNanos());
+    restarts = new RestartPolicy(settings.restarts(), settings.restartWindow().toNanos());
   }
 
   /** Keeps an active command running. */

@@ -1,6 +1,6 @@
 package io.baton.run;
 
-import io.baton.metrics.Meters;
+import io.baton.metrics.MeterGroup;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 
@@ -10,7 +10,7 @@ final class CommandMetrics {
   final AtomicLong failures = new AtomicLong();
   final AtomicLong handovers = new AtomicLong();
 
-  void register(Meters meters, BooleanSupplier isRunning) {
+  void register(MeterGroup meters, BooleanSupplier isRunning) {
     meters.flag("baton_run_command_up", "Whether the command is running.", isRunning);
     meters.counter("baton_run_starts_total", "Starts of the command.", starts::get);
     meters.counter(

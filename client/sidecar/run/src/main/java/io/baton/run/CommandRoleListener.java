@@ -21,7 +21,7 @@ final class CommandRoleListener implements RoleListener {
   private final RunSettings settings;
   private final GuardClient guard;
   private final MemberStatus status;
-  private final Command command;
+  private final SupervisedCommand command;
   private final CommandMode mode;
   private final CommandKeeper keeper;
   private final LeaseDeadline leaseDeadline;
@@ -40,7 +40,7 @@ final class CommandRoleListener implements RoleListener {
     this.settings = settings;
     this.guard = guard;
     this.status = status;
-    command = new Command(settings, guard, metrics);
+    command = new SupervisedCommand(settings, guard, metrics);
     RunSettings.Warm warm = settings.warm();
     mode =
         warm == null

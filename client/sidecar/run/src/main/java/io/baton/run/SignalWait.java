@@ -16,10 +16,10 @@ final class SignalWait {
   private static final Duration DEFAULT_AFTER_START = Duration.ofSeconds(2);
   private static final Duration LONGEST_AFTER_START = Duration.ofSeconds(10);
 
-  private final Command command;
+  private final SupervisedCommand command;
   private final RunSettings.Stop stop;
 
-  SignalWait(Command command, RunSettings.Stop stop) {
+  SignalWait(SupervisedCommand command, RunSettings.Stop stop) {
     this.command = command;
     this.stop = stop;
   }

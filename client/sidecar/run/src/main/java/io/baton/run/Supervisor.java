@@ -35,7 +35,7 @@ public final class Supervisor implements AutoCloseable {
   private static final int THREADS = 4;
 
   private final Consumer<String> log;
-  private final ServiceNotice systemd = new ServiceNotice(System.getenv());
+  private final SystemdNotifier systemd = new SystemdNotifier(System.getenv());
   private final CountDownLatch finished = new CountDownLatch(1);
   private final ScheduledExecutorService timers =
       Executors.newScheduledThreadPool(THREADS, Supervisor::daemonThread);
@@ -55,7 +55,7 @@ public final class Supervisor implements AutoCloseable {
       throws IOException, InterruptedException {
     this.log = log;
     // Notifications to systemd are the supervisor's task.
-    Inheritance inheritance = Inheritance.ofCaller().without(List.of(ServiceNotice.SOCKET));
+    Inheritance inheritance = Inheritance.ofCaller().without(List.of(SystemdNotifier.SOCKET));
     SupervisorMarker marker = stateDirectory == null ? null : new SupervisorMarker(stateDirectory);
     guard = startGuard(settings.containment(), inheritance, marker);
     status = new AgentStatus(settings.group(), this::logStatus, finished::countDown);

@@ -44,7 +44,7 @@ final class WarmMode implements CommandMode {
 
   private final RunSettings settings;
   private final Duration startTimeout;
-  private final Command command;
+  private final SupervisedCommand command;
   private final GuardClient guard;
   private final MemberStatus status;
   private final SignalWait signalWait;
@@ -56,7 +56,7 @@ final class WarmMode implements CommandMode {
   WarmMode(
       RunSettings settings,
       RunSettings.Warm warm,
-      Command command,
+      SupervisedCommand command,
       GuardClient guard,
       MemberStatus status) {
     this.settings = settings;

@@ -17,7 +17,7 @@ final class ColdModeTest extends RealGuardTest {
   private static final String IGNORES_TERM = "trap '' TERM; :>started; " + IDLE;
 
   private void promote(String script, @Nullable Duration stopGrace, int restarts) throws Exception {
-    command = new SupervisedCommand(guard, scripts.line(script), null, stopGrace, restarts);
+    command = new SupervisorFixture(guard, scripts.line(script), null, stopGrace, restarts);
     command.promote();
     scripts.awaitFile("started");
   }

@@ -19,7 +19,7 @@ abstract class RealGuardTest {
   ScriptDirectory scripts;
 
   @SuppressWarnings("NullAway.Init") // Each test starts its own command.
-  SupervisedCommand command;
+  SupervisorFixture command;
 
   @BeforeAll
   static void startGuard() throws Exception {

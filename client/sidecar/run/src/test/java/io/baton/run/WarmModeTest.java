@@ -23,7 +23,8 @@ import org.junit.jupiter.api.condition.OS;
 final class WarmModeTest extends RealGuardTest {
   private static final String SERVICE = "trap 'exit 0' TERM; echo $$ >new; mv new pid; " + IDLE;
   private static final String SIGNAL_SERVICE =
-      "trap 'echo active >>roles' USR1; trap 'echo passive >>roles' USR2; trap 'echo reload >>roles' WINCH; "
+      "trap 'echo active >>roles' USR1; trap 'echo passive >>roles' USR2; trap 'echo reload"
+          + " >>roles' WINCH; "
           + SERVICE;
   private static final String LOG_ACTIVE = "echo active $BATON_EPOCH >>roles";
   private static final String LOG_PASSIVE = "echo passive $BATON_EPOCH >>roles";
@@ -32,12 +33,12 @@ final class WarmModeTest extends RealGuardTest {
 
   private void start(String script, String onActive, String onPassive, Duration startTimeout) {
     RunSettings.Warm warm = new RunSettings.Warm(onActive, onPassive, startTimeout);
-    command = new SupervisedCommand(guard, scripts.line(script), warm, null, 3);
+    command = new SupervisorFixture(guard, scripts.line(script), warm, null, 3);
   }
 
   private void startWithSignal(String script, String onActive) {
     RunSettings.Warm warm = new RunSettings.Warm(onActive, "SIGUSR2", TIMEOUT);
-    command = new SupervisedCommand(guard, scripts.line(script), warm, Duration.ofMillis(100), 3);
+    command = new SupervisorFixture(guard, scripts.line(script), warm, Duration.ofMillis(100), 3);
   }
 
   private void startWithHooks(String onPassive) {
@@ -166,7 +167,7 @@ final class WarmModeTest extends RealGuardTest {
   @Test
   void theWaitAfterASignalEndsBeforeTheHandoverWouldBeForced() throws Exception {
     RunSettings.Warm warm = new RunSettings.Warm("true", "SIGCONT", TIMEOUT);
-    command = new SupervisedCommand(guard, scripts.line(SERVICE), warm, null, 3);
+    command = new SupervisorFixture(guard, scripts.line(SERVICE), warm, null, 3);
     command.demoteDeadline = Duration.ofMillis(100);
     command.promote();
 

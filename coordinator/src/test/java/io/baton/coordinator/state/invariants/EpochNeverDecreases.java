@@ -2,7 +2,7 @@ package io.baton.coordinator.state.invariants;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.baton.coordinator.state.HistoryEvent;
+import io.baton.coordinator.state.model.HistoryEvent;
 
 /** Each grant has a higher epoch than every one before it, in whatever group; sessions likewise. */
 final class EpochNeverDecreases implements Invariant {

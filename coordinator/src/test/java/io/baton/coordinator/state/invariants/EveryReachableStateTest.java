@@ -2,10 +2,10 @@ package io.baton.coordinator.state.invariants;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.baton.coordinator.state.Command;
-import io.baton.coordinator.state.HistoryEvent;
-import io.baton.coordinator.state.Outcome;
 import io.baton.coordinator.state.SealedRecords;
+import io.baton.coordinator.state.command.Command;
+import io.baton.coordinator.state.command.Outcome;
+import io.baton.coordinator.state.model.HistoryEvent;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
@@ -61,7 +61,7 @@ final class EveryReachableStateTest {
         taken.addAll(taken(step));
       }
     }
-    // A walk has one past; RestorationTest has those that come of another.
+    // A walk has one past; StateRestorerTest has those that come of another.
     events.addAll(Set.of(HistoryEvent.Type.CLUSTER_RESTORED, HistoryEvent.Type.OLD_COPY_NOTICED));
     taken.addAll(Set.of("Restore", "Witness"));
     assertThat(events).containsExactly(HistoryEvent.Type.values());

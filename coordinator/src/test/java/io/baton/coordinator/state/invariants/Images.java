@@ -1,7 +1,7 @@
 package io.baton.coordinator.state.invariants;
 
-import io.baton.coordinator.state.Entity;
-import io.baton.coordinator.state.SessionInfo;
+import io.baton.coordinator.state.model.Entity;
+import io.baton.coordinator.state.model.SessionInfo;
 import java.util.Collection;
 import java.util.List;
 import java.util.TreeMap;

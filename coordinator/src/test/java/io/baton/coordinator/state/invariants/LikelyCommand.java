@@ -1,34 +1,34 @@
 package io.baton.coordinator.state.invariants;
 
-import io.baton.coordinator.state.AccessCommand;
-import io.baton.coordinator.state.Account;
-import io.baton.coordinator.state.AgentCommand;
-import io.baton.coordinator.state.Agreement;
-import io.baton.coordinator.state.Cause;
-import io.baton.coordinator.state.Chronicle;
-import io.baton.coordinator.state.ClusterCommand;
 import io.baton.coordinator.state.ClusterState;
-import io.baton.coordinator.state.Command;
-import io.baton.coordinator.state.Coordinator;
-import io.baton.coordinator.state.DutyCommand;
-import io.baton.coordinator.state.FailoverPolicy;
-import io.baton.coordinator.state.FeatureLevel;
 import io.baton.coordinator.state.Group;
-import io.baton.coordinator.state.GroupCommand;
-import io.baton.coordinator.state.GroupSpec;
-import io.baton.coordinator.state.Lease;
-import io.baton.coordinator.state.Member;
-import io.baton.coordinator.state.Mode;
-import io.baton.coordinator.state.OperatingState;
-import io.baton.coordinator.state.OperatorCommand;
-import io.baton.coordinator.state.Peer;
-import io.baton.coordinator.state.Preference;
-import io.baton.coordinator.state.Readiness;
 import io.baton.coordinator.state.Session;
-import io.baton.coordinator.state.Setting;
-import io.baton.coordinator.state.Site;
-import io.baton.coordinator.state.Slot;
-import io.baton.coordinator.state.Wait;
+import io.baton.coordinator.state.command.AccessCommand;
+import io.baton.coordinator.state.command.AgentCommand;
+import io.baton.coordinator.state.command.ClusterCommand;
+import io.baton.coordinator.state.command.Command;
+import io.baton.coordinator.state.command.GroupCommand;
+import io.baton.coordinator.state.command.LeaderCommand;
+import io.baton.coordinator.state.command.OperatorCommand;
+import io.baton.coordinator.state.model.Account;
+import io.baton.coordinator.state.model.Cause;
+import io.baton.coordinator.state.model.CoordinatorInfo;
+import io.baton.coordinator.state.model.HistoryRetention;
+import io.baton.coordinator.state.model.Lease;
+import io.baton.coordinator.state.model.Member;
+import io.baton.coordinator.state.model.MemberLocation;
+import io.baton.coordinator.state.model.OperatingState;
+import io.baton.coordinator.state.model.Peer;
+import io.baton.coordinator.state.model.PeerAgreement;
+import io.baton.coordinator.state.model.PendingDelay;
+import io.baton.coordinator.state.model.Readiness;
+import io.baton.coordinator.state.model.Slot;
+import io.baton.coordinator.state.spec.FailoverPolicy;
+import io.baton.coordinator.state.spec.FeatureLevel;
+import io.baton.coordinator.state.spec.GroupMode;
+import io.baton.coordinator.state.spec.GroupSetting;
+import io.baton.coordinator.state.spec.GroupSpec;
+import io.baton.coordinator.state.spec.Preference;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.EnumMap;
@@ -90,8 +90,8 @@ final class LikelyCommand {
 
   private Command ofCluster() {
     String id = dice.of("n1", "n2");
-    Coordinator coordinator =
-        new Coordinator(
+    CoordinatorInfo coordinator =
+        new CoordinatorInfo(
             id, dice.of("d1", "d2"), id + ":1", dice.of(id, id, "x") + ":2", "h", false);
     return dice.of(
         new ClusterCommand.Found("c", 60_000, 5_000, List.of(coordinator)),
@@ -103,7 +103,7 @@ final class LikelyCommand {
             new AccessCommand.RevokeAccess("a"),
             new AccessCommand.EnforceAccess(!state.access().enforced())),
         new ClusterCommand.RaiseLevel(1 + dice.below(FeatureLevel.LATEST), "0.2.0"),
-        new DutyCommand.SuspectSelf(id, state.cluster().suspectedTerm() + dice.below(2), 12, 20));
+        new LeaderCommand.SuspectSelf(id, state.cluster().suspectedTerm() + dice.below(2), 12, 20));
   }
 
   private Command ofGroup() {
@@ -124,7 +124,7 @@ final class LikelyCommand {
     group
         .info()
         .holds()
-        .forEach(h -> choices.add(new DutyCommand.Settle(name, dice.about(h.specRevision()))));
+        .forEach(h -> choices.add(new LeaderCommand.Settle(name, dice.about(h.specRevision()))));
     return dice.of(choices);
   }
 
@@ -133,8 +133,8 @@ final class LikelyCommand {
     long renewal = dice.about(session.renewalNumber());
     return dice.of(
         new AgentCommand.CloseSession(session.id()),
-        new DutyCommand.Takeover(session.id(), renewal),
-        new DutyCommand.ExpireSession(session.id(), renewal));
+        new LeaderCommand.Takeover(session.id(), renewal),
+        new LeaderCommand.ExpireSession(session.id(), renewal));
   }
 
   private Command join() {
@@ -161,8 +161,8 @@ final class LikelyCommand {
         state.cluster().hasReleases() && !dice.oneIn(4));
   }
 
-  private Site site(String id) {
-    return new Site(
+  private MemberLocation site(String id) {
+    return new MemberLocation(
         dice.of("", "h1", "h2"),
         dice.of("", "x", "y"),
         dice.of(1, 1, 3),
@@ -170,7 +170,7 @@ final class LikelyCommand {
   }
 
   private Command ofAgreement() {
-    Agreement agreement = dice.of(List.copyOf(state.agreements().values()));
+    PeerAgreement agreement = dice.of(List.copyOf(state.agreements().values()));
     if (agreement.acknowledged().revision() != agreement.offered().revision()) {
       return new AgentCommand.AcknowledgePeers(
           agreement.session(),
@@ -188,7 +188,7 @@ final class LikelyCommand {
   }
 
   /** One that an agreement names returns, or its next process. */
-  private Command joinOf(String group, Agreement agreement) {
+  private Command joinOf(String group, PeerAgreement agreement) {
     List<Peer> named = new ArrayList<>(agreement.acknowledged().peers());
     named.add(agreement.holder());
     Peer peer = dice.of(named);
@@ -230,7 +230,7 @@ final class LikelyCommand {
   private Command disconnect(long sessionId, String groupName) {
     Session session = state.session(sessionId);
     Group group = state.group(groupName);
-    return new DutyCommand.Disconnected(
+    return new LeaderCommand.Disconnected(
         sessionId,
         groupName,
         session == null ? 0 : dice.about(session.renewalNumber()),
@@ -241,7 +241,7 @@ final class LikelyCommand {
   private Command expiry(long sessionId, String groupName) {
     Session session = state.session(sessionId);
     Group group = state.group(groupName);
-    return new DutyCommand.Expire(
+    return new LeaderCommand.Expire(
         sessionId,
         groupName,
         session == null ? 0 : dice.about(session.renewalNumber()),
@@ -268,7 +268,7 @@ final class LikelyCommand {
             dice.of(Cause.LAPSED, Cause.PROMOTION_FAILED, Cause.RESIGNED),
             ""),
         new AgentCommand.Stopped(session, lease.group(), lease.slot(), epoch),
-        new DutyCommand.ForceFree(
+        new LeaderCommand.ForceFree(
             lease.group(),
             lease.slot(),
             epoch,
@@ -314,15 +314,15 @@ final class LikelyCommand {
   /** What takes back, or ends, something that stands. */
   private List<Command> answers() {
     List<Command> answers = new ArrayList<>();
-    for (Wait wait : state.waits()) {
+    for (PendingDelay wait : state.waits()) {
       answers.add(
-          new DutyCommand.WaitOver(
+          new LeaderCommand.WaitOver(
               wait.group(), wait.kind(), wait.number(), dice.about(wait.revision())));
     }
     if (dice.oneIn(9) && !state.chronicles().isEmpty()) {
-      Chronicle chronicle = dice.of(List.copyOf(state.chronicles().values()));
+      HistoryRetention chronicle = dice.of(List.copyOf(state.chronicles().values()));
       answers.add(
-          new DutyCommand.Forget(chronicle.group(), dice.about(chronicle.oldest().revision())));
+          new LeaderCommand.Forget(chronicle.group(), dice.about(chronicle.oldest().revision())));
     }
     for (Group group : state.groups().values()) {
       String name = group.info().name();
@@ -345,7 +345,7 @@ final class LikelyCommand {
       GroupSpec spec =
           spec(fresh())
               .withTtlMillis(5_000)
-              .withSettings(Map.of(Setting.ON_DEMOTE_DEADLINE, dice.of(1L, 2L)));
+              .withSettings(Map.of(GroupSetting.ON_DEMOTE_DEADLINE, dice.of(1L, 2L)));
       commands.add(new GroupCommand.CreateGroup(group, spec));
       for (Session session : state.sessions()) {
         String id = session.agent();
@@ -390,7 +390,7 @@ final class LikelyCommand {
             dice.of(List.of(), List.of("x", "y"), List.of("y")),
             dice.of(Preference.ANY_LAG, 5L),
             members);
-    int slots = now.mode() == Mode.N_ACTIVE && dice.oneIn(3) ? 1 + dice.below(3) : now.slots();
+    int slots = now.mode() == GroupMode.N_ACTIVE && dice.oneIn(3) ? 1 + dice.below(3) : now.slots();
     return new GroupSpec(
         now.mode(),
         slots,
@@ -408,11 +408,11 @@ final class LikelyCommand {
   }
 
   /** Nothing where the cluster does not know them yet, but for now and then. */
-  private Map<Setting, Long> settings(Mode mode) {
-    Map<Setting, Long> settings = new EnumMap<>(Setting.class);
+  private Map<GroupSetting, Long> settings(GroupMode mode) {
+    Map<GroupSetting, Long> settings = new EnumMap<>(GroupSetting.class);
     boolean known = state.cluster().featureLevel() >= FeatureLevel.SECOND;
-    for (Setting setting : Setting.values()) {
-      if (setting == Setting.ON_DEMOTE_DEADLINE) {
+    for (GroupSetting setting : GroupSetting.values()) {
+      if (setting == GroupSetting.ON_DEMOTE_DEADLINE) {
         if (dice.oneIn(state.cluster().hasReleases() ? 2 : 50)) {
           settings.put(setting, 2L);
         }
@@ -423,8 +423,8 @@ final class LikelyCommand {
     return settings;
   }
 
-  private FailoverPolicy.CoordinatorLoss loss(Mode mode) {
-    return mode == Mode.ACTIVE_PASSIVE && !dice.oneIn(3)
+  private FailoverPolicy.CoordinatorLoss loss(GroupMode mode) {
+    return mode == GroupMode.ACTIVE_PASSIVE && !dice.oneIn(3)
         ? FailoverPolicy.CoordinatorLoss.HOLD_IF_PEERS_AGREE
         : dice.of(
             FailoverPolicy.CoordinatorLoss.STOP, FailoverPolicy.CoordinatorLoss.HOLD_IF_FENCED);
@@ -432,11 +432,11 @@ final class LikelyCommand {
 
   private GroupSpec fresh() {
     return dice.of(
-        GroupSpec.of(Mode.ACTIVE_PASSIVE, 1),
-        GroupSpec.of(Mode.ACTIVE_PASSIVE, 1),
-        GroupSpec.of(Mode.N_ACTIVE, 2),
-        GroupSpec.of(Mode.SHARDED, 5),
-        GroupSpec.of(Mode.ALL_ACTIVE, 0));
+        GroupSpec.of(GroupMode.ACTIVE_PASSIVE, 1),
+        GroupSpec.of(GroupMode.ACTIVE_PASSIVE, 1),
+        GroupSpec.of(GroupMode.N_ACTIVE, 2),
+        GroupSpec.of(GroupMode.SHARDED, 5),
+        GroupSpec.of(GroupMode.ALL_ACTIVE, 0));
   }
 
   private Session session() {

@@ -1,10 +1,10 @@
 package io.baton.coordinator.state.invariants;
 
-import io.baton.coordinator.state.Claim;
 import io.baton.coordinator.state.ClusterState;
-import io.baton.coordinator.state.Command;
-import io.baton.coordinator.state.LockCommand;
-import io.baton.coordinator.state.Member;
+import io.baton.coordinator.state.command.Command;
+import io.baton.coordinator.state.command.LockCommand;
+import io.baton.coordinator.state.model.LockClaimState;
+import io.baton.coordinator.state.model.Member;
 import java.util.List;
 
 /** Draws what a member may ask of locks, and what ends one that is there. */
@@ -12,7 +12,7 @@ final class LikelyLockCommand {
   private LikelyLockCommand() {}
 
   static Command draw(ClusterState state, Dice dice, Member member) {
-    List<Claim> claims = List.copyOf(state.locks().claims());
+    List<LockClaimState> claims = List.copyOf(state.locks().claims());
     if (claims.isEmpty() || !dice.oneIn(3)) {
       return new LockCommand.Acquire(
           member.session(),
@@ -24,7 +24,7 @@ final class LikelyLockCommand {
           dice.of(0L, 0L, 900L),
           !dice.oneIn(4));
     }
-    Claim claim = dice.of(claims);
+    LockClaimState claim = dice.of(claims);
     return claim.session() == 0
         ? new LockCommand.Rested(dice.about(claim.epoch()))
         : new LockCommand.Release(

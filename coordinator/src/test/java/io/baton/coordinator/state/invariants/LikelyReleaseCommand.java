@@ -1,17 +1,17 @@
 package io.baton.coordinator.state.invariants;
 
-import io.baton.coordinator.state.AgentCommand;
-import io.baton.coordinator.state.Cause;
 import io.baton.coordinator.state.ClusterState;
-import io.baton.coordinator.state.Command;
-import io.baton.coordinator.state.DutyCommand;
 import io.baton.coordinator.state.Group;
-import io.baton.coordinator.state.HandoverSelector;
-import io.baton.coordinator.state.Lease;
-import io.baton.coordinator.state.OperatorCommand;
-import io.baton.coordinator.state.Readiness;
-import io.baton.coordinator.state.Stop;
-import io.baton.coordinator.state.Wait;
+import io.baton.coordinator.state.command.AgentCommand;
+import io.baton.coordinator.state.command.Command;
+import io.baton.coordinator.state.command.HandoverSelector;
+import io.baton.coordinator.state.command.LeaderCommand;
+import io.baton.coordinator.state.command.OperatorCommand;
+import io.baton.coordinator.state.model.Cause;
+import io.baton.coordinator.state.model.Lease;
+import io.baton.coordinator.state.model.PendingDelay;
+import io.baton.coordinator.state.model.Readiness;
+import io.baton.coordinator.state.model.StopRecord;
 import java.util.List;
 import java.util.Objects;
 
@@ -31,7 +31,7 @@ final class LikelyReleaseCommand {
     if (!lease.started() && !lease.leaving()) {
       return new AgentCommand.Started(session, name, slot, epoch);
     }
-    Wait deadline = state.waitOf(Wait.keyOf(name, Wait.Kind.RELEASE, slot));
+    PendingDelay deadline = state.waitOf(PendingDelay.keyOf(name, PendingDelay.Kind.RELEASE, slot));
     HandoverSelector selector =
         dice.of(
             new HandoverSelector.OfSlot(name, slot),
@@ -44,7 +44,7 @@ final class LikelyReleaseCommand {
         dice.oneIn(3)
             ? new OperatorCommand.ForceHandover(selector)
             : new OperatorCommand.AbortHandover(selector),
-        new DutyCommand.ReleaseOverdue(
+        new LeaderCommand.ReleaseOverdue(
             name,
             slot,
             deadline == null ? 0 : dice.about(deadline.revision()),
@@ -59,7 +59,11 @@ final class LikelyReleaseCommand {
                 : Cause.HANDOVER_ABORTED,
             ""),
         new AgentCommand.Stopped(
-            session, name, slot, epoch, dice.of(Stop.CLEAN, Stop.forcedBecause("killed"))),
+            session,
+            name,
+            slot,
+            epoch,
+            dice.of(StopRecord.CLEAN, StopRecord.forcedBecause("killed"))),
         new AgentCommand.SetReadiness(
             session, name, lease.joinRevision(), dice.of(Readiness.READY, Readiness.UNHEALTHY), ""),
         dice.oneIn(4)

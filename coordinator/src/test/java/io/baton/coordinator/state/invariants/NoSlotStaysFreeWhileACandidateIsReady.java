@@ -2,16 +2,16 @@ package io.baton.coordinator.state.invariants;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.baton.coordinator.state.Agreement;
 import io.baton.coordinator.state.ClusterState;
-import io.baton.coordinator.state.Explanation;
 import io.baton.coordinator.state.Group;
-import io.baton.coordinator.state.Lease;
-import io.baton.coordinator.state.Member;
-import io.baton.coordinator.state.Mode;
-import io.baton.coordinator.state.Preference;
-import io.baton.coordinator.state.Readiness;
-import io.baton.coordinator.state.Slot;
+import io.baton.coordinator.state.model.Lease;
+import io.baton.coordinator.state.model.Member;
+import io.baton.coordinator.state.model.PeerAgreement;
+import io.baton.coordinator.state.model.Readiness;
+import io.baton.coordinator.state.model.Slot;
+import io.baton.coordinator.state.policy.PlacementExplanation;
+import io.baton.coordinator.state.spec.GroupMode;
+import io.baton.coordinator.state.spec.Preference;
 import java.util.HashSet;
 import java.util.Objects;
 import java.util.Set;
@@ -31,15 +31,17 @@ final class NoSlotStaysFreeWhileACandidateIsReady implements Invariant {
   }
 
   private static boolean hasFreeSlot(ClusterState state, Group group) {
-    Mode mode = group.info().spec().mode();
-    if (mode == Mode.ALL_ACTIVE) {
+    GroupMode mode = group.info().spec().mode();
+    if (mode == GroupMode.ALL_ACTIVE) {
       return state.cluster().pause() == null && group.info().operating().pause() == null;
     }
     return group.slots().values().stream()
-        .anyMatch(s -> s.lease() == null && !Explanation.heldBack(state, group).containsKey(s));
+        .anyMatch(
+            s -> s.lease() == null && !PlacementExplanation.heldBack(state, group).containsKey(s));
   }
 
-  private static boolean mayBeGranted(@Nullable Agreement agreement, Group group, Member member) {
+  private static boolean mayBeGranted(
+      @Nullable PeerAgreement agreement, Group group, Member member) {
     return agreement == null
         || !agreement.isOpen(group)
         || agreement.acknowledged().peers().stream()
@@ -55,10 +57,10 @@ final class NoSlotStaysFreeWhileACandidateIsReady implements Invariant {
         .filter(Objects::nonNull)
         .map(Lease::session)
         .forEach(holders::add);
-    boolean sharded = group.info().spec().mode() == Mode.SHARDED;
+    boolean sharded = group.info().spec().mode() == GroupMode.SHARDED;
     assertThat(group.members().values())
         .filteredOn(m -> m.readiness() == Readiness.READY)
-        .filteredOn(m -> !Explanation.drained(state, group, m))
+        .filteredOn(m -> !PlacementExplanation.drained(state, group, m))
         .filteredOn(m -> group.info().spec().preference().priority(m) >= 0)
         .filteredOn(m -> group.info().spec().preference().maxLag() == Preference.ANY_LAG)
         .filteredOn(m -> mayBeGranted(state.agreement(group.info().name()), group, m))

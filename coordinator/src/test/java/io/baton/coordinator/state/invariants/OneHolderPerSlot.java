@@ -3,9 +3,9 @@ package io.baton.coordinator.state.invariants;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.baton.coordinator.state.Group;
-import io.baton.coordinator.state.HistoryEvent;
-import io.baton.coordinator.state.Lease;
-import io.baton.coordinator.state.Slot;
+import io.baton.coordinator.state.model.HistoryEvent;
+import io.baton.coordinator.state.model.Lease;
+import io.baton.coordinator.state.model.Slot;
 import java.util.TreeMap;
 
 /**

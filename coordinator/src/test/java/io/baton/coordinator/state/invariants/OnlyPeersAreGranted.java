@@ -2,8 +2,8 @@ package io.baton.coordinator.state.invariants;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.baton.coordinator.state.Cause;
-import io.baton.coordinator.state.HistoryEvent;
+import io.baton.coordinator.state.model.Cause;
+import io.baton.coordinator.state.model.HistoryEvent;
 import java.util.Map;
 import java.util.TreeMap;
 

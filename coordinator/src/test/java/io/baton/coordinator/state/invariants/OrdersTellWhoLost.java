@@ -2,10 +2,10 @@ package io.baton.coordinator.state.invariants;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.baton.coordinator.state.Entity;
-import io.baton.coordinator.state.Lease;
-import io.baton.coordinator.state.MembershipRef;
-import io.baton.coordinator.state.Slot;
+import io.baton.coordinator.state.command.MembershipRef;
+import io.baton.coordinator.state.model.Entity;
+import io.baton.coordinator.state.model.Lease;
+import io.baton.coordinator.state.model.Slot;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;

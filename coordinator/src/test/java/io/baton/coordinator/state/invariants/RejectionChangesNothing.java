@@ -2,7 +2,7 @@ package io.baton.coordinator.state.invariants;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.baton.coordinator.state.Outcome;
+import io.baton.coordinator.state.command.Outcome;
 
 /**
  * A round in which every command was refused has no event and leaves the state as it was, unless a

@@ -3,11 +3,11 @@ package io.baton.coordinator.state.invariants;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.baton.coordinator.state.ClusterState;
-import io.baton.coordinator.state.Entity;
 import io.baton.coordinator.state.Group;
-import io.baton.coordinator.state.Lease;
-import io.baton.coordinator.state.Release;
-import io.baton.coordinator.state.Wait;
+import io.baton.coordinator.state.model.Entity;
+import io.baton.coordinator.state.model.GracefulRelease;
+import io.baton.coordinator.state.model.Lease;
+import io.baton.coordinator.state.model.PendingDelay;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
@@ -23,19 +23,21 @@ final class ReleasesAreWellFormed implements Invariant {
     Set<Entity.Key> deadlines = new TreeSet<>();
     for (Group group : state.groups().values()) {
       for (Lease lease : group.leases().toList()) {
-        Release release = lease.pendingRelease();
+        GracefulRelease release = lease.pendingRelease();
         if (release != null && release.isRequest()) {
           assertThat(lease.started()).isTrue();
           assertThat(lease.pinned()).isFalse();
           assertThat(Objects.requireNonNull(group.holder(lease)).handlesReleaseRequests()).isTrue();
         }
-        if (release != null && !Release.isVoluntary(release.cause())) {
-          deadlines.add(Wait.keyOf(lease.group(), Wait.Kind.RELEASE, lease.slot()));
+        if (release != null && !GracefulRelease.isVoluntary(release.cause())) {
+          deadlines.add(PendingDelay.keyOf(lease.group(), PendingDelay.Kind.RELEASE, lease.slot()));
         }
       }
     }
     assertThat(
-            state.waits().stream().filter(wait -> wait.kind() == Wait.Kind.RELEASE).map(Wait::key))
+            state.waits().stream()
+                .filter(wait -> wait.kind() == PendingDelay.Kind.RELEASE)
+                .map(PendingDelay::key))
         .containsExactlyElementsOf(deadlines);
     state.waits().forEach(wait -> check(wait, state));
     if (!state.cluster().hasReleases()) {
@@ -45,12 +47,12 @@ final class ReleasesAreWellFormed implements Invariant {
     }
   }
 
-  private static void check(Wait wait, ClusterState state) {
-    if (wait.kind() == Wait.Kind.RELEASE) {
+  private static void check(PendingDelay wait, ClusterState state) {
+    if (wait.kind() == PendingDelay.Kind.RELEASE) {
       assertThat(wait.millis())
           .isEqualTo(
               Objects.requireNonNull(state.group(wait.group())).info().spec().demoteMillis());
-    } else if (wait.kind() == Wait.Kind.RECOVERY) {
+    } else if (wait.kind() == PendingDelay.Kind.RECOVERY) {
       Lease lease = Objects.requireNonNull(state.group(wait.group())).lease((int) wait.number());
       assertThat(Objects.requireNonNull(lease).leaving()).isFalse();
     }

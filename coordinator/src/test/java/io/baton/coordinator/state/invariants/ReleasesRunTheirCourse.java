@@ -2,9 +2,9 @@ package io.baton.coordinator.state.invariants;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.baton.coordinator.state.Cause;
-import io.baton.coordinator.state.HistoryEvent;
-import io.baton.coordinator.state.Rule;
+import io.baton.coordinator.state.model.Cause;
+import io.baton.coordinator.state.model.FailoverRule;
+import io.baton.coordinator.state.model.HistoryEvent;
 import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -54,7 +54,7 @@ final class ReleasesRunTheirCourse implements Invariant {
               .isIn(null, Cause.HANDOVER_ABORTED);
       case LEASE_GRANTED -> {
         if (event.cause() != Cause.HANDOVER_ABORTED
-            || event.candidates().get(0).rule() != Rule.FORMER_HOLDER) {
+            || event.candidates().get(0).rule() != FailoverRule.FORMER_HOLDER) {
           abortedSlots.remove(slot);
         }
       }

@@ -3,7 +3,7 @@ package io.baton.coordinator.state.invariants;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.baton.coordinator.state.ClusterState;
-import io.baton.coordinator.state.Entity;
+import io.baton.coordinator.state.model.Entity;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;

@@ -2,7 +2,7 @@ package io.baton.coordinator.state.invariants;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.baton.coordinator.state.HistoryEvent;
+import io.baton.coordinator.state.model.HistoryEvent;
 
 /** Events take the revisions one by one, and nothing else takes any. */
 final class RevisionHasNoGaps implements Invariant {

@@ -3,8 +3,8 @@ package io.baton.coordinator.state.invariants;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.baton.coordinator.state.Group;
-import io.baton.coordinator.state.Lease;
-import io.baton.coordinator.state.Slot;
+import io.baton.coordinator.state.model.Lease;
+import io.baton.coordinator.state.model.Slot;
 
 /** A lease that was revoked keeps that very revocation until it has ended (rule 16). */
 final class RevocationIsNeverWithdrawn implements Invariant {

@@ -3,10 +3,10 @@ package io.baton.coordinator.state.invariants;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.baton.coordinator.state.Group;
-import io.baton.coordinator.state.Lease;
-import io.baton.coordinator.state.Member;
 import io.baton.coordinator.state.Session;
-import io.baton.coordinator.state.Slot;
+import io.baton.coordinator.state.model.Lease;
+import io.baton.coordinator.state.model.Member;
+import io.baton.coordinator.state.model.Slot;
 import java.util.Set;
 import java.util.TreeSet;
 

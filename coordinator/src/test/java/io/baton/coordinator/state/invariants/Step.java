@@ -1,9 +1,9 @@
 package io.baton.coordinator.state.invariants;
 
 import io.baton.coordinator.state.ClusterState;
-import io.baton.coordinator.state.Entity;
-import io.baton.coordinator.state.Round;
-import io.baton.coordinator.state.RoundResult;
+import io.baton.coordinator.state.command.Round;
+import io.baton.coordinator.state.command.RoundResult;
+import io.baton.coordinator.state.model.Entity;
 import java.util.List;
 
 /**

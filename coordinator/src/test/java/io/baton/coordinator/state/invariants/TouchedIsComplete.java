@@ -2,7 +2,7 @@ package io.baton.coordinator.state.invariants;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.baton.coordinator.state.Entity;
+import io.baton.coordinator.state.model.Entity;
 import java.util.TreeMap;
 
 /**

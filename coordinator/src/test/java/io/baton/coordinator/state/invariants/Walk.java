@@ -1,19 +1,19 @@
 package io.baton.coordinator.state.invariants;
 
-import io.baton.coordinator.state.Actor;
-import io.baton.coordinator.state.AgentCommand;
-import io.baton.coordinator.state.ClusterCommand;
 import io.baton.coordinator.state.ClusterState;
-import io.baton.coordinator.state.Command;
-import io.baton.coordinator.state.FeatureLevel;
-import io.baton.coordinator.state.Progress;
-import io.baton.coordinator.state.Renewal;
-import io.baton.coordinator.state.Request;
-import io.baton.coordinator.state.RequestId;
-import io.baton.coordinator.state.Round;
-import io.baton.coordinator.state.RoundId;
-import io.baton.coordinator.state.RoundResult;
 import io.baton.coordinator.state.Session;
+import io.baton.coordinator.state.command.AgentCommand;
+import io.baton.coordinator.state.command.ClusterCommand;
+import io.baton.coordinator.state.command.Command;
+import io.baton.coordinator.state.command.CommandRequest;
+import io.baton.coordinator.state.command.Renewal;
+import io.baton.coordinator.state.command.RequestId;
+import io.baton.coordinator.state.command.Round;
+import io.baton.coordinator.state.command.RoundId;
+import io.baton.coordinator.state.command.RoundResult;
+import io.baton.coordinator.state.model.Actor;
+import io.baton.coordinator.state.model.ReplicationProgress;
+import io.baton.coordinator.state.spec.FeatureLevel;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -26,7 +26,7 @@ public final class Walk {
   private static final UUID PROPOSER = new UUID(0, 7);
 
   private final ClusterState state = ClusterState.empty();
-  private final List<Request> withId = new ArrayList<>();
+  private final List<CommandRequest> withId = new ArrayList<>();
   private long rounds;
   private int releaseWeight = 3;
 
@@ -41,7 +41,7 @@ public final class Walk {
   }
 
   private Step step(List<Command> commands) {
-    List<Request> requests = commands.stream().map(Request::of).toList();
+    List<CommandRequest> requests = commands.stream().map(CommandRequest::of).toList();
     return Step.apply(
         new Round(new RoundId(PROPOSER, ++rounds), 1_000 * rounds, List.of(), requests), state);
   }
@@ -68,7 +68,7 @@ public final class Walk {
         renewals.add(new Renewal(session.id(), rounds).with(progress(session, dice)));
       }
     }
-    List<Request> requests = new ArrayList<>();
+    List<CommandRequest> requests = new ArrayList<>();
     int count = dice.of(0, 1, 1, 1, 1, 2, 3);
     for (int i = 0; i < count; i++) {
       requests.add(request(dice));
@@ -76,23 +76,24 @@ public final class Walk {
     return new Round(new RoundId(PROPOSER, ++rounds), 1_000 * rounds, renewals, requests);
   }
 
-  private static Map<String, Progress> progress(Session session, Dice dice) {
-    Map<String, Progress> progress = new TreeMap<>();
+  private static Map<String, ReplicationProgress> progress(Session session, Dice dice) {
+    Map<String, ReplicationProgress> progress = new TreeMap<>();
     for (String group : session.memberships().keySet()) {
       if (dice.oneIn(2)) {
-        progress.put(group, new Progress(dice.below(20), dice.of(-1, 500)));
+        progress.put(group, new ReplicationProgress(dice.below(20), dice.of(-1, 500)));
       }
     }
     return progress;
   }
 
-  private Request request(Dice dice) {
+  private CommandRequest request(Dice dice) {
     if (!withId.isEmpty() && dice.oneIn(10)) {
       return dice.of(withId);
     }
     RequestId id = id(dice);
     Actor actor = new Actor(dice.of("alice", "bob"), dice.of("", "upgrade"));
-    Request request = new Request(id, actor, new LikelyCommand(state, dice, releaseWeight).draw());
+    CommandRequest request =
+        new CommandRequest(id, actor, new LikelyCommand(state, dice, releaseWeight).draw());
     if (id != null) {
       withId.add(request);
     }

@@ -1,8 +1,8 @@
 package io.baton.agent.internal.local;
 
-import io.baton.agent.internal.protocol.Inbound;
+import io.baton.agent.internal.protocol.InboundMessage;
 import io.baton.agent.internal.protocol.LeaderHint;
-import io.baton.agent.internal.protocol.Outbound;
+import io.baton.agent.internal.protocol.OutboundMessage;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -28,14 +28,14 @@ public final class LocalCoordinator {
   private final LocalLocks locks = new LocalLocks();
 
   /** Handles a message from the agent, and returns the responses in order. */
-  public List<Inbound> receive(Outbound message, long nowNanos) {
-    List<Inbound> responses = new ArrayList<>(tick(nowNanos));
+  public List<InboundMessage> receive(OutboundMessage message, long nowNanos) {
+    List<InboundMessage> responses = new ArrayList<>(tick(nowNanos));
     responses.addAll(message.accept(new Handler(nowNanos)));
     return responses;
   }
 
   /** Returns the messages that have become due. */
-  public List<Inbound> tick(long nowNanos) {
+  public List<InboundMessage> tick(long nowNanos) {
     return locks.expire(nowNanos);
   }
 
@@ -44,7 +44,7 @@ public final class LocalCoordinator {
     return locks.nextExpiryNanos();
   }
 
-  private final class Handler implements Outbound.Handler<List<Inbound>> {
+  private final class Handler implements OutboundMessage.Handler<List<InboundMessage>> {
     private final long nowNanos;
 
     Handler(long nowNanos) {
@@ -52,37 +52,40 @@ public final class LocalCoordinator {
     }
 
     @Override
-    public List<Inbound> open(Outbound.Open message) {
-      List<Inbound.Assignment> assignments =
+    public List<InboundMessage> open(OutboundMessage.Open message) {
+      List<InboundMessage.Assignment> assignments =
           groups.values().stream().map(LocalGroup::assignment).toList();
-      List<Inbound> responses = new ArrayList<>();
+      List<InboundMessage> responses = new ArrayList<>();
       responses.add(
-          new Inbound.Welcome(ADDRESS, SESSION, 0, TTL_MILLIS, new LeaderHint(1, "", List.of())));
-      responses.add(new Inbound.CompleteSet(SESSION, REVISION, assignments, locks.states()));
+          new InboundMessage.Welcome(
+              ADDRESS, SESSION, 0, TTL_MILLIS, new LeaderHint(1, "", List.of())));
+      responses.add(new InboundMessage.CompleteSet(SESSION, REVISION, assignments, locks.states()));
       groups.values().forEach(group -> responses.add(group.view()));
       return responses;
     }
 
     @Override
-    public List<Inbound> keepAlive(Outbound.KeepAlive message) {
-      List<Inbound.Coverage> covered = groups.values().stream().map(LocalGroup::coverage).toList();
-      return List.of(new Inbound.Ack(SESSION, REVISION, message.number(), covered));
+    public List<InboundMessage> keepAlive(OutboundMessage.KeepAlive message) {
+      List<InboundMessage.Coverage> covered =
+          groups.values().stream().map(LocalGroup::coverage).toList();
+      return List.of(new InboundMessage.Ack(SESSION, REVISION, message.number(), covered));
     }
 
     @Override
-    public List<Inbound> join(Outbound.Join message) {
+    public List<InboundMessage> join(OutboundMessage.Join message) {
       String name = message.member().group();
       LocalGroup group =
           groups.computeIfAbsent(
               name, any -> new LocalGroup(message.member(), message.readiness()));
       return List.of(
           group.assignment(),
-          new Inbound.JoinAnswer(SESSION, REVISION, message.joinId(), name, group.coverage(), null),
+          new InboundMessage.JoinAnswer(
+              SESSION, REVISION, message.joinId(), name, group.coverage(), null),
           group.view());
     }
 
     @Override
-    public List<Inbound> report(Outbound.Report message) {
+    public List<InboundMessage> report(OutboundMessage.Report message) {
       LocalGroup group = groups.get(message.group());
       return group != null && group.apply(message)
           ? List.of(group.assignment(), group.view())
@@ -90,24 +93,24 @@ public final class LocalCoordinator {
     }
 
     @Override
-    public List<Inbound> acquire(Outbound.Acquire message) {
+    public List<InboundMessage> acquire(OutboundMessage.Acquire message) {
       return List.of(locks.acquire(message));
     }
 
     @Override
-    public List<Inbound> release(Outbound.Release message) {
+    public List<InboundMessage> release(OutboundMessage.Release message) {
       return locks.release(message, nowNanos);
     }
 
     @Override
-    public List<Inbound> leave(Outbound.Leave message) {
+    public List<InboundMessage> leave(OutboundMessage.Leave message) {
       groups.remove(message.group());
       return List.of();
     }
 
     @Override
-    public List<Inbound> closeSession(Outbound.CloseSession message) {
-      return List.of(new Inbound.SessionGone(SESSION, REVISION, "closed"));
+    public List<InboundMessage> closeSession(OutboundMessage.CloseSession message) {
+      return List.of(new InboundMessage.SessionGone(SESSION, REVISION, "closed"));
     }
   }
 }

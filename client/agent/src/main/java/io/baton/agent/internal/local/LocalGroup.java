@@ -6,10 +6,10 @@ import static io.baton.agent.internal.local.LocalCoordinator.TTL_MILLIS;
 
 import io.baton.agent.ActiveMember;
 import io.baton.agent.Readiness;
-import io.baton.agent.internal.protocol.CoordinatorLoss;
-import io.baton.agent.internal.protocol.Inbound;
+import io.baton.agent.internal.protocol.CoordinatorLossPolicy;
+import io.baton.agent.internal.protocol.InboundMessage;
 import io.baton.agent.internal.protocol.MemberConfig;
-import io.baton.agent.internal.protocol.Outbound;
+import io.baton.agent.internal.protocol.OutboundMessage;
 import java.util.List;
 
 /** A group with one slot and one member, which is granted the lease whenever it is READY. */
@@ -32,9 +32,9 @@ final class LocalGroup {
   }
 
   /** Applies the member's report, and returns whether the assignment or the view has changed. */
-  boolean apply(Outbound.Report report) {
-    Inbound.GroupView before = view();
-    Outbound.SlotEpoch lease = new Outbound.SlotEpoch(0, epoch);
+  boolean apply(OutboundMessage.Report report) {
+    InboundMessage.GroupView before = view();
+    OutboundMessage.SlotEpoch lease = new OutboundMessage.SlotEpoch(0, epoch);
     started |= report.started().contains(lease);
     granted &= !report.stopped().contains(lease);
     grantIfReady(report.readiness());
@@ -49,12 +49,12 @@ final class LocalGroup {
     }
   }
 
-  Inbound.Coverage coverage() {
-    return new Inbound.Coverage(member.group(), JOIN_REVISION, TTL_MILLIS);
+  InboundMessage.Coverage coverage() {
+    return new InboundMessage.Coverage(member.group(), JOIN_REVISION, TTL_MILLIS);
   }
 
-  Inbound.Assignment assignment() {
-    return new Inbound.Assignment(
+  InboundMessage.Assignment assignment() {
+    return new InboundMessage.Assignment(
         SESSION,
         REVISION,
         member.group(),
@@ -63,18 +63,18 @@ final class LocalGroup {
         PROMOTE_MILLIS,
         DEMOTE_MILLIS,
         0,
-        CoordinatorLoss.STOP,
-        Inbound.Peers.NONE,
-        granted ? List.of(new Inbound.Order(0, epoch, null)) : List.of(),
+        CoordinatorLossPolicy.STOP,
+        InboundMessage.Peers.NONE,
+        granted ? List.of(new InboundMessage.Order(0, epoch, null)) : List.of(),
         null,
         List.of(),
         true);
   }
 
-  Inbound.GroupView view() {
+  InboundMessage.GroupView view() {
     ActiveMember holder =
         new ActiveMember(0, epoch, member.member(), member.address(), member.metadata(), started);
-    return new Inbound.GroupView(
+    return new InboundMessage.GroupView(
         SESSION, REVISION, member.group(), 1, granted ? List.of(holder) : List.of());
   }
 }

@@ -2,9 +2,9 @@ package io.baton.agent.internal.local;
 
 import static io.baton.agent.internal.local.LocalCoordinator.SESSION;
 
-import io.baton.agent.internal.protocol.Claim;
-import io.baton.agent.internal.protocol.Inbound;
-import io.baton.agent.internal.protocol.Outbound;
+import io.baton.agent.internal.protocol.InboundMessage;
+import io.baton.agent.internal.protocol.LockClaim;
+import io.baton.agent.internal.protocol.OutboundMessage;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * order of their arrival, and the smallest number of permits among the holders counts.
  */
 final class LocalLocks {
-  private static final Claim.Refusal TAKEN = new Claim.Refusal(true, "the lock is taken");
+  private static final LockClaim.Refusal TAKEN = new LockClaim.Refusal(true, "the lock is taken");
   private static final long NANOS_PER_MILLI = 1_000_000;
 
   private record LockId(String group, String name) {}
@@ -28,11 +28,11 @@ final class LocalLocks {
 
   /** A claim that waits (epoch 0), is held, or was released before its minimum time had passed. */
   private static final class Entry {
-    final Outbound.Acquire request;
+    final OutboundMessage.Acquire request;
     long epoch;
     long expiresNanos;
 
-    Entry(Outbound.Acquire request) {
+    Entry(OutboundMessage.Acquire request) {
       this.request = request;
     }
 
@@ -40,8 +40,9 @@ final class LocalLocks {
       return new LockId(request.group(), request.name());
     }
 
-    Inbound.ClaimState state() {
-      return new Inbound.ClaimState(SESSION, request.group(), request.number(), true, epoch, null);
+    InboundMessage.ClaimState state() {
+      return new InboundMessage.ClaimState(
+          SESSION, request.group(), request.number(), true, epoch, null);
     }
   }
 
@@ -51,7 +52,7 @@ final class LocalLocks {
       new PriorityQueue<>(Comparator.comparingLong(entry -> entry.expiresNanos));
   private long lastEpoch;
 
-  Inbound acquire(Outbound.Acquire request) {
+  InboundMessage acquire(OutboundMessage.Acquire request) {
     ClaimId id = new ClaimId(request.group(), request.number());
     Entry repeated = claims.get(id);
     if (repeated != null) {
@@ -68,9 +69,9 @@ final class LocalLocks {
     return entry.state();
   }
 
-  List<Inbound> release(Outbound.Release request, long nowNanos) {
+  List<InboundMessage> release(OutboundMessage.Release request, long nowNanos) {
     ClaimId id = new ClaimId(request.group(), request.number());
-    List<Inbound> responses = new ArrayList<>(List.of(absent(id, null)));
+    List<InboundMessage> responses = new ArrayList<>(List.of(absent(id, null)));
     Entry entry = claims.remove(id);
     if (entry != null && entry.epoch != 0 && request.restMillis() > 0) {
       entry.expiresNanos = nowNanos + request.restMillis() * NANOS_PER_MILLI;
@@ -82,8 +83,8 @@ final class LocalLocks {
   }
 
   /** Frees the locks whose minimum time has passed, and returns the grants that follow. */
-  List<Inbound> expire(long nowNanos) {
-    List<Inbound> grants = new ArrayList<>();
+  List<InboundMessage> expire(long nowNanos) {
+    List<InboundMessage> grants = new ArrayList<>();
     while (nextExpiryNanos() <= nowNanos) {
       grants.addAll(remove(released.remove()));
     }
@@ -96,11 +97,11 @@ final class LocalLocks {
   }
 
   /** The claims that are held or waiting. */
-  List<Inbound.ClaimState> states() {
+  List<InboundMessage.ClaimState> states() {
     return claims.values().stream().map(Entry::state).toList();
   }
 
-  private List<Inbound> remove(Entry entry) {
+  private List<InboundMessage> remove(Entry entry) {
     List<Entry> queue = queues.get(entry.lock());
     if (queue == null || (queue.remove(entry) && queue.isEmpty())) {
       queues.remove(entry.lock());
@@ -109,8 +110,8 @@ final class LocalLocks {
     return grant(queue);
   }
 
-  private List<Inbound> grant(List<Entry> queue) {
-    List<Inbound> grants = new ArrayList<>();
+  private List<InboundMessage> grant(List<Entry> queue) {
+    List<InboundMessage> grants = new ArrayList<>();
     int holders = 0;
     int permits = Integer.MAX_VALUE;
     for (Entry entry : queue) {
@@ -126,7 +127,7 @@ final class LocalLocks {
     return grants;
   }
 
-  private static Inbound absent(ClaimId id, Claim.@Nullable Refusal refusal) {
-    return new Inbound.ClaimState(SESSION, id.group(), id.number(), false, 0, refusal);
+  private static InboundMessage absent(ClaimId id, LockClaim.@Nullable Refusal refusal) {
+    return new InboundMessage.ClaimState(SESSION, id.group(), id.number(), false, 0, refusal);
   }
 }

@@ -13,50 +13,50 @@ import org.jspecify.annotations.Nullable;
  * One agent's half of the lease protocol (rules 11 to 18): its session, its streams, and its places
  * in groups.
  *
- * <p>Not thread-safe: the caller holds a lock around each call. Each input takes a {@link Reading}
- * made inside that lock, does what it says and then everything else that is due; so a {@link #tick}
- * at any time is harmless, and one at {@link #nextWakeNanos} or soon after is all the core needs to
- * make progress without messages. Long as a map is: whatever an agent may hear or be asked is a
- * short method here.
+ * <p>Not thread-safe: the caller holds a lock around each call. Each input takes a {@link
+ * AgentInstant} made inside that lock, does what it says and then everything else that is due; so a
+ * {@link #tick} at any time is harmless, and one at {@link #nextWakeNanos} or soon after is all the
+ * core needs to make progress without messages. Long as a map is: whatever an agent may hear or be
+ * asked is a short method here.
  */
 public final class AgentCore {
   private static final int MOST_NAMED = 5;
 
   private final CoreContext core;
-  private final Session session;
-  private final Link link;
-  private final Closing closing;
-  private final Map<String, Seat> seats = new LinkedHashMap<>();
+  private final SessionState session;
+  private final StreamState link;
+  private final ShutdownTiming closing;
+  private final Map<String, GroupMemberState> seats = new LinkedHashMap<>();
   private final Map<String, Long> viewRevisions = new LinkedHashMap<>();
   private final RevisionGate gate = new RevisionGate();
   private final JoinIds joinIds = new JoinIds();
-  private final Inbound.Handler handler = new Received();
+  private final InboundMessage.Handler handler = new Received();
   private int suspensions;
   private int doubts;
   private boolean running;
-  private Reading now = new Reading(0, 0);
+  private AgentInstant now = new AgentInstant(0, 0);
 
   /** Makes a core that does nothing before {@link #start}. */
-  public AgentCore(CoreConfig config, RandomGenerator random, Effects effects) {
+  public AgentCore(CoreConfig config, RandomGenerator random, CoreEffects effects) {
     core =
         new CoreContext(
             effects,
-            new LeaseLength(config.marginNanos()),
+            new LeaseDurations(config.marginNanos()),
             random,
             config.haltWhenStuck(),
             config.comesBack());
-    session = new Session(config.agentId(), gate);
-    link = new Link(core, session, new Leaders(config.endpoints(), random));
-    closing = new Closing(config.closeNanos());
+    session = new SessionState(config.agentId(), gate);
+    link = new StreamState(core, session, new LeaderSelector(config.endpoints(), random));
+    closing = new ShutdownTiming(config.closeNanos());
     for (MemberConfig member : config.members()) {
-      seats.put(member.group(), new Seat(member, core));
+      seats.put(member.group(), new GroupMemberState(member, core));
     }
   }
 
   // ------------------------------------------------------------------ inputs
 
   /** Opens the first stream. */
-  public void start(Reading at) {
+  public void start(AgentInstant at) {
     suspensions = at.suspensions();
     doubts = at.doubts();
     running = true;
@@ -66,7 +66,7 @@ public final class AgentCore {
   }
 
   /** Time passed. A group that fails keeps none of the others from its turn. */
-  public void tick(Reading at) {
+  public void tick(AgentInstant at) {
     try {
       begin(at);
     } finally {
@@ -75,7 +75,7 @@ public final class AgentCore {
   }
 
   /** A message arrived on a stream; of no interest unless it is the newest. */
-  public void received(Reading at, long streamNumber, Inbound message) {
+  public void received(AgentInstant at, long streamNumber, InboundMessage message) {
     begin(at);
     if (link.isNewest(streamNumber)) {
       message.accept(handler);
@@ -84,10 +84,11 @@ public final class AgentCore {
   }
 
   /** A stream ended, by any side's doing. */
-  public void streamClosed(Reading at, long streamNumber, StreamEnd end) {
+  public void streamClosed(AgentInstant at, long streamNumber, StreamCloseReason end) {
     begin(at);
     if (link.isNewest(streamNumber)) {
-      if (end instanceof StreamEnd.Refused refusal && session.mayFollow(refusal.devClusterId())) {
+      if (end instanceof StreamCloseReason.Refused refusal
+          && session.mayFollow(refusal.devClusterId())) {
         followDevCluster(refusal.devClusterId());
       } else {
         link.ended(end, at.nanos(), stake());
@@ -111,23 +112,23 @@ public final class AgentCore {
   }
 
   /** A coordinator told who leads, on whatever connection. */
-  public void leaderHint(Reading at, LeaderHint hint) {
+  public void leaderHint(AgentInstant at, LeaderHint hint) {
     begin(at);
     link.follow(hint, at.nanos());
     evaluate();
   }
 
   /** Another member asks whether this one will start anything; the answer is binding. */
-  public Promise asked(Reading at, Ask ask) {
+  public PromiseResponse asked(AgentInstant at, PromiseRequest ask) {
     begin(at);
-    Seat seat = seats.get(ask.group());
-    Promise answer;
+    GroupMemberState seat = seats.get(ask.group());
+    PromiseResponse answer;
     if (seat == null) {
-      answer = Promise.refused("does not belong to group " + ask.group());
+      answer = PromiseResponse.refused("does not belong to group " + ask.group());
     } else if (!running || closing.over()) {
-      answer = Promise.refused("not running");
+      answer = PromiseResponse.refused("not running");
     } else if (!session.clusterId().equals(ask.clusterId())) {
-      answer = Promise.refused("of another cluster");
+      answer = PromiseResponse.refused("of another cluster");
     } else {
       answer = seat.asked(ask, at.nanos());
     }
@@ -140,7 +141,7 @@ public final class AgentCore {
    *
    * @param millis that it promised; 0: it did not
    */
-  public void answered(Reading at, String group, long number, long millis) {
+  public void answered(AgentInstant at, String group, long number, long millis) {
     begin(at);
     seat(group).answered(number, millis, at);
     evaluate();
@@ -148,28 +149,33 @@ public final class AgentCore {
 
   /** A callback returned, or threw {@code error}. */
   public void callbackReturned(
-      Reading at, String group, int slot, long epoch, Callback which, @Nullable String error) {
+      AgentInstant at,
+      String group,
+      int slot,
+      long epoch,
+      CallbackType which,
+      @Nullable String error) {
     begin(at);
     seat(group).returned(slot, epoch, which, error, at.nanos());
     evaluate();
   }
 
   /** onPassive returned, and reports that it had to stop the service by force. */
-  public void stoppedByForce(Reading at, String group, int slot, long epoch, String reason) {
+  public void stoppedByForce(AgentInstant at, String group, int slot, long epoch, String reason) {
     begin(at);
     seat(group).stoppedByForce(slot, epoch, reason, at.nanos());
     evaluate();
   }
 
   /** The service says whether it can take a lease, and why not. */
-  public void setReadiness(Reading at, String group, Readiness readiness, String detail) {
+  public void setReadiness(AgentInstant at, String group, Readiness readiness, String detail) {
     begin(at);
     seat(group).readiness(readiness, detail);
     evaluate();
   }
 
   /** The service says how far it is; told with the next keepalive. */
-  public void setProgress(Reading at, String group, MemberProgress progress) {
+  public void setProgress(AgentInstant at, String group, MemberProgress progress) {
     begin(at);
     seat(group).progress(progress);
     evaluate();
@@ -180,21 +186,21 @@ public final class AgentCore {
    *
    * @param failed whether the service failed, and is to be held back for longer each time
    */
-  public void resign(Reading at, String group, boolean failed, String detail) {
+  public void resign(AgentInstant at, String group, boolean failed, String detail) {
     begin(at);
     seat(group).resign(failed, detail, at.nanos());
     evaluate();
   }
 
   /** As above, but only the lease of that epoch; does nothing if that has ended. */
-  public void resign(Reading at, String group, long epoch, boolean failed, String detail) {
+  public void resign(AgentInstant at, String group, long epoch, boolean failed, String detail) {
     begin(at);
     seat(group).resign(epoch, failed, detail, at.nanos());
     evaluate();
   }
 
   /** The service has failed: ends what is held in a group at once, and reports a failure. */
-  public void fail(Reading at, String group, String reason) {
+  public void fail(AgentInstant at, String group, String reason) {
     begin(at);
     seat(group).fail(reason, at.nanos());
     evaluate();
@@ -205,16 +211,16 @@ public final class AgentCore {
    *
    * @param changed told of each change of the claim; it may not block, nor call the core
    */
-  public Claim claim(Reading at, String group, Claim.Terms terms, Runnable changed) {
+  public LockClaim claim(AgentInstant at, String group, LockClaim.Terms terms, Runnable changed) {
     begin(at);
-    Claim claim = seat(group).claims().ask(terms, changed);
+    LockClaim claim = seat(group).claims().ask(terms, changed);
     evaluate();
     return claim;
   }
 
   /** Counts the times of a lock anew; false: it is not valid. */
   public boolean extend(
-      Reading at, String group, Claim claim, long atMostNanos, long atLeastNanos) {
+      AgentInstant at, String group, LockClaim claim, long atMostNanos, long atLeastNanos) {
     begin(at);
     boolean valid = seat(group).claims().extend(claim, atMostNanos, atLeastNanos, at.nanos());
     evaluate();
@@ -222,17 +228,17 @@ public final class AgentCore {
   }
 
   /** Gives a lock back, or waits for it no longer. */
-  public void release(Reading at, String group, Claim claim) {
+  public void release(AgentInstant at, String group, LockClaim claim) {
     begin(at);
     seat(group).claims().release(claim);
     evaluate();
   }
 
   /**
-   * Ends everything in good order; {@link Effects#closed} follows, after the configured time at the
-   * latest.
+   * Ends everything in good order; {@link CoreEffects#closed} follows, after the configured time at
+   * the latest.
    */
-  public void close(Reading at) {
+  public void close(AgentInstant at) {
     closing.begin(at.nanos(), longestDemoteNanos());
     try {
       begin(at);
@@ -246,15 +252,15 @@ public final class AgentCore {
    *
    * @param interruptAfterNanos work that still runs after this time is interrupted
    */
-  public void closeWithoutTimeout(Reading at, long interruptAfterNanos) {
+  public void closeWithoutTimeout(AgentInstant at, long interruptAfterNanos) {
     closing.beginWithoutTimeout(at.nanos(), interruptAfterNanos);
     close(at);
   }
 
   private long longestDemoteNanos() {
     long longest = 0;
-    for (Seat seat : seats.values()) {
-      for (Membership membership : seat.memberships()) {
+    for (GroupMemberState seat : seats.values()) {
+      for (GroupMembership membership : seat.memberships()) {
         longest = Math.max(longest, membership.demoteNanos());
       }
     }
@@ -274,11 +280,12 @@ public final class AgentCore {
   /** The agent time at which the next {@link #tick} is due; {@code Long.MAX_VALUE}: none. */
   public long nextWakeNanos() {
     if (!running) {
-      return Times.NEVER;
+      return NanoTimes.NEVER;
     }
     boolean mayJoin = link.synced() && !closing.over();
-    long wake = closing.over() ? Times.NEVER : Math.min(link.nextWake(pace()), closing.nextWake());
-    for (Seat seat : seats.values()) {
+    long wake =
+        closing.over() ? NanoTimes.NEVER : Math.min(link.nextWake(pace()), closing.nextWake());
+    for (GroupMemberState seat : seats.values()) {
       wake = Math.min(wake, seat.nextWake(now.nanos(), mayJoin));
     }
     return wake;
@@ -298,10 +305,10 @@ public final class AgentCore {
   }
 
   /** Every tenure that has not left its set, in the order of groups and epochs. */
-  public List<Tenure> tenures() {
-    List<Tenure> all = new ArrayList<>();
-    for (Seat seat : seats.values()) {
-      for (Membership membership : seat.memberships()) {
+  public List<LeaseLifecycle> tenures() {
+    List<LeaseLifecycle> all = new ArrayList<>();
+    for (GroupMemberState seat : seats.values()) {
+      for (GroupMembership membership : seat.memberships()) {
         all.addAll(membership.tenures());
       }
     }
@@ -309,7 +316,7 @@ public final class AgentCore {
   }
 
   /** What keeps the member of that group from being active. */
-  public Obstacle obstacle(String group) {
+  public ReadinessBlocker obstacle(String group) {
     return seat(group).obstacle();
   }
 
@@ -319,13 +326,13 @@ public final class AgentCore {
   }
 
   /** For how long the member has been disconnected or outside its group; 0 if it is neither. */
-  public long outageNanos(Reading at, String group) {
+  public long outageNanos(AgentInstant at, String group) {
     return seat(group).outage().lengthAt(at.nanos());
   }
 
   /** Whether no callback is running nor will be for what is held now. */
   public boolean isQuiet() {
-    for (Seat seat : seats.values()) {
+    for (GroupMemberState seat : seats.values()) {
       if (!seat.quiet()) {
         return false;
       }
@@ -353,49 +360,49 @@ public final class AgentCore {
     return session.id();
   }
 
-  private Seat seat(String group) {
-    Seat seat = seats.get(group);
+  private GroupMemberState seat(String group) {
+    GroupMemberState seat = seats.get(group);
     if (seat == null) {
       throw new IllegalArgumentException("group " + group + ": the agent does not belong to it");
     }
     return seat;
   }
 
-  private Retries.Stake stake() {
-    for (Seat seat : seats.values()) {
+  private ReconnectPolicy.Stake stake() {
+    for (GroupMemberState seat : seats.values()) {
       if (seat.holds() || seat.claims().holds()) {
-        return Retries.Stake.LEASE;
+        return ReconnectPolicy.Stake.LEASE;
       }
     }
-    return session.id() != 0 ? Retries.Stake.SESSION : Retries.Stake.NOTHING;
+    return session.id() != 0 ? ReconnectPolicy.Stake.SESSION : ReconnectPolicy.Stake.NOTHING;
   }
 
-  private Pace pace() {
-    @Nullable Pace quickest = null;
-    for (Seat seat : seats.values()) {
-      Membership membership = seat.current();
+  private SessionTiming pace() {
+    @Nullable SessionTiming quickest = null;
+    for (GroupMemberState seat : seats.values()) {
+      GroupMembership membership = seat.current();
       if (membership != null) {
-        Pace own = membership.pace(seat.claims().inUse());
+        SessionTiming own = membership.pace(seat.claims().inUse());
         quickest = quickest == null ? own : quickest.and(own);
       }
     }
-    return quickest == null ? Times.pace(session.defaultTtlMillis(), false) : quickest;
+    return quickest == null ? NanoTimes.pace(session.defaultTtlMillis(), false) : quickest;
   }
 
   // ------------------------------------------------------------------ what every input does
 
   /** Deadlines come first: no message can revive what time has ended. */
-  private void begin(Reading at) {
+  private void begin(AgentInstant at) {
     long before = now.nanos();
     now = at;
     try {
-      forEachSeat(Seat::expire);
+      forEachSeat(GroupMemberState::expire);
     } finally {
       noticeSuspension(before, at);
     }
   }
 
-  private void noticeSuspension(long before, Reading at) {
+  private void noticeSuspension(long before, AgentInstant at) {
     if (at.suspensions() != suspensions) {
       boolean unmeasured = at.doubts() != doubts;
       suspensions = at.suspensions();
@@ -415,7 +422,7 @@ public final class AgentCore {
       return;
     }
     long at = now.nanos();
-    forEachSeat(Seat::evaluate);
+    forEachSeat(GroupMemberState::evaluate);
     seats.values().forEach(seat -> seat.ask(now, session.clusterId()));
     if (!closing.over()) {
       link.evaluate(at, pace(), stake());
@@ -424,11 +431,11 @@ public final class AgentCore {
       finish(at);
     }
     if (closing.over()) {
-      forEachSeat(Seat::closed);
+      forEachSeat(GroupMemberState::closed);
     }
   }
 
-  private void trackOutage(Seat seat, long at) {
+  private void trackOutage(GroupMemberState seat, long at) {
     if (!link.synced()) {
       seat.outage().begin(link.workedAt());
     } else if (seat.current() == null) {
@@ -440,14 +447,14 @@ public final class AgentCore {
 
   /** Something to do for a group, at that time. */
   private interface Step {
-    void take(Seat seat, long now);
+    void take(GroupMemberState seat, long now);
   }
 
   /** One that fails keeps none of the others from its turn. */
   private void forEachSeat(Step step) {
     RuntimeException failure = null;
     Error error = null;
-    for (Seat seat : seats.values()) {
+    for (GroupMemberState seat : seats.values()) {
       try {
         step.take(seat, now.nanos());
       } catch (RuntimeException e) {
@@ -466,18 +473,18 @@ public final class AgentCore {
   private void speak(long at) {
     if (link.keepAliveDue(at, pace())) {
       link.keepAlive(at, newProgress());
-      seats.values().forEach(Seat::repeatEndings);
+      seats.values().forEach(GroupMemberState::repeatEndings);
       closing.sayAgain();
     }
     if (link.synced()) {
-      for (Seat seat : seats.values()) {
+      for (GroupMemberState seat : seats.values()) {
         speakFor(seat, at);
       }
     }
   }
 
   /** What could not be sent counts as said, so everything is said again, as on a new stream. */
-  private void speakFor(Seat seat, long at) {
+  private void speakFor(GroupMemberState seat, long at) {
     try {
       seat.speak(now, joinIds, link::send);
     } catch (RuntimeException | Error e) {
@@ -488,7 +495,7 @@ public final class AgentCore {
 
   private Map<String, MemberProgress> newProgress() {
     Map<String, MemberProgress> progress = new LinkedHashMap<>();
-    for (Map.Entry<String, Seat> seat : seats.entrySet()) {
+    for (Map.Entry<String, GroupMemberState> seat : seats.entrySet()) {
       seat.getValue().takeProgress().ifPresent(p -> progress.put(seat.getKey(), p));
     }
     return progress;
@@ -509,16 +516,16 @@ public final class AgentCore {
       core.effects().closed();
     } else if (quiet && said && link.synced() && closing.takeGoodbye()) {
       seats.values().forEach(seat -> seat.leave(link::send));
-      link.send(new Outbound.CloseSession());
+      link.send(new OutboundMessage.CloseSession());
     }
   }
 
   // ------------------------------------------------------------------ messages
 
   /** Messages of the newest stream, at {@link #now}. */
-  private final class Received implements Inbound.Handler {
+  private final class Received implements InboundMessage.Handler {
     @Override
-    public void welcome(Inbound.Welcome message) {
+    public void welcome(InboundMessage.Welcome message) {
       if (!session.fits(message.clusterId())) {
         link.closeStrange("another cluster answers: " + message.clusterId(), now.nanos());
         return;
@@ -532,25 +539,25 @@ public final class AgentCore {
     }
 
     @Override
-    public void completeSet(Inbound.CompleteSet message) {
+    public void completeSet(InboundMessage.CompleteSet message) {
       if (message.session() != session.id()) {
         return;
       }
       boolean current = gate.admits(message.revision());
       if (current) {
-        for (Seat seat : seats.values()) {
+        for (GroupMemberState seat : seats.values()) {
           seat.completeSet(of(message.assignments(), seat.config().group()), now.nanos());
         }
       }
-      List<Inbound.ClaimState> claims = current ? message.claims() : List.of();
+      List<InboundMessage.ClaimState> claims = current ? message.claims() : List.of();
       seats.values().forEach(seat -> seat.claims().completeSet(claims));
       link.completed();
       seats.values().forEach(seat -> seat.newStream(now.nanos()));
     }
 
     @Override
-    public void assignment(Inbound.Assignment message) {
-      Seat seat = seats.get(message.group());
+    public void assignment(InboundMessage.Assignment message) {
+      GroupMemberState seat = seats.get(message.group());
       if (seat != null && message.session() == session.id() && gate.admits(message.revision())) {
         link.ordered(now.nanos());
         seat.assignment(message);
@@ -558,17 +565,17 @@ public final class AgentCore {
     }
 
     @Override
-    public void ack(Inbound.Ack message) {
+    public void ack(InboundMessage.Ack message) {
       if (message.session() != session.id()) {
         return;
       }
       gate.note(message.revision());
       long sentAt = link.acknowledged(message.number(), now.nanos());
-      if (sentAt == Times.NEVER_YET) {
+      if (sentAt == NanoTimes.NEVER_YET) {
         return;
       }
-      for (Inbound.Coverage coverage : message.covered()) {
-        Seat seat = seats.get(coverage.group());
+      for (InboundMessage.Coverage coverage : message.covered()) {
+        GroupMemberState seat = seats.get(coverage.group());
         if (seat != null) {
           seat.covered(coverage, sentAt);
         }
@@ -577,8 +584,8 @@ public final class AgentCore {
     }
 
     @Override
-    public void joinAnswer(Inbound.JoinAnswer message) {
-      Seat seat = seats.get(message.group());
+    public void joinAnswer(InboundMessage.JoinAnswer message) {
+      GroupMemberState seat = seats.get(message.group());
       if (seat != null && message.session() == session.id()) {
         gate.note(message.revision());
         seat.joinAnswer(message, now);
@@ -586,7 +593,7 @@ public final class AgentCore {
     }
 
     @Override
-    public void groupView(Inbound.GroupView message) {
+    public void groupView(InboundMessage.GroupView message) {
       boolean news =
           message.session() == session.id()
               && message.revision() >= viewRevisions.getOrDefault(message.group(), 0L);
@@ -597,15 +604,15 @@ public final class AgentCore {
     }
 
     @Override
-    public void claimState(Inbound.ClaimState message) {
-      Seat seat = seats.get(message.group());
+    public void claimState(InboundMessage.ClaimState message) {
+      GroupMemberState seat = seats.get(message.group());
       if (seat != null && message.session() == session.id()) {
         seat.claims().told(message);
       }
     }
 
     @Override
-    public void sessionGone(Inbound.SessionGone message) {
+    public void sessionGone(InboundMessage.SessionGone message) {
       if (message.session() == session.id()) {
         core.effects().log("session " + session.id() + " is gone: " + message.cause());
         gate.note(message.revision());
@@ -615,14 +622,15 @@ public final class AgentCore {
     }
 
     @Override
-    public void leader(Inbound.Leader message) {
+    public void leader(InboundMessage.Leader message) {
       link.follow(message.hint(), now.nanos());
     }
   }
 
-  private static List<Inbound.Assignment> of(List<Inbound.Assignment> all, String group) {
-    List<Inbound.Assignment> chosen = new ArrayList<>();
-    for (Inbound.Assignment assignment : all) {
+  private static List<InboundMessage.Assignment> of(
+      List<InboundMessage.Assignment> all, String group) {
+    List<InboundMessage.Assignment> chosen = new ArrayList<>();
+    for (InboundMessage.Assignment assignment : all) {
       if (assignment.group().equals(group)) {
         chosen.add(assignment);
       }

@@ -26,7 +26,7 @@ public record CoreConfig(
     long closeNanos,
     boolean comesBack) {
   /** The least margin: a thread's lateness under load reaches tens of milliseconds. */
-  public static final long LEAST_MARGIN_NANOS = 50 * Times.MILLI;
+  public static final long LEAST_MARGIN_NANOS = 50 * NanoTimes.MILLI;
 
   /** A close timeout of max(15 s, the longest demote deadline + 5 s). */
   public static final long DEFAULT_CLOSE = -1;

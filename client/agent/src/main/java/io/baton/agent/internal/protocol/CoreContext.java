@@ -4,8 +4,8 @@ import java.util.random.RandomGenerator;
 
 /** What every part of one core shares. */
 record CoreContext(
-    Effects effects,
-    LeaseLength leaseLength,
+    CoreEffects effects,
+    LeaseDurations leaseLength,
     RandomGenerator random,
     boolean haltWhenStuck,
     boolean comesBack) {}

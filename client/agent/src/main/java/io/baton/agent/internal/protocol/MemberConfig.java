@@ -27,7 +27,7 @@ public record MemberConfig(
     List<String> deadIncarnations,
     String address,
     Map<String, String> metadata,
-    Site site,
+    ReportedLocation site,
     Readiness readiness,
     boolean together,
     boolean resyncs) {

@@ -1,18 +1,28 @@
 package io.baton.agent.internal.runtime;
 
+import io.baton.agent.internal.clock.AgentClock;
+import io.baton.agent.internal.concurrent.AsyncLog;
+import io.baton.agent.internal.concurrent.SerialExecutor;
+import io.baton.agent.internal.health.MemberHealth;
+import io.baton.agent.internal.health.ReadinessEvaluator;
+import io.baton.agent.internal.identity.StateDirectory;
 import io.baton.agent.internal.local.LocalCoordinator;
+import io.baton.agent.internal.port.MemberPorts;
+import io.baton.agent.internal.port.PortAccessWatch;
+import io.baton.agent.internal.port.RoleEndpoints;
+import io.baton.agent.internal.port.RoleSnapshot;
 import io.baton.agent.internal.protocol.AgentCore;
-import io.baton.agent.internal.protocol.Ask;
-import io.baton.agent.internal.protocol.Callback;
+import io.baton.agent.internal.protocol.AgentInstant;
+import io.baton.agent.internal.protocol.CallbackType;
 import io.baton.agent.internal.protocol.CoreConfig;
 import io.baton.agent.internal.protocol.GroupCheck;
-import io.baton.agent.internal.protocol.Inbound;
+import io.baton.agent.internal.protocol.InboundMessage;
 import io.baton.agent.internal.protocol.LeaderHint;
+import io.baton.agent.internal.protocol.LeaseLifecycle;
 import io.baton.agent.internal.protocol.MemberConfig;
-import io.baton.agent.internal.protocol.Promise;
-import io.baton.agent.internal.protocol.Reading;
-import io.baton.agent.internal.protocol.StreamEnd;
-import io.baton.agent.internal.protocol.Tenure;
+import io.baton.agent.internal.protocol.PromiseRequest;
+import io.baton.agent.internal.protocol.PromiseResponse;
+import io.baton.agent.internal.protocol.StreamCloseReason;
 import io.grpc.Status;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -42,7 +52,7 @@ import org.jspecify.annotations.Nullable;
  * Every input sets the watchdog's alarm to the core's next wake-up. Long, since every input of the
  * core enters here, each through a short method.
  */
-final class AgentEngine {
+public final class AgentEngine {
   /** Whatever the core makes of the time: no loop of wake-ups goes without a pause. */
   private static final long SHORTEST_SLEEP_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
 
@@ -53,16 +63,16 @@ final class AgentEngine {
 
   private final SharedRuntime runtime;
   private final @Nullable StateDirectory directory;
-  private final GroupSeats seats = new GroupSeats();
+  private final GroupRuntimes seats = new GroupRuntimes();
   private final Map<String, MemberHealth> health = new LinkedHashMap<>();
   private final Set<String> unjoined = new LinkedHashSet<>();
-  private final Outputs outputs;
+  private final EffectDispatcher outputs;
   private final AgentCore core;
-  private final Watchdog.Alarm alarm;
-  private final SerialLane housekeeping;
-  private final Queue<BiConsumer<AgentCore, Reading>> returns = new ConcurrentLinkedQueue<>();
+  private final DeadlineWatchdog.Alarm alarm;
+  private final SerialExecutor housekeeping;
+  private final Queue<BiConsumer<AgentCore, AgentInstant>> returns = new ConcurrentLinkedQueue<>();
   private final Queue<Runnable> afterwards = new ConcurrentLinkedQueue<>();
-  private final AudienceWatch audience;
+  private final PortAccessWatch audience;
   private final AgentMeters meters;
   private final MemberPorts ports;
   private final Consumer<LeaderHint> hints = this::hint;
@@ -70,19 +80,19 @@ final class AgentEngine {
   private Runnable afterInput = () -> {};
   private boolean stopped;
   private final boolean local;
-  private volatile @Nullable BiConsumer<AgentCore, Reading> closing;
+  private volatile @Nullable BiConsumer<AgentCore, AgentInstant> closing;
 
   AgentEngine(AgentSettings settings, SharedRuntime runtime, @Nullable StateDirectory directory) {
     this.runtime = runtime;
     this.directory = directory;
     this.local = settings.isLocal();
-    this.housekeeping = new SerialLane(runtime.blocking(), runtime.log());
+    this.housekeeping = new SerialExecutor(runtime.blocking(), runtime.log());
     String incarnation = directory == null ? UUID.randomUUID().toString() : directory.incarnation();
     List<MemberConfig> members = new ArrayList<>();
     for (GroupSettings group : settings.groups()) {
-      CallStarter calls = new CallStarter(runtime.callbacks(), runtime.spare());
-      GroupSeat seat =
-          new GroupSeat(
+      CallbackDispatcher calls = new CallbackDispatcher(runtime.callbacks(), runtime.spare());
+      GroupRuntime seat =
+          new GroupRuntime(
               group,
               runtime.clock(),
               calls,
@@ -99,7 +109,7 @@ final class AgentEngine {
               directory == null ? List.of() : directory.predecessors()));
     }
     unjoined.addAll(seats.names());
-    this.outputs = new Outputs(new FromThreads(), seats, runtime, settings);
+    this.outputs = new EffectDispatcher(new FromThreads(), seats, runtime, settings);
     this.core =
         new AgentCore(
             new CoreConfig(
@@ -113,14 +123,14 @@ final class AgentEngine {
             new SplittableRandom(),
             outputs);
     this.alarm = runtime.watchdog().alarm(this::wake);
-    this.audience = new AudienceWatch(runtime, this::leader);
+    this.audience = new PortAccessWatch(runtime, this::leader);
     this.meters = new AgentMeters(this, outputs.tally(), runtime.channels().credentials());
     this.ports =
         new MemberPorts(
             settings,
             runtime,
             audience,
-            new RolePages(seats.names(), this::look),
+            new RoleEndpoints(seats.names(), this::look),
             meters,
             this::asked);
   }
@@ -130,11 +140,11 @@ final class AgentEngine {
   }
 
   /** What balancers want to know of a group's member. */
-  synchronized RoleLook look(String group) {
-    GroupSeat seat = seats.get(group);
+  synchronized RoleSnapshot look(String group) {
+    GroupRuntime seat = seats.get(group);
     Optional<HeldLease> lease = seat.active().held();
-    Fitness.Told told = seat.fitness().told();
-    return new RoleLook(
+    ReadinessEvaluator.Told told = seat.fitness().told();
+    return new RoleSnapshot(
         group,
         seat.settings().member(),
         lease.map(HeldLease::epoch).orElse(0L),
@@ -163,7 +173,7 @@ final class AgentEngine {
    * The only way to the core. Whatever fails on it, the alarm is set: the next tick does what is
    * left.
    */
-  void drive(BiConsumer<AgentCore, Reading> input) {
+  public void drive(BiConsumer<AgentCore, AgentInstant> input) {
     try {
       driveLocked(input);
     } finally {
@@ -172,19 +182,19 @@ final class AgentEngine {
   }
 
   /** The same, for an input that gives something back. */
-  <T> T ask(BiFunction<AgentCore, Reading, T> input) {
+  public <T> T ask(BiFunction<AgentCore, AgentInstant, T> input) {
     AtomicReference<T> answer = new AtomicReference<>();
     drive((c, now) -> answer.set(input.apply(c, now)));
     return Objects.requireNonNull(answer.get());
   }
 
-  private synchronized void driveLocked(BiConsumer<AgentCore, Reading> input) {
-    Reading now = runtime.clock().reading();
+  private synchronized void driveLocked(BiConsumer<AgentCore, AgentInstant> input) {
+    AgentInstant now = runtime.clock().reading();
     long retry = now.nanos() + SHORTEST_RETRY_NANOS;
     boolean failed = true;
     try {
       takeReturns(now);
-      BiConsumer<AgentCore, Reading> close = closing;
+      BiConsumer<AgentCore, AgentInstant> close = closing;
       if (close != null) {
         close.accept(core, now);
       }
@@ -193,7 +203,7 @@ final class AgentEngine {
     } finally {
       long soonest = now.nanos() + SHORTEST_SLEEP_NANOS;
       long wake = failed ? retry : Math.max(soonest, core.nextWakeNanos());
-      for (GroupSeat seat : seats.all()) {
+      for (GroupRuntime seat : seats.all()) {
         wake = Math.min(wake, seat.calls().look(now.nanos()));
       }
       boolean sent = outputs.retry();
@@ -214,7 +224,7 @@ final class AgentEngine {
   }
 
   /** Each stays until the core has taken it: a call that seems to run for ever blocks the next. */
-  private void takeReturns(Reading now) {
+  private void takeReturns(AgentInstant now) {
     for (var next = returns.peek(); next != null; next = returns.peek()) {
       next.accept(core, now);
       returns.remove();
@@ -225,7 +235,7 @@ final class AgentEngine {
    * Tells the core of a call's return. Throws only what keeps that from being remembered: the next
    * tick can take it as well.
    */
-  void returned(BiConsumer<AgentCore, Reading> call) {
+  void returned(BiConsumer<AgentCore, AgentInstant> call) {
     returns.add(call);
     try {
       drive(AgentCore::tick);
@@ -259,7 +269,7 @@ final class AgentEngine {
   }
 
   private void runStranded() {
-    for (GroupSeat seat : seats.all()) {
+    for (GroupRuntime seat : seats.all()) {
       CallbackRun call = stranded(seat);
       if (call != null) {
         call.run();
@@ -267,7 +277,7 @@ final class AgentEngine {
     }
   }
 
-  private synchronized @Nullable CallbackRun stranded(GroupSeat seat) {
+  private synchronized @Nullable CallbackRun stranded(GroupRuntime seat) {
     return seat.calls().stranded(runtime.clock().nanos());
   }
 
@@ -293,23 +303,23 @@ final class AgentEngine {
 
   // ------------------------------------------------------------------ looks
 
-  GroupSeats seats() {
+  GroupRuntimes seats() {
     return seats;
   }
 
-  AgentClock clock() {
+  public AgentClock clock() {
     return runtime.clock();
   }
 
-  boolean isClosing() {
+  public boolean isClosing() {
     return closing != null;
   }
 
-  synchronized Optional<String> problem() {
+  public synchronized Optional<String> problem() {
     return outputs.troubles().text();
   }
 
-  LogLane log() {
+  AsyncLog log() {
     return runtime.log();
   }
 
@@ -317,7 +327,7 @@ final class AgentEngine {
     return meters;
   }
 
-  Outputs outputs() {
+  EffectDispatcher outputs() {
     return outputs;
   }
 
@@ -326,7 +336,7 @@ final class AgentEngine {
   }
 
   /** See {@link AgentCore#outageNanos}. */
-  synchronized long outageNanos(String group) {
+  public synchronized long outageNanos(String group) {
     return core.outageNanos(runtime.clock().reading(), group);
   }
 
@@ -360,7 +370,7 @@ final class AgentEngine {
    *
    * @param close the core's method that begins it; repeated with every input, in case it fails
    */
-  void close(BiConsumer<AgentCore, Reading> close) {
+  void close(BiConsumer<AgentCore, AgentInstant> close) {
     closing = close;
     try {
       health.values().forEach(MemberHealth::close);
@@ -385,7 +395,7 @@ final class AgentEngine {
 
   // ------------------------------------------------------------------ what other threads bring
 
-  private Promise asked(Ask ask) {
+  private PromiseResponse asked(PromiseRequest ask) {
     return ask((c, now) -> c.asked(now, ask));
   }
 
@@ -393,14 +403,14 @@ final class AgentEngine {
     drive((c, now) -> c.leaderHint(now, hint));
   }
 
-  private final class FromThreads implements Outputs.Inputs {
+  private final class FromThreads implements EffectDispatcher.Inputs {
     @Override
-    public void received(long streamNumber, Inbound message) {
+    public void received(long streamNumber, InboundMessage message) {
       drive((c, now) -> c.received(now, streamNumber, message));
     }
 
     @Override
-    public void ended(long streamNumber, StreamEnd end) {
+    public void ended(long streamNumber, StreamCloseReason end) {
       drive((c, now) -> c.streamClosed(now, streamNumber, end));
     }
 
@@ -410,14 +420,14 @@ final class AgentEngine {
     }
 
     @Override
-    public void returned(Tenure tenure, Callback which, @Nullable String error) {
+    public void returned(LeaseLifecycle tenure, CallbackType which, @Nullable String error) {
       AgentEngine.this.returned(
           (c, now) ->
               c.callbackReturned(now, tenure.group(), tenure.slot(), tenure.epoch(), which, error));
     }
 
     @Override
-    public void stoppedByForce(Tenure tenure, String reason) {
+    public void stoppedByForce(LeaseLifecycle tenure, String reason) {
       AgentEngine.this.returned(
           (c, now) -> c.stoppedByForce(now, tenure.group(), tenure.slot(), tenure.epoch(), reason));
     }
@@ -436,7 +446,7 @@ final class AgentEngine {
     /** Under the lock, and the core knows already. */
     @Override
     public void left(String group) {
-      GroupSeat seat = seats.get(group);
+      GroupRuntime seat = seats.get(group);
       if (healthOf(group).resyncs()) {
         healthOf(group).left();
         seat.fitness(seat.fitness().resyncing(true));
@@ -446,7 +456,7 @@ final class AgentEngine {
     /** Under the lock: until the new checks have passed, no word of the old ones makes it READY. */
     @Override
     public void checksChanged(String group, List<GroupCheck> checks) {
-      GroupSeat seat = seats.get(group);
+      GroupRuntime seat = seats.get(group);
       healthOf(group).ofSpec(checks);
       seat.fitness(healthOf(group).checked(seat.fitness()));
     }
@@ -466,12 +476,12 @@ final class AgentEngine {
     }
   }
 
-  void fitness(String group, UnaryOperator<Fitness> change) {
-    GroupSeat seat = seats.get(group);
+  void fitness(String group, UnaryOperator<ReadinessEvaluator> change) {
+    GroupRuntime seat = seats.get(group);
     drive(
         (c, now) -> {
           seat.fitness(change.apply(seat.fitness()));
-          Fitness.Told told = seat.fitness().told();
+          ReadinessEvaluator.Told told = seat.fitness().told();
           c.setReadiness(now, group, told.readiness(), told.why());
         });
   }
@@ -500,7 +510,7 @@ final class AgentEngine {
     }
 
     @Override
-    public void changed(UnaryOperator<Fitness> change) {
+    public void changed(UnaryOperator<ReadinessEvaluator> change) {
       fitness(group, change);
     }
 

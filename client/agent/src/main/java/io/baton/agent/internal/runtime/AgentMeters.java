@@ -2,10 +2,11 @@ package io.baton.agent.internal.runtime;
 
 import io.baton.agent.Agent;
 import io.baton.agent.Readiness;
-import io.baton.agent.internal.protocol.Callback;
-import io.baton.metrics.Buckets;
-import io.baton.metrics.CertificateEnd;
-import io.baton.metrics.Meters;
+import io.baton.agent.internal.port.RoleSnapshot;
+import io.baton.agent.internal.protocol.CallbackType;
+import io.baton.metrics.CertificateExpiryGauge;
+import io.baton.metrics.HistogramBuckets;
+import io.baton.metrics.MeterGroup;
 import io.baton.metrics.MetricsPage;
 import io.baton.tls.Credentials;
 import java.util.ArrayList;
@@ -22,14 +23,14 @@ import java.util.function.Supplier;
  */
 public final class AgentMeters implements MetricsPage.Source {
   private final AgentEngine engine;
-  private final AgentTally tally;
+  private final AgentCounters tally;
   private final Credentials credentials;
-  private final IdentityHashMap<Object, Meters> byRegistry = new IdentityHashMap<>();
-  private final List<Consumer<Meters>> additions = new ArrayList<>();
-  private Optional<Meters> page = Optional.empty();
+  private final IdentityHashMap<Object, MeterGroup> byRegistry = new IdentityHashMap<>();
+  private final List<Consumer<MeterGroup>> additions = new ArrayList<>();
+  private Optional<MeterGroup> page = Optional.empty();
   private boolean closed;
 
-  AgentMeters(AgentEngine engine, AgentTally tally, Credentials credentials) {
+  AgentMeters(AgentEngine engine, AgentCounters tally, Credentials credentials) {
     this.engine = engine;
     this.tally = tally;
     this.credentials = credentials;
@@ -43,20 +44,20 @@ public final class AgentMeters implements MetricsPage.Source {
   }
 
   /** Registers the meters in a registry of the service's, unless they are there. */
-  public synchronized void showIn(Object registry, Meters meters) {
+  public synchronized void showIn(Object registry, MeterGroup meters) {
     if (!closed && byRegistry.putIfAbsent(registry, meters) == null) {
       describeAgent(meters);
     }
   }
 
   /** Has the agent's own page show these too: those of a supervisor. */
-  public synchronized void addToPage(Consumer<Meters> more) {
+  public synchronized void addToPage(Consumer<MeterGroup> more) {
     additions.add(more);
     page.ifPresent(more);
   }
 
   @Override
-  public synchronized void describe(Meters meters) {
+  public synchronized void describe(MeterGroup meters) {
     describeAgent(meters);
     additions.forEach(more -> more.accept(meters));
     page = Optional.of(meters);
@@ -65,29 +66,30 @@ public final class AgentMeters implements MetricsPage.Source {
   /** Leaves the service's registries. */
   synchronized void close() {
     closed = true;
-    for (Meters meters : byRegistry.values()) { // a method reference would link Meters
+    for (MeterGroup meters : byRegistry.values()) { // a method reference would link Meters
       meters.remove();
     }
     byRegistry.clear();
   }
 
-  private void describeAgent(Meters meters) {
+  private void describeAgent(MeterGroup meters) {
     meters.histogram(
         "baton_agent_renewal_seconds",
         "From sending a renewal until it is confirmed.",
-        Buckets.QUICK,
+        HistogramBuckets.QUICK,
         tally.renewals);
-    for (GroupSeat seat : engine.seats().all()) {
+    for (GroupRuntime seat : engine.seats().all()) {
       String group = seat.settings().group();
-      Meters member = meters.part("group", group, "member", seat.settings().member());
+      MeterGroup member = meters.part("group", group, "member", seat.settings().member());
       describeRole(member, seat, () -> engine.look(group));
       describeChanges(member, tally.of(group));
-      CertificateEnd.describe(credentials, member);
+      CertificateExpiryGauge.describe(credentials, member);
       describeCalls(meters.part("group", group), tally.of(group));
     }
   }
 
-  private static void describeRole(Meters meters, GroupSeat seat, Supplier<RoleLook> look) {
+  private static void describeRole(
+      MeterGroup meters, GroupRuntime seat, Supplier<RoleSnapshot> look) {
     meters.flag("baton_agent_active", "Whether the member is active.", () -> look.get().isActive());
     meters.gauge(
         "baton_agent_leases", "Leases that it holds, and are valid.", () -> seat.holding().size());
@@ -113,11 +115,11 @@ public final class AgentMeters implements MetricsPage.Source {
           "Whether that is what the member says of itself.",
           () -> look.get().readiness() == readiness,
           "readiness",
-          Meters.word(readiness));
+          MeterGroup.word(readiness));
     }
   }
 
-  private static void describeChanges(Meters meters, AgentTally.OfGroup group) {
+  private static void describeChanges(MeterGroup meters, AgentCounters.OfGroup group) {
     meters.counter(
         "baton_agent_promotions_total",
         "Leases under which it has become active.",
@@ -132,18 +134,18 @@ public final class AgentMeters implements MetricsPage.Source {
                 "Leases that have ended after it began to start under them.",
                 count::get,
                 "cause",
-                Meters.word(cause)));
+                MeterGroup.word(cause)));
   }
 
-  private static void describeCalls(Meters meters, AgentTally.OfGroup group) {
-    for (Callback callback : Callback.values()) {
+  private static void describeCalls(MeterGroup meters, AgentCounters.OfGroup group) {
+    for (CallbackType callback : CallbackType.values()) {
       meters.histogram(
           "baton_agent_callback_seconds",
           "From when a callback was due until it has returned.",
-          Buckets.SLOW,
+          HistogramBuckets.SLOW,
           group.calls(callback),
           "callback",
-          Meters.word(callback));
+          MeterGroup.word(callback));
     }
   }
 }

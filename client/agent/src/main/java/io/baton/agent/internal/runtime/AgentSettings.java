@@ -3,8 +3,10 @@ package io.baton.agent.internal.runtime;
 import io.baton.agent.AsyncShardListener;
 import io.baton.agent.EmergencyHook;
 import io.baton.agent.Readiness;
+import io.baton.agent.internal.health.HealthSettings;
+import io.baton.agent.internal.port.PeerSettings;
 import io.baton.agent.internal.protocol.CoreConfig;
-import io.baton.agent.internal.protocol.Site;
+import io.baton.agent.internal.protocol.ReportedLocation;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -79,7 +81,7 @@ public record AgentSettings(
             together,
             "",
             Map.of(),
-            new Site("", "", 1, ""),
+            new ReportedLocation("", "", 1, ""),
             Readiness.READY,
             false,
             HealthSettings.NONE);

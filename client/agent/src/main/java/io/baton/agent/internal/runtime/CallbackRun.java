@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * One call of a listener: it can be interrupted from outside, and says when it has returned and
  * how.
  */
-final class CallbackRun implements Runnable {
+public final class CallbackRun implements Runnable {
   /** What is called. */
   interface Call {
     CompletionStage<?> call() throws Exception;
@@ -109,7 +109,7 @@ final class CallbackRun implements Runnable {
   }
 
   /** Whatever the user's exception makes of its own text. */
-  static String describe(Throwable error) {
+  public static String describe(Throwable error) {
     try {
       return String.valueOf(error.toString());
     } catch (Throwable e) {
@@ -136,7 +136,7 @@ final class CallbackRun implements Runnable {
   }
 
   synchronized boolean isExiting() {
-    return Exits.isIn(thread);
+    return ExitDetector.isIn(thread);
   }
 
   synchronized boolean isOnThisThread() {

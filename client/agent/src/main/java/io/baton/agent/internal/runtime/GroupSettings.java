@@ -2,7 +2,8 @@ package io.baton.agent.internal.runtime;
 
 import io.baton.agent.AsyncShardListener;
 import io.baton.agent.Readiness;
-import io.baton.agent.internal.protocol.Site;
+import io.baton.agent.internal.health.HealthSettings;
+import io.baton.agent.internal.protocol.ReportedLocation;
 import java.util.Map;
 
 /**
@@ -18,7 +19,7 @@ public record GroupSettings(
     boolean together,
     String address,
     Map<String, String> metadata,
-    Site site,
+    ReportedLocation site,
     Readiness readiness,
     boolean managed,
     HealthSettings health) {

@@ -2,17 +2,18 @@ package io.baton.agent.internal.runtime;
 
 import io.baton.agent.Lease;
 import io.baton.agent.NotActiveException;
-import io.baton.agent.internal.protocol.Tenure;
+import io.baton.agent.internal.clock.AgentClock;
+import io.baton.agent.internal.protocol.LeaseLifecycle;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /** What the service sees of a tenure. */
 final class HeldLease implements Lease {
-  private final Tenure tenure;
+  private final LeaseLifecycle tenure;
   private final AgentClock clock;
   private final AtomicInteger tasksInFlight = new AtomicInteger();
 
-  HeldLease(Tenure tenure, AgentClock clock) {
+  HeldLease(LeaseLifecycle tenure, AgentClock clock) {
     this.tenure = tenure;
     this.clock = clock;
   }

@@ -9,6 +9,8 @@ import io.baton.agent.LeaseTask;
 import io.baton.agent.NotActiveException;
 import io.baton.agent.Readiness;
 import io.baton.agent.Role;
+import io.baton.agent.internal.identity.StateDirectory;
+import io.baton.agent.internal.lock.GroupLocks;
 import io.baton.agent.lock.Locks;
 import java.time.Duration;
 import java.util.List;
@@ -24,10 +26,10 @@ import org.jspecify.annotations.Nullable;
  */
 public final class RunningAgent implements Agent {
   private final AgentEngine engine;
-  private final Shutdown shutdown;
+  private final AgentShutdown shutdown;
   private final Map<String, Locks> locks = new ConcurrentHashMap<>();
 
-  private RunningAgent(AgentEngine engine, Shutdown shutdown) {
+  private RunningAgent(AgentEngine engine, AgentShutdown shutdown) {
     this.engine = engine;
     this.shutdown = shutdown;
   }
@@ -61,7 +63,7 @@ public final class RunningAgent implements Agent {
       AgentSettings settings, SharedRuntime runtime, @Nullable StateDirectory directory) {
     AgentEngine engine = new AgentEngine(settings, runtime, directory);
     boolean ownsRuntime = settings.runtime() == null;
-    Shutdown shutdown = new Shutdown(engine, runtime, ownsRuntime, directory);
+    AgentShutdown shutdown = new AgentShutdown(engine, runtime, ownsRuntime, directory);
     try {
       runtime.add(shutdown);
       if (settings.shutdownHook()) {
@@ -147,14 +149,14 @@ public final class RunningAgent implements Agent {
 
   @Override
   public <E extends Exception> boolean runIfActive(String group, LeaseTask<E> task) throws E {
-    GroupSeat seat = engine.seats().get(group);
+    GroupRuntime seat = engine.seats().get(group);
     return seat.runUnder(seat.active().held().orElse(null), task);
   }
 
   @Override
   public <E extends Exception> boolean runIfActive(String group, int slot, LeaseTask<E> task)
       throws E {
-    GroupSeat seat = engine.seats().get(group);
+    GroupRuntime seat = engine.seats().get(group);
     return seat.runUnder(seat.holding(slot).orElse(null), task);
   }
 

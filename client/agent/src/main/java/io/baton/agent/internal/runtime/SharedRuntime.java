@@ -1,5 +1,12 @@
 package io.baton.agent.internal.runtime;
 
+import io.baton.agent.internal.clock.AgentClock;
+import io.baton.agent.internal.clock.SuspendAwareClock;
+import io.baton.agent.internal.clock.TestClock;
+import io.baton.agent.internal.concurrent.AsyncLog;
+import io.baton.agent.internal.concurrent.RuntimeThreads;
+import io.baton.agent.internal.transport.CoordinatorChannels;
+import io.baton.agent.internal.transport.LeaderWatches;
 import io.baton.tls.Credentials;
 import java.nio.file.Path;
 import java.util.LinkedHashSet;
@@ -18,13 +25,13 @@ import org.jspecify.annotations.Nullable;
  */
 public class SharedRuntime implements AutoCloseable {
   private final AgentClock clock;
-  private final LogLane log;
-  private final Watchdog watchdog;
+  private final AsyncLog log;
+  private final DeadlineWatchdog watchdog;
   private final RuntimeThreads threads;
-  private final Channels channels;
+  private final CoordinatorChannels channels;
   private final LeaderWatches leaderWatches;
   private final Patience patience;
-  private final Set<Shutdown> agents = new LinkedHashSet<>();
+  private final Set<AgentShutdown> agents = new LinkedHashSet<>();
   private boolean closing;
   private boolean freed;
 
@@ -46,7 +53,7 @@ public class SharedRuntime implements AutoCloseable {
     this(callbackThreads, Credentials.in(credentials), startLog());
   }
 
-  private SharedRuntime(int callbackThreads, Credentials credentials, LogLane log) {
+  private SharedRuntime(int callbackThreads, Credentials credentials, AsyncLog log) {
     this(
         SuspendAwareClock.ofThisMachine(log::warn),
         credentials,
@@ -56,7 +63,7 @@ public class SharedRuntime implements AutoCloseable {
 
   /** The same without credentials, and with a clock that is the caller's. */
   protected SharedRuntime(int callbackThreads, LongSupplier nanos) {
-    this(callbackThreads, new GivenClock(nanos));
+    this(callbackThreads, new TestClock(nanos));
   }
 
   SharedRuntime(int callbackThreads, AgentClock clock) {
@@ -64,23 +71,24 @@ public class SharedRuntime implements AutoCloseable {
   }
 
   private SharedRuntime(
-      AgentClock clock, Credentials credentials, LogLane log, RuntimeThreads threads) {
+      AgentClock clock, Credentials credentials, AsyncLog log, RuntimeThreads threads) {
     this(
         clock,
         log,
-        new Watchdog(clock, log).start(),
+        new DeadlineWatchdog(clock, log).start(),
         threads,
-        new Channels(threads.io(), threads.blocking(), credentials.renewing(log::info, log::warn)),
+        new CoordinatorChannels(
+            threads.io(), threads.blocking(), credentials.renewing(log::info, log::warn)),
         (end, millis) -> {
           boolean unused = end.await(millis, TimeUnit.MILLISECONDS);
         });
-    Rehearsal.hold(channels);
+    LeaseWarmUp.hold(channels);
   }
 
   /** The first thread of all: nothing has started where the agent can't work. */
-  private static LogLane startLog() {
-    Libraries.check();
-    return new LogLane(RuntimeThreads.named("baton-log"));
+  private static AsyncLog startLog() {
+    DependencyCheck.check();
+    return new AsyncLog(RuntimeThreads.named("baton-log"));
   }
 
   /**
@@ -90,33 +98,34 @@ public class SharedRuntime implements AutoCloseable {
    */
   SharedRuntime(
       AgentClock clock,
-      LogLane log,
-      Watchdog watchdog,
+      AsyncLog log,
+      DeadlineWatchdog watchdog,
       RuntimeThreads threads,
-      @Nullable Channels network,
+      @Nullable CoordinatorChannels network,
       Patience patience) {
     this.clock = clock;
     this.log = log;
     this.watchdog = watchdog;
     this.threads = threads;
-    this.channels = network == null ? new Channels(threads.io(), threads.blocking()) : network;
+    this.channels =
+        network == null ? new CoordinatorChannels(threads.io(), threads.blocking()) : network;
     this.leaderWatches = new LeaderWatches(channels, threads.io());
     this.patience = patience;
   }
 
-  AgentClock clock() {
+  public AgentClock clock() {
     return clock;
   }
 
-  LogLane log() {
+  public AsyncLog log() {
     return log;
   }
 
-  Watchdog watchdog() {
+  public DeadlineWatchdog watchdog() {
     return watchdog;
   }
 
-  ScheduledExecutorService io() {
+  public ScheduledExecutorService io() {
     return threads.io();
   }
 
@@ -130,12 +139,12 @@ public class SharedRuntime implements AutoCloseable {
   }
 
   /** For what may block for long. */
-  ExecutorService blocking() {
+  public ExecutorService blocking() {
     return threads.blocking();
   }
 
   /** For observers, which may block as long as they like: as many threads as are busy. */
-  ExecutorService observers() {
+  public ExecutorService observers() {
     return threads.observers();
   }
 
@@ -143,7 +152,7 @@ public class SharedRuntime implements AutoCloseable {
     return patience;
   }
 
-  Channels channels() {
+  public CoordinatorChannels channels() {
     return channels;
   }
 
@@ -154,7 +163,7 @@ public class SharedRuntime implements AutoCloseable {
   // ------------------------------------------------------------------ the end
 
   /** An agent needs it from now on. */
-  synchronized void add(Shutdown agent) {
+  synchronized void add(AgentShutdown agent) {
     if (closing) {
       throw new IllegalStateException("the runtime is closed");
     }
@@ -162,7 +171,7 @@ public class SharedRuntime implements AutoCloseable {
   }
 
   /** An agent needs it no more. */
-  void remove(Shutdown agent) {
+  void remove(AgentShutdown agent) {
     synchronized (this) {
       agents.remove(agent);
     }
@@ -176,13 +185,13 @@ public class SharedRuntime implements AutoCloseable {
    */
   @Override
   public void close() {
-    List<Shutdown> open;
+    List<AgentShutdown> open;
     synchronized (this) {
       closing = true;
       open = List.copyOf(agents);
     }
-    open.forEach(Shutdown::begin);
-    open.forEach(Shutdown::close);
+    open.forEach(AgentShutdown::begin);
+    open.forEach(AgentShutdown::close);
     freeUnused();
   }
 

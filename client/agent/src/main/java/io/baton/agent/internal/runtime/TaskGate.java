@@ -92,7 +92,7 @@ final class TaskGate {
 
   /** Whether a task ends the process. */
   synchronized boolean isExiting() {
-    return tasks.stream().anyMatch(task -> Exits.isIn(task.worker));
+    return tasks.stream().anyMatch(task -> ExitDetector.isIn(task.worker));
   }
 
   /** A lease has ended or is being released: interrupts its endless task, once. Doesn't wait. */

@@ -3,6 +3,7 @@ package io.baton.agent.internal.runtime;
 import io.baton.agent.ActiveTask;
 import io.baton.agent.Lease;
 import io.baton.agent.NotActiveException;
+import io.baton.agent.internal.concurrent.AsyncLog;
 import org.jspecify.annotations.Nullable;
 
 /** Runs a task on the calling thread under one lease after the other, until none will come. */
@@ -12,11 +13,11 @@ final class TaskLoop {
     void resign(Lease lease, boolean failed, String detail);
   }
 
-  private final GroupSeat seat;
-  private final LogLane log;
+  private final GroupRuntime seat;
+  private final AsyncLog log;
   private final Resignation resignation;
 
-  TaskLoop(GroupSeat seat, LogLane log, Resignation resignation) {
+  TaskLoop(GroupRuntime seat, AsyncLog log, Resignation resignation) {
     this.seat = seat;
     this.log = log;
     this.resignation = resignation;

@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.baton.agent.ActiveMember;
 import io.baton.agent.Cause;
 import io.baton.agent.Readiness;
-import io.baton.agent.internal.protocol.Inbound.Assignment;
-import io.baton.agent.internal.protocol.Inbound.Coverage;
-import io.baton.agent.internal.protocol.Inbound.Order;
+import io.baton.agent.internal.protocol.InboundMessage.Assignment;
+import io.baton.agent.internal.protocol.InboundMessage.Coverage;
+import io.baton.agent.internal.protocol.InboundMessage.Order;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -81,7 +81,7 @@ class AgentCorePropertiesTest {
   }
 
   /** The cluster, the service and the model, around one core. */
-  private static final class World implements Effects {
+  private static final class World implements CoreEffects {
     private static final String GROUP = "g";
 
     private final SplittableRandom random;
@@ -107,17 +107,17 @@ class AgentCorePropertiesTest {
     private final List<Order> orders = new ArrayList<>();
     private final Map<Long, Long> sentAt = new HashMap<>();
     private final List<Long> unacknowledged = new ArrayList<>();
-    private Outbound.@Nullable Join pendingJoin;
+    private OutboundMessage.@Nullable Join pendingJoin;
     private final Map<Long, Long> joinSentAt = new HashMap<>();
     private long confirmedFrom = -1;
     private boolean acceptsReleasing;
 
     // the service
-    private @Nullable Tenure running;
-    private @Nullable Callback which;
+    private @Nullable LeaseLifecycle running;
+    private @Nullable CallbackType which;
     private final Set<Long> started = new HashSet<>();
     private final Set<Long> stopped = new HashSet<>();
-    private @Nullable Tenure open;
+    private @Nullable LeaseLifecycle open;
     private final Set<Long> tasks = new HashSet<>();
     private final Set<Long> passive = new HashSet<>();
     private final Set<Long> interrupted = new HashSet<>();
@@ -134,7 +134,7 @@ class AgentCorePropertiesTest {
               List.of(),
               "",
               Map.of(),
-              Site.UNKNOWN,
+              ReportedLocation.UNKNOWN,
               Readiness.READY,
               false,
               false);
@@ -147,8 +147,8 @@ class AgentCorePropertiesTest {
       core.start(now());
     }
 
-    private Reading now() {
-      return new Reading(nanos, suspensions, doubts);
+    private AgentInstant now() {
+      return new AgentInstant(nanos, suspensions, doubts);
     }
 
     /** As an agent's engine does it; false if it failed, and is to be ticked again. */
@@ -179,7 +179,8 @@ class AgentCorePropertiesTest {
 
     private void breakStream() {
       broken = stream;
-      boolean unused = input(() -> core.streamClosed(now(), stream, new StreamEnd.Broken("reset")));
+      boolean unused =
+          input(() -> core.streamClosed(now(), stream, new StreamCloseReason.Broken("reset")));
     }
 
     void step(int kind) {
@@ -232,7 +233,7 @@ class AgentCorePropertiesTest {
           if (isServing() && session != 0) {
             long gone = session;
             endSession();
-            receive(new Inbound.SessionGone(gone, ++revision, "expired"));
+            receive(new InboundMessage.SessionGone(gone, ++revision, "expired"));
           }
         }
         case 2 -> input(() -> core.resign(now(), GROUP, random.nextBoolean(), ""));
@@ -270,7 +271,7 @@ class AgentCorePropertiesTest {
       }
     }
 
-    private void receive(Inbound message) {
+    private void receive(InboundMessage message) {
       if (!input(() -> core.received(now(), stream, message))) {
         breakStream(); // as gRPC does where a message fails
       }
@@ -288,9 +289,10 @@ class AgentCorePropertiesTest {
       if (session == 0) {
         session = ++revision;
       }
-      receive(new Inbound.Welcome("c", session, 10, 5_000, new LeaderHint(0, "", List.of())));
+      receive(
+          new InboundMessage.Welcome("c", session, 10, 5_000, new LeaderHint(0, "", List.of())));
       List<Assignment> present = joinRevision == 0 ? List.of() : List.of(assignment());
-      receive(new Inbound.CompleteSet(session, revision, present));
+      receive(new InboundMessage.CompleteSet(session, revision, present));
     }
 
     private Assignment assignment() {
@@ -303,8 +305,8 @@ class AgentCorePropertiesTest {
           4_000,
           2_000,
           0,
-          CoordinatorLoss.STOP,
-          Inbound.Peers.NONE,
+          CoordinatorLossPolicy.STOP,
+          InboundMessage.Peers.NONE,
           List.copyOf(orders),
           null,
           List.of(),
@@ -329,24 +331,25 @@ class AgentCorePropertiesTest {
       if (sent != null && joinRevision != 0) {
         confirmedFrom = Math.max(confirmedFrom, sent);
       }
-      receive(new Inbound.Ack(session, revision, number, covered));
+      receive(new InboundMessage.Ack(session, revision, number, covered));
     }
 
     private void answerJoin() {
-      Outbound.Join join = pendingJoin;
+      OutboundMessage.Join join = pendingJoin;
       if (join == null || !isServing()) {
         return;
       }
       pendingJoin = null;
       if (random.nextInt(4) == 0) {
         receive(
-            new Inbound.JoinAnswer(
+            new InboundMessage.JoinAnswer(
                 session,
                 revision,
                 join.joinId(),
                 GROUP,
                 null,
-                new Inbound.JoinRefused(Inbound.JoinRefused.Reason.ALREADY_EXISTS, "no")));
+                new InboundMessage.JoinRefused(
+                    InboundMessage.JoinRefused.Reason.ALREADY_EXISTS, "no")));
         return;
       }
       if (joinRevision == 0) {
@@ -360,7 +363,7 @@ class AgentCorePropertiesTest {
       }
       receive(assignment());
       receive(
-          new Inbound.JoinAnswer(
+          new InboundMessage.JoinAnswer(
               session,
               revision,
               join.joinId(),
@@ -406,14 +409,14 @@ class AgentCorePropertiesTest {
     }
 
     private void returnCallback(@Nullable String error) {
-      Tenure tenure = running;
-      Callback callback = which;
+      LeaseLifecycle tenure = running;
+      CallbackType callback = which;
       if (tenure == null || callback == null) {
         return;
       }
       running = null;
       which = null;
-      if (callback == Callback.ON_PASSIVE) {
+      if (callback == CallbackType.ON_PASSIVE) {
         open = null;
       }
       returns.add(() -> core.callbackReturned(now(), GROUP, 0, tenure.epoch(), callback, error));
@@ -430,7 +433,7 @@ class AgentCorePropertiesTest {
       if (valid > 0) {
         assertThat(nanos).as("never active past the deadline").isLessThan(deadline);
       }
-      for (Tenure tenure : core.tenures()) {
+      for (LeaseLifecycle tenure : core.tenures()) {
         long left = tenure.remainingToStopAt(nanos);
         if (left > 0 && tenure.isRenewed()) {
           assertThat(nanos + left)
@@ -472,32 +475,32 @@ class AgentCorePropertiesTest {
       assertThat(orders).as("the cluster could grant again").isNotEmpty();
       assertThat(core.tenures())
           .as("role follows")
-          .anySatisfy(tenure -> assertThat(tenure.phase()).isEqualTo(Tenure.Phase.ACTIVE));
+          .anySatisfy(tenure -> assertThat(tenure.phase()).isEqualTo(LeaseLifecycle.Phase.ACTIVE));
     }
 
     // ---------------------------------------------------------------- effects
 
     @Override
-    public void openStream(long number, String address, Outbound.Open message) {
+    public void openStream(long number, String address, OutboundMessage.Open message) {
       mayFail();
       assertThat(number).as("streams are numbered").isGreaterThan(stream);
       stream = number;
     }
 
     @Override
-    public void send(long number, Outbound message) {
+    public void send(long number, OutboundMessage message) {
       mayFail();
       assertThat(number).as("only the newest stream is used").isEqualTo(stream);
-      if (message instanceof Outbound.KeepAlive keepAlive) {
+      if (message instanceof OutboundMessage.KeepAlive keepAlive) {
         assertThat(sentAt).as("numbers never restart").doesNotContainKey(keepAlive.number());
         sentAt.put(keepAlive.number(), nanos);
         unacknowledged.add(keepAlive.number());
-      } else if (message instanceof Outbound.Join join) {
+      } else if (message instanceof OutboundMessage.Join join) {
         pendingJoin = join;
         joinSentAt.put(join.joinId(), nanos);
-      } else if (message instanceof Outbound.Report report) {
+      } else if (message instanceof OutboundMessage.Report report) {
         reported = report.readiness();
-        for (Outbound.SlotEpoch each : report.stopped()) {
+        for (OutboundMessage.SlotEpoch each : report.stopped()) {
           assertThat(open == null ? -1 : open.epoch())
               .as("stopped is said only after the callbacks")
               .isNotEqualTo(each.epoch());
@@ -516,27 +519,27 @@ class AgentCorePropertiesTest {
       mayFail();
     }
 
-    private static Tenure only(List<Tenure> tenures) {
+    private static LeaseLifecycle only(List<LeaseLifecycle> tenures) {
       assertThat(tenures).hasSize(1);
       return tenures.get(0);
     }
 
     @Override
-    public void runOnActive(List<Tenure> tenures) {
+    public void runOnActive(List<LeaseLifecycle> tenures) {
       mayFail();
-      Tenure tenure = only(tenures);
+      LeaseLifecycle tenure = only(tenures);
       assertThat(running).as("one callback at a time").isNull();
       assertThat(open).as("callbacks are paired").isNull();
       assertThat(started.add(tenure.epoch())).as("never twice under one epoch").isTrue();
       running = tenure;
       open = tenure;
-      which = Callback.ON_ACTIVE;
+      which = CallbackType.ON_ACTIVE;
     }
 
     @Override
-    public void runOnPassive(List<Tenure> tenures, Cause cause) {
+    public void runOnPassive(List<LeaseLifecycle> tenures, Cause cause) {
       mayFail();
-      Tenure tenure = only(tenures);
+      LeaseLifecycle tenure = only(tenures);
       assertThat(running).as("one callback at a time").isNull();
       assertThat(open).as("callbacks are paired").isSameAs(tenure);
       assertThat(tenure.isValidAt(nanos)).as("invalid before onPassive").isFalse();
@@ -545,43 +548,43 @@ class AgentCorePropertiesTest {
       }
       passive.add(tenure.epoch());
       running = tenure;
-      which = Callback.ON_PASSIVE;
+      which = CallbackType.ON_PASSIVE;
     }
 
     @Override
-    public void interrupt(Tenure tenure) {
+    public void interrupt(LeaseLifecycle tenure) {
       mayFail();
-      assertThat(tenure.isRenewed() && which == Callback.ON_PASSIVE)
+      assertThat(tenure.isRenewed() && which == CallbackType.ON_PASSIVE)
           .as("a graceful onPassive is not interrupted")
           .isFalse();
       interrupted.add(tenure.epoch());
     }
 
     @Override
-    public boolean hasTasksInFlight(Tenure tenure) {
+    public boolean hasTasksInFlight(LeaseLifecycle tenure) {
       return tasks.contains(tenure.epoch());
     }
 
     @Override
-    public void admissionChanged(Tenure tenure) {
+    public void admissionChanged(LeaseLifecycle tenure) {
       mayFail();
     }
 
     @Override
-    public void emergency(Tenure tenure) {
+    public void emergency(LeaseLifecycle tenure) {
       mayFail();
     }
 
     @Override
-    public void halt(Tenure tenure) {
+    public void halt(LeaseLifecycle tenure) {
       mayFail();
     }
 
     @Override
-    public void ask(long number, Peer peer, Ask ask) {}
+    public void ask(long number, Peer peer, PromiseRequest ask) {}
 
     @Override
-    public void moved(Tenure tenure) {
+    public void moved(LeaseLifecycle tenure) {
       mayFail();
     }
 

@@ -5,8 +5,8 @@ import static io.baton.agent.internal.protocol.CoreScript.SESSION;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.baton.agent.Cause;
-import io.baton.agent.internal.protocol.Outbound.Lapse;
-import io.baton.agent.internal.protocol.Outbound.SlotEpoch;
+import io.baton.agent.internal.protocol.OutboundMessage.Lapse;
+import io.baton.agent.internal.protocol.OutboundMessage.SlotEpoch;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -19,7 +19,7 @@ class CloseWithoutTimeoutTest {
   private final CoreScript script = CoreScript.releasing(false);
 
   private void close() {
-    script.core.closeWithoutTimeout(script.now(), INTERRUPT_AFTER * Times.MILLI);
+    script.core.closeWithoutTimeout(script.now(), INTERRUPT_AFTER * NanoTimes.MILLI);
     script.news();
   }
 
@@ -27,7 +27,7 @@ class CloseWithoutTimeoutTest {
   @ValueSource(booleans = {true, false})
   void aLeaseIsRenewedUntilItsInterruptedTaskReturns(boolean featureLevel3) {
     script.acceptsReleasing = featureLevel3;
-    Tenure tenure = script.joined().active(30);
+    LeaseLifecycle tenure = script.joined().active(30);
     script.tasks.add(30L);
     close();
 
@@ -40,7 +40,7 @@ class CloseWithoutTimeoutTest {
         .filteredOn(line -> !line.equals("send KeepAlive") && !line.equals("send Report"))
         .containsExactly("interrupt tasks 30", "onPassive 30 CLOSING");
     assertThat(tenure.remainingToStopAt(script.now().nanos())).isPositive();
-    assertThat(script.sent(Outbound.Report.class))
+    assertThat(script.sent(OutboundMessage.Report.class))
         .allMatch(report -> report.lapsed().isEmpty() && report.stopped().isEmpty());
 
     script.onPassiveReturns(30);
@@ -58,15 +58,16 @@ class CloseWithoutTimeoutTest {
     script.onPassiveReturns(30);
 
     assertThat(script.lastReport().lapsed()).containsExactly(new Lapse(0, 30, Cause.CLOSING, ""));
-    assertThat(script.sent(Outbound.Report.class)).allMatch(report -> report.releasing().isEmpty());
+    assertThat(script.sent(OutboundMessage.Report.class))
+        .allMatch(report -> report.releasing().isEmpty());
   }
 
   @Test
   void aLockIsRenewedUntilItIsReleasedEvenIfABlockingCloseFollows() {
     script.joined();
-    Claim.Terms terms = new Claim.Terms("job", 1, Long.MAX_VALUE, 0, false);
-    Claim lock = script.core.claim(script.now(), GROUP, terms, () -> {});
-    script.receive(new Inbound.ClaimState(SESSION, GROUP, lock.number(), true, 500, null));
+    LockClaim.Terms terms = new LockClaim.Terms("job", 1, Long.MAX_VALUE, 0, false);
+    LockClaim lock = script.core.claim(script.now(), GROUP, terms, () -> {});
+    script.receive(new InboundMessage.ClaimState(SESSION, GROUP, lock.number(), true, 500, null));
     close();
     script.core.close(script.now());
 

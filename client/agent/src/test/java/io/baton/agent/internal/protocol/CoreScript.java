@@ -3,9 +3,9 @@ package io.baton.agent.internal.protocol;
 import io.baton.agent.ActiveMember;
 import io.baton.agent.Cause;
 import io.baton.agent.Readiness;
-import io.baton.agent.internal.protocol.Inbound.Assignment;
-import io.baton.agent.internal.protocol.Inbound.Coverage;
-import io.baton.agent.internal.protocol.Inbound.Order;
+import io.baton.agent.internal.protocol.InboundMessage.Assignment;
+import io.baton.agent.internal.protocol.InboundMessage.Coverage;
+import io.baton.agent.internal.protocol.InboundMessage.Order;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * otherwise, so that the margin is 1 s, the drift bound 100 ms and the keepalive interval 2 s.
  * Long, since it has a method for each word of a script and for each effect.
  */
-final class CoreScript implements Effects {
+final class CoreScript implements CoreEffects {
   static final String GROUP = "g";
   static final long SESSION = 7;
   static final long JOIN_REVISION = 20;
@@ -31,11 +31,11 @@ final class CoreScript implements Effects {
 
   final AgentCore core;
   final List<String> lines = new ArrayList<>();
-  final List<Outbound> sent = new ArrayList<>();
+  final List<OutboundMessage> sent = new ArrayList<>();
   long ttl = 10_000;
   long keepalive;
-  CoordinatorLoss onLoss = CoordinatorLoss.STOP;
-  Inbound.Peers peers = Inbound.Peers.NONE;
+  CoordinatorLossPolicy onLoss = CoordinatorLossPolicy.STOP;
+  InboundMessage.Peers peers = InboundMessage.Peers.NONE;
   final Map<Long, Peer> asked = new LinkedHashMap<>();
   List<GroupCheck> checks = List.of();
   long promote = 30_000;
@@ -43,7 +43,7 @@ final class CoreScript implements Effects {
   long revision = JOIN_REVISION;
   long stream;
   String address = "";
-  Outbound.Open lastOpen = new Outbound.Open("", 0, 0, "", 0);
+  OutboundMessage.Open lastOpen = new OutboundMessage.Open("", 0, 0, "", 0);
   private long millis = 1_000;
   private int suspensions;
   private int doubts;
@@ -100,7 +100,7 @@ final class CoreScript implements Effects {
         List.of(),
         "m:1",
         Map.of(),
-        Site.UNKNOWN,
+        ReportedLocation.UNKNOWN,
         Readiness.READY,
         together,
         false);
@@ -115,8 +115,8 @@ final class CoreScript implements Effects {
 
   // ------------------------------------------------------------------ time
 
-  Reading now() {
-    return new Reading(millis * 1_000_000, suspensions, doubts);
+  AgentInstant now() {
+    return new AgentInstant(millis * 1_000_000, suspensions, doubts);
   }
 
   long millis() {
@@ -170,13 +170,14 @@ final class CoreScript implements Effects {
 
   void welcome(long session, Assignment... present) {
     receive(
-        new Inbound.Welcome("cluster", session, 10, 5_000, new LeaderHint(1, address, List.of())));
-    receive(new Inbound.CompleteSet(session, ++revision, List.of(present)));
+        new InboundMessage.Welcome(
+            "cluster", session, 10, 5_000, new LeaderHint(1, address, List.of())));
+    receive(new InboundMessage.CompleteSet(session, ++revision, List.of(present)));
   }
 
   void answerJoin() {
     receive(
-        new Inbound.JoinAnswer(
+        new InboundMessage.JoinAnswer(
             SESSION,
             revision,
             lastJoin().joinId(),
@@ -185,24 +186,24 @@ final class CoreScript implements Effects {
             null));
   }
 
-  void refuseJoin(Inbound.JoinRefused.Reason reason) {
+  void refuseJoin(InboundMessage.JoinRefused.Reason reason) {
     receive(
-        new Inbound.JoinAnswer(
+        new InboundMessage.JoinAnswer(
             SESSION,
             revision,
             lastJoin().joinId(),
             GROUP,
             null,
-            new Inbound.JoinRefused(reason, "no: " + reason)));
+            new InboundMessage.JoinRefused(reason, "no: " + reason)));
   }
 
-  void receive(Inbound message) {
+  void receive(InboundMessage message) {
     core.received(now(), stream, message);
   }
 
   void ack(long number) {
     receive(
-        new Inbound.Ack(
+        new InboundMessage.Ack(
             SESSION, revision, number, List.of(new Coverage(GROUP, JOIN_REVISION, ttl))));
   }
 
@@ -291,7 +292,7 @@ final class CoreScript implements Effects {
   }
 
   /** Granted, and onActive has returned. */
-  Tenure active(long epoch) {
+  LeaseLifecycle active(long epoch) {
     receive(set(hold(epoch)));
     onActiveReturns(epoch, null);
     return tenure(epoch);
@@ -300,11 +301,11 @@ final class CoreScript implements Effects {
   // ------------------------------------------------------------------ the service's part
 
   void onActiveReturns(long epoch, @Nullable String error) {
-    core.callbackReturned(now(), GROUP, 0, epoch, Callback.ON_ACTIVE, error);
+    core.callbackReturned(now(), GROUP, 0, epoch, CallbackType.ON_ACTIVE, error);
   }
 
   void onPassiveReturns(long epoch) {
-    core.callbackReturned(now(), GROUP, 0, epoch, Callback.ON_PASSIVE, null);
+    core.callbackReturned(now(), GROUP, 0, epoch, CallbackType.ON_PASSIVE, null);
   }
 
   // ------------------------------------------------------------------ other members' part
@@ -316,22 +317,22 @@ final class CoreScript implements Effects {
     questions.forEach(
         (number, peer) -> {
           if (!List.of(members).contains(peer.member())) {
-            core.answered(now(), GROUP, number, Promises.MILLIS);
+            core.answered(now(), GROUP, number, GivenPromises.MILLIS);
           }
         });
   }
 
-  Promise asked(String cluster, String group, String incarnation, long epoch) {
-    return core.asked(now(), new Ask(cluster, group, "other", epoch, "m", incarnation));
+  PromiseResponse asked(String cluster, String group, String incarnation, long epoch) {
+    return core.asked(now(), new PromiseRequest(cluster, group, "other", epoch, "m", incarnation));
   }
 
   // ------------------------------------------------------------------ looks
 
-  Tenure tenure(long epoch) {
+  LeaseLifecycle tenure(long epoch) {
     return core.tenures().stream().filter(t -> t.epoch() == epoch).findFirst().orElseThrow();
   }
 
-  boolean valid(Tenure tenure) {
+  boolean valid(LeaseLifecycle tenure) {
     return tenure.isValidAt(now().nanos());
   }
 
@@ -342,35 +343,35 @@ final class CoreScript implements Effects {
     return news;
   }
 
-  <T extends Outbound> List<T> sent(Class<T> type) {
+  <T extends OutboundMessage> List<T> sent(Class<T> type) {
     return sent.stream().filter(type::isInstance).map(type::cast).toList();
   }
 
   long lastKeepAlive() {
-    List<Outbound.KeepAlive> all = sent(Outbound.KeepAlive.class);
+    List<OutboundMessage.KeepAlive> all = sent(OutboundMessage.KeepAlive.class);
     return all.get(all.size() - 1).number();
   }
 
   /** What the last keepalive said of the group; null: nothing. */
   @Nullable MemberProgress lastProgress() {
-    List<Outbound.KeepAlive> all = sent(Outbound.KeepAlive.class);
+    List<OutboundMessage.KeepAlive> all = sent(OutboundMessage.KeepAlive.class);
     return all.get(all.size() - 1).progress().get(GROUP);
   }
 
-  Outbound.Join lastJoin() {
-    List<Outbound.Join> all = sent(Outbound.Join.class);
+  OutboundMessage.Join lastJoin() {
+    List<OutboundMessage.Join> all = sent(OutboundMessage.Join.class);
     return all.get(all.size() - 1);
   }
 
-  Outbound.Report lastReport() {
-    List<Outbound.Report> all = sent(Outbound.Report.class);
+  OutboundMessage.Report lastReport() {
+    List<OutboundMessage.Report> all = sent(OutboundMessage.Report.class);
     return all.get(all.size() - 1);
   }
 
   // ------------------------------------------------------------------ effects
 
   @Override
-  public void openStream(long number, String to, Outbound.Open open) {
+  public void openStream(long number, String to, OutboundMessage.Open open) {
     stream = number;
     address = to;
     lastOpen = open;
@@ -378,7 +379,7 @@ final class CoreScript implements Effects {
   }
 
   @Override
-  public void send(long number, Outbound message) {
+  public void send(long number, OutboundMessage message) {
     sent.add(message);
     lines.add("send " + message.getClass().getSimpleName());
   }
@@ -400,35 +401,35 @@ final class CoreScript implements Effects {
   }
 
   @Override
-  public void runOnActive(List<Tenure> tenures) {
+  public void runOnActive(List<LeaseLifecycle> tenures) {
     takeThread();
     lines.add("onActive " + epochs(tenures));
   }
 
   @Override
-  public void runOnPassive(List<Tenure> tenures, Cause cause) {
+  public void runOnPassive(List<LeaseLifecycle> tenures, Cause cause) {
     takeThread();
     lines.add("onPassive " + epochs(tenures) + " " + cause);
   }
 
-  private static String epochs(List<Tenure> tenures) {
+  private static String epochs(List<LeaseLifecycle> tenures) {
     return tenures.stream().map(t -> Long.toString(t.epoch())).collect(Collectors.joining(", "));
   }
 
   @Override
-  public void interrupt(Tenure tenure) {
+  public void interrupt(LeaseLifecycle tenure) {
     lines.add("interrupt " + tenure.epoch());
   }
 
   @Override
-  public void interruptTasks(Tenure tenure) {
+  public void interruptTasks(LeaseLifecycle tenure) {
     if (tasks.contains(tenure.epoch())) {
       lines.add("interrupt tasks " + tenure.epoch());
     }
   }
 
   @Override
-  public boolean hasTasksInFlight(Tenure tenure) {
+  public boolean hasTasksInFlight(LeaseLifecycle tenure) {
     return tasks.contains(tenure.epoch());
   }
 
@@ -438,24 +439,24 @@ final class CoreScript implements Effects {
   }
 
   @Override
-  public void emergency(Tenure tenure) {
+  public void emergency(LeaseLifecycle tenure) {
     takeThread();
     lines.add("emergency " + tenure.epoch());
   }
 
   @Override
-  public void halt(Tenure tenure) {
+  public void halt(LeaseLifecycle tenure) {
     lines.add("halt " + tenure.epoch());
   }
 
   @Override
-  public void ask(long number, Peer peer, Ask ask) {
+  public void ask(long number, Peer peer, PromiseRequest ask) {
     asked.put(number, peer);
     lines.add("ask " + peer.member() + " under " + ask.epoch());
   }
 
   @Override
-  public void moved(Tenure tenure) {
+  public void moved(LeaseLifecycle tenure) {
     if (tenure.group().equals(failing)) {
       throw new IllegalStateException("made up");
     }

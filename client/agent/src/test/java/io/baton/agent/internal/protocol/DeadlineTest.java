@@ -23,13 +23,13 @@ class DeadlineTest {
     slow.welcome();
     slow.sleepThrough(700);
     slow.answerJoin();
-    Tenure tenure = slow.active(30);
+    LeaseLifecycle tenure = slow.active(30);
     assertThat(tenure.remainingAt(slow.now().nanos())).isEqualTo((LENGTH - 700) * 1_000_000);
   }
 
   @Test
   void anAcknowledgementCountsFromTheSendingOfTheKeepaliveItEchoes() {
-    Tenure tenure = script.active(30);
+    LeaseLifecycle tenure = script.active(30);
     script.pass(2_000);
     long echoed = script.lastKeepAlive();
     long sentAt = script.millis();
@@ -42,7 +42,7 @@ class DeadlineTest {
 
   @Test
   void aLateAcknowledgementOfAnOlderKeepaliveLowersNothing() {
-    Tenure tenure = script.active(30);
+    LeaseLifecycle tenure = script.active(30);
     long older = script.lastKeepAlive();
     script.pass(2_000);
     script.ackLatest();
@@ -56,7 +56,7 @@ class DeadlineTest {
 
   @Test
   void theLeaseEndsAtItsDeadlineBothForWhoAsksAndForTheListener() {
-    Tenure tenure = script.active(30);
+    LeaseLifecycle tenure = script.active(30);
     script.news();
     script.sleepThrough(LENGTH - 1);
     assertThat(script.valid(tenure)).isTrue();
@@ -68,7 +68,7 @@ class DeadlineTest {
 
   @Test
   void anAcknowledgementAfterTheDeadlineRevivesNothing() {
-    Tenure tenure = script.active(30);
+    LeaseLifecycle tenure = script.active(30);
     script.sleepThrough(LENGTH);
     script.ackLatest();
     assertThat(script.valid(tenure)).isFalse();
@@ -77,7 +77,7 @@ class DeadlineTest {
 
   @Test
   void anAcknowledgementGrantsTheTtlItNames() {
-    Tenure tenure = script.active(30);
+    LeaseLifecycle tenure = script.active(30);
     script.pass(2_000);
     long sentAt = script.millis();
     script.ttl = 20_000;
@@ -88,15 +88,15 @@ class DeadlineTest {
 
   @Test
   void anAcknowledgementThatDoesNotCoverTheMembershipRenewsNothing() {
-    Tenure tenure = script.active(30);
+    LeaseLifecycle tenure = script.active(30);
     long remaining = tenure.remainingAt(script.now().nanos());
     script.pass(2_000);
     script.receive(
-        new Inbound.Ack(
+        new InboundMessage.Ack(
             CoreScript.SESSION,
             script.revision,
             script.lastKeepAlive(),
-            List.of(new Inbound.Coverage(CoreScript.GROUP, 19, 10_000))));
+            List.of(new InboundMessage.Coverage(CoreScript.GROUP, 19, 10_000))));
     assertThat(tenure.remainingAt(script.now().nanos())).isEqualTo(remaining - 2_000_000_000L);
   }
 
@@ -104,7 +104,7 @@ class DeadlineTest {
   void keepaliveNumbersNeverRestartNotEvenInANewSession() {
     script.pass(4_500);
     long last = script.lastKeepAlive();
-    script.receive(new Inbound.SessionGone(CoreScript.SESSION, script.revision, "expired"));
+    script.receive(new InboundMessage.SessionGone(CoreScript.SESSION, script.revision, "expired"));
     script.pass(200);
     script.welcome(8);
     assertThat(script.lastKeepAlive()).isGreaterThan(last);
@@ -112,9 +112,9 @@ class DeadlineTest {
 
   @Test
   void aShortTtlLosesAtLeastAQuarterOfASecond() {
-    LeaseLength length = new LeaseLength(0);
+    LeaseDurations length = new LeaseDurations(0);
     assertThat(length.deadline(0, 1_000)).isEqualTo(740_000_000L);
-    assertThat(new LeaseLength(50_000_000).deadline(0, 1_000)).isEqualTo(940_000_000L);
+    assertThat(new LeaseDurations(50_000_000).deadline(0, 1_000)).isEqualTo(940_000_000L);
   }
 
   @Test
@@ -122,26 +122,26 @@ class DeadlineTest {
     CoreScript brief = new CoreScript();
     brief.ttl = 1_000;
     brief.joined();
-    int before = brief.sent(Outbound.KeepAlive.class).size();
+    int before = brief.sent(OutboundMessage.KeepAlive.class).size();
     brief.pass(200);
-    assertThat(brief.sent(Outbound.KeepAlive.class)).hasSize(before + 1);
-    int slow = script.sent(Outbound.KeepAlive.class).size();
+    assertThat(brief.sent(OutboundMessage.KeepAlive.class)).hasSize(before + 1);
+    int slow = script.sent(OutboundMessage.KeepAlive.class).size();
     script.pass(1_999);
-    assertThat(script.sent(Outbound.KeepAlive.class)).hasSize(slow);
+    assertThat(script.sent(OutboundMessage.KeepAlive.class)).hasSize(slow);
   }
 
   // ------------------------------------------------------------------ rule 12
 
   @Test
   void aSuspensionTakesItsLengthFromTheLease() {
-    Tenure tenure = script.active(30);
+    LeaseLifecycle tenure = script.active(30);
     script.suspend(LENGTH);
     assertThat(script.valid(tenure)).isFalse();
   }
 
   @Test
   void whatWasSentBeforeASuspensionWasNoticedConfirmsNothing() {
-    Tenure tenure = script.active(30);
+    LeaseLifecycle tenure = script.active(30);
     script.pass(2_000);
     long before = script.lastKeepAlive();
     long remaining = tenure.remainingAt(script.now().nanos());
@@ -152,7 +152,7 @@ class DeadlineTest {
 
   @Test
   void aKeepaliveIsSentAtOnceAfterASuspensionAndConfirms() {
-    Tenure tenure = script.active(30);
+    LeaseLifecycle tenure = script.active(30);
     long before = script.lastKeepAlive();
     script.suspend(1_000);
     script.core.tick(script.now());
@@ -180,7 +180,7 @@ class DeadlineTest {
 
   @Test
   void inDoubtNothingIsValidBeforeAKeepaliveSentSinceIsAcknowledged() {
-    Tenure tenure = script.active(30);
+    LeaseLifecycle tenure = script.active(30);
     long before = script.lastKeepAlive();
     script.news();
     script.doubt();
@@ -198,7 +198,7 @@ class DeadlineTest {
 
   @Test
   void whatIsNotConfirmedWithinTheMarginEnds() {
-    Tenure tenure = script.active(30);
+    LeaseLifecycle tenure = script.active(30);
     script.news();
     script.doubt();
     script.core.tick(script.now());

@@ -14,11 +14,11 @@ class DevClusterTest {
 
   private void welcome(String clusterId, boolean dev) {
     LeaderHint leader = new LeaderHint(1, script.address, List.of());
-    script.receive(new Inbound.Welcome(clusterId, SESSION, 10, 5_000, leader, dev));
-    script.receive(new Inbound.CompleteSet(SESSION, ++script.revision, List.of()));
+    script.receive(new InboundMessage.Welcome(clusterId, SESSION, 10, 5_000, leader, dev));
+    script.receive(new InboundMessage.CompleteSet(SESSION, ++script.revision, List.of()));
   }
 
-  private Tenure activeIn(boolean dev) {
+  private LeaseLifecycle activeIn(boolean dev) {
     script.core.start(script.now());
     welcome("first", dev);
     script.answerJoin();
@@ -27,19 +27,21 @@ class DevClusterTest {
 
   private void refusedBy(String devClusterId) {
     script.core.streamClosed(
-        script.now(), script.stream, new StreamEnd.Refused("another cluster", devClusterId));
+        script.now(),
+        script.stream,
+        new StreamCloseReason.Refused("another cluster", devClusterId));
     script.pass(100);
   }
 
   @Test
   void theLeaseEndsAndTheAgentJoinsTheNextDevelopmentCluster() {
-    Tenure old = activeIn(true);
+    LeaseLifecycle old = activeIn(true);
 
     refusedBy("second");
 
     assertThat(script.valid(old)).isFalse();
     assertThat(script.news()).contains("onPassive 30 LOST");
-    assertThat(script.lastOpen).isEqualTo(new Outbound.Open("agent", 2, 0, "second", 0));
+    assertThat(script.lastOpen).isEqualTo(new OutboundMessage.Open("agent", 2, 0, "second", 0));
     script.onPassiveReturns(30);
     script.revision = 1;
     welcome("second", true);

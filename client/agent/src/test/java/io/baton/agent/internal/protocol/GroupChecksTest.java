@@ -56,7 +56,7 @@ final class GroupChecksTest {
     script.checks = List.of(DISK, WEB);
     script.receive(script.set());
     script.core.setReadiness(script.now(), CoreScript.GROUP, Readiness.READY, "");
-    int before = script.sent(Outbound.Report.class).size();
+    int before = script.sent(OutboundMessage.Report.class).size();
 
     script.checks = List.of(WEB, DISK);
     script.receive(script.set());
@@ -64,7 +64,7 @@ final class GroupChecksTest {
     script.receive(script.set());
 
     assertThat(script.news()).contains("checks [web, disk]", "checks [web]");
-    assertThat(script.sent(Outbound.Report.class)).hasSize(before);
+    assertThat(script.sent(OutboundMessage.Report.class)).hasSize(before);
     script.checks = List.of(WEB, DISK);
     script.receive(script.set());
     assertThat(script.lastReport().readiness()).isEqualTo(Readiness.SYNCING);
@@ -81,19 +81,19 @@ final class GroupChecksTest {
     script.core.setReadiness(script.now(), CoreScript.GROUP, Readiness.READY, "");
     script.receive(script.ended(Cause.REVOKED));
     script.pass(1_000);
-    int before = script.sent(Outbound.Report.class).size();
+    int before = script.sent(OutboundMessage.Report.class).size();
     script.news();
 
     script.receive(
-        new Inbound.JoinAnswer(
+        new InboundMessage.JoinAnswer(
             CoreScript.SESSION,
             script.revision,
             script.lastJoin().joinId(),
             CoreScript.GROUP,
-            new Inbound.Coverage(CoreScript.GROUP, script.revision, 10_000),
+            new InboundMessage.Coverage(CoreScript.GROUP, script.revision, 10_000),
             null));
 
-    assertThat(script.sent(Outbound.Report.class)).hasSizeGreaterThan(before);
+    assertThat(script.sent(OutboundMessage.Report.class)).hasSizeGreaterThan(before);
     assertThat(script.lastReport().readiness()).isEqualTo(Readiness.READY);
     assertThat(script.news()).doesNotContain("checks [disk]", "checks []");
   }

@@ -15,11 +15,11 @@ class HoldTest {
   private static final long LONG = 60_000;
 
   private final CoreScript script = new CoreScript();
-  private Tenure tenure;
+  private LeaseLifecycle tenure;
 
   @BeforeEach
   void active() {
-    script.onLoss = CoordinatorLoss.HOLD_IF_FENCED;
+    script.onLoss = CoordinatorLossPolicy.HOLD_IF_FENCED;
     script.joined();
     tenure = script.active(30);
     script.news();
@@ -74,7 +74,7 @@ class HoldTest {
   @Test
   void itEndsWhenTheGroupChangesItsMind() {
     script.pass(LONG);
-    script.onLoss = CoordinatorLoss.STOP;
+    script.onLoss = CoordinatorLossPolicy.STOP;
 
     script.welcome(CoreScript.SESSION, script.set(hold(30)));
     script.pass(1);

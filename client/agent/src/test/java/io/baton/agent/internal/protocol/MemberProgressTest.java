@@ -41,7 +41,7 @@ final class MemberProgressTest {
   @Test
   void aNewStreamIsToldAgain() {
     nextKeepAlive();
-    script.core.streamClosed(script.now(), script.stream, new StreamEnd.Broken("reset"));
+    script.core.streamClosed(script.now(), script.stream, new StreamCloseReason.Broken("reset"));
     script.pass(200);
     script.welcome(CoreScript.SESSION, script.set());
     nextKeepAlive();

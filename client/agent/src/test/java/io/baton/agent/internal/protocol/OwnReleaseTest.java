@@ -8,8 +8,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.baton.agent.Cause;
 import io.baton.agent.Readiness;
-import io.baton.agent.internal.protocol.Outbound.Lapse;
-import io.baton.agent.internal.protocol.Outbound.SlotEpoch;
+import io.baton.agent.internal.protocol.OutboundMessage.Lapse;
+import io.baton.agent.internal.protocol.OutboundMessage.SlotEpoch;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -20,7 +20,7 @@ class OwnReleaseTest {
   private static final SlotEpoch GRANT = new SlotEpoch(0, 30);
 
   private final CoreScript script = CoreScript.releasing(false);
-  private Tenure tenure;
+  private LeaseLifecycle tenure;
 
   @BeforeEach
   void active() {
@@ -44,7 +44,8 @@ class OwnReleaseTest {
     script.onPassiveReturns(30);
     assertThat(script.lastReport().stopped()).containsExactly(GRANT);
     assertThat(script.lastReport().releasing()).containsExactly(releasing);
-    assertThat(script.sent(Outbound.Report.class)).allMatch(report -> report.lapsed().isEmpty());
+    assertThat(script.sent(OutboundMessage.Report.class))
+        .allMatch(report -> report.lapsed().isEmpty());
   }
 
   @Test
@@ -132,7 +133,7 @@ class OwnReleaseTest {
     script.core.close(script.now());
     script.passRenewed(12_999);
 
-    assertThat(script.core.closeTimeoutNanos()).isEqualTo(15 * Times.SECOND);
+    assertThat(script.core.closeTimeoutNanos()).isEqualTo(15 * NanoTimes.SECOND);
     assertThat(script.news()).doesNotContain("interrupt 30");
   }
 
@@ -148,12 +149,12 @@ class OwnReleaseTest {
 
   @Test
   void aCloseThatGivesUpReleasesNothingAndTheWatchdogGoesOn() {
-    script.onLoss = CoordinatorLoss.HOLD_IF_FENCED;
+    script.onLoss = CoordinatorLossPolicy.HOLD_IF_FENCED;
     script.receive(script.set(hold(30)));
-    Claim lock =
+    LockClaim lock =
         script.core.claim(
-            script.now(), GROUP, new Claim.Terms("job", 1, Long.MAX_VALUE, 0, false), () -> {});
-    script.receive(new Inbound.ClaimState(SESSION, GROUP, lock.number(), true, 500, null));
+            script.now(), GROUP, new LockClaim.Terms("job", 1, Long.MAX_VALUE, 0, false), () -> {});
+    script.receive(new InboundMessage.ClaimState(SESSION, GROUP, lock.number(), true, 500, null));
     script.core.close(script.now());
 
     script.passRenewed(CLOSE_TIMEOUT - 1);
@@ -166,7 +167,8 @@ class OwnReleaseTest {
     script.pass(script.ttl);
     assertThat(script.news()).containsExactly("interrupt 30", "emergency 30", "halt 30");
     script.onPassiveReturns(30);
-    assertThat(script.sent(Outbound.Report.class)).allMatch(report -> report.stopped().isEmpty());
+    assertThat(script.sent(OutboundMessage.Report.class))
+        .allMatch(report -> report.stopped().isEmpty());
   }
 
   @Test

@@ -8,9 +8,9 @@ import static io.baton.agent.internal.protocol.CoreScript.stop;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.baton.agent.Cause;
-import io.baton.agent.internal.protocol.Outbound.ForcedStop;
-import io.baton.agent.internal.protocol.Outbound.Lapse;
-import io.baton.agent.internal.protocol.Outbound.SlotEpoch;
+import io.baton.agent.internal.protocol.OutboundMessage.ForcedStop;
+import io.baton.agent.internal.protocol.OutboundMessage.Lapse;
+import io.baton.agent.internal.protocol.OutboundMessage.SlotEpoch;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -24,23 +24,23 @@ class ReleaseRequestTest {
 
   private final CoreScript script = CoreScript.releasing(false).joined();
 
-  private Tenure requestedWhileATaskRuns() {
-    Tenure tenure = script.active(30);
+  private LeaseLifecycle requestedWhileATaskRuns() {
+    LeaseLifecycle tenure = script.active(30);
     script.tasks.add(30L);
     script.news();
     script.receive(script.set(requested(30)));
     return tenure;
   }
 
-  private Tenure inOnPassive() {
-    Tenure tenure = script.active(30);
+  private LeaseLifecycle inOnPassive() {
+    LeaseLifecycle tenure = script.active(30);
     script.receive(script.set(requested(30)));
     assertThat(script.news()).contains("onPassive 30 SWITCHOVER");
     return tenure;
   }
 
-  private long millisToStop(Tenure tenure) {
-    return tenure.remainingToStopAt(script.now().nanos()) / Times.MILLI;
+  private long millisToStop(LeaseLifecycle tenure) {
+    return tenure.remainingToStopAt(script.now().nanos()) / NanoTimes.MILLI;
   }
 
   @Test
@@ -59,7 +59,7 @@ class ReleaseRequestTest {
 
   @Test
   void onPassiveMayTakeManyTtlsAndIsNotInterrupted() {
-    Tenure tenure = inOnPassive();
+    LeaseLifecycle tenure = inOnPassive();
 
     script.passRenewed(SIX_TTLS);
 
@@ -75,7 +75,7 @@ class ReleaseRequestTest {
 
   @Test
   void theLeaseStaysValidUntilTheTasksInFlightHaveReturned() {
-    Tenure tenure = requestedWhileATaskRuns();
+    LeaseLifecycle tenure = requestedWhileATaskRuns();
     script.passRenewed(SIX_TTLS);
     assertThat(script.valid(tenure)).isTrue();
     assertThat(tenure.isReleaseRequested()).isTrue();
@@ -90,7 +90,7 @@ class ReleaseRequestTest {
 
   @Test
   void aStopThatIsCutOffIsEscalatedWithinTheMarginOfTheRenewedDeadline() {
-    Tenure tenure = inOnPassive();
+    LeaseLifecycle tenure = inOnPassive();
     script.passRenewed(SIX_TTLS);
 
     script.pass(millisToStop(tenure) + 399);
@@ -105,7 +105,7 @@ class ReleaseRequestTest {
 
   @Test
   void aLateRenewalDoesNotExtendAStopWhoseDeadlineHasPassed() {
-    Tenure tenure = inOnPassive();
+    LeaseLifecycle tenure = inOnPassive();
     script.pass(millisToStop(tenure));
 
     script.welcome(CoreScript.SESSION, script.set(requested(30)));
@@ -119,7 +119,7 @@ class ReleaseRequestTest {
 
   @Test
   void aSuspensionOfUnknownLengthEndsAStopThatIsNotConfirmedAgain() {
-    Tenure tenure = inOnPassive();
+    LeaseLifecycle tenure = inOnPassive();
 
     script.doubt();
     script.core.tick(script.now());
@@ -131,7 +131,7 @@ class ReleaseRequestTest {
 
   @Test
   void anAbortBeforeOnPassiveResumesUnderTheSameEpoch() {
-    Tenure tenure = requestedWhileATaskRuns();
+    LeaseLifecycle tenure = requestedWhileATaskRuns();
 
     script.receive(script.set(hold(30)));
     script.tasks.clear();
@@ -144,7 +144,7 @@ class ReleaseRequestTest {
 
   @Test
   void anAbortDuringOnPassiveIsAnsweredWithDemotingAndNeverRevivesTheEpoch() {
-    Tenure tenure = inOnPassive();
+    LeaseLifecycle tenure = inOnPassive();
 
     script.receive(script.set(hold(30)));
     assertThat(script.lastReport().demoting()).containsExactly(GRANT);
@@ -159,7 +159,7 @@ class ReleaseRequestTest {
 
   @Test
   void forceInterruptsOnPassiveAtOnceAndFreezesItsDeadline() {
-    Tenure tenure = inOnPassive();
+    LeaseLifecycle tenure = inOnPassive();
 
     script.receive(script.set(forced(30)));
 
@@ -173,7 +173,7 @@ class ReleaseRequestTest {
 
   @Test
   void forceInterruptsTheTasksAndSparesTheOnPassiveThatFollows() {
-    Tenure tenure = requestedWhileATaskRuns();
+    LeaseLifecycle tenure = requestedWhileATaskRuns();
 
     script.receive(script.set(forced(30)));
 
@@ -233,7 +233,7 @@ class ReleaseRequestTest {
   void anOnPassiveThatThrowsIsAForcedStop() {
     inOnPassive();
 
-    script.core.callbackReturned(script.now(), GROUP, 0, 30, Callback.ON_PASSIVE, "boom");
+    script.core.callbackReturned(script.now(), GROUP, 0, 30, CallbackType.ON_PASSIVE, "boom");
 
     assertThat(script.lastReport().forced())
         .containsExactly(new ForcedStop(0, 30, "onPassive failed: boom"));
@@ -246,12 +246,12 @@ class ReleaseRequestTest {
     script.core.stoppedByForce(script.now(), GROUP, 0, 30, "killed");
 
     assertThat(script.lastReport().forced()).containsExactly(new ForcedStop(0, 30, "killed"));
-    assertThat(script.core.obstacle(GROUP)).isEqualTo(Obstacle.NONE);
+    assertThat(script.core.obstacle(GROUP)).isEqualTo(ReadinessBlocker.NONE);
   }
 
   @Test
   void aLostLeaseLeavesNoTimeToStop() {
-    Tenure tenure = inOnPassive();
+    LeaseLifecycle tenure = inOnPassive();
 
     script.receive(script.set());
 
@@ -262,8 +262,8 @@ class ReleaseRequestTest {
 
   @Test
   void underHoldIfFencedAStopOutlastsTheCoordinatorsUntilItIsRevoked() {
-    script.onLoss = CoordinatorLoss.HOLD_IF_FENCED;
-    Tenure tenure = inOnPassive();
+    script.onLoss = CoordinatorLossPolicy.HOLD_IF_FENCED;
+    LeaseLifecycle tenure = inOnPassive();
 
     script.pass(SIX_TTLS);
     assertThat(script.news()).doesNotContain("interrupt 30");
@@ -277,18 +277,18 @@ class ReleaseRequestTest {
   @Test
   void underHoldIfPeersAgreeAStopLastsAsLongAsThePromises() {
     PeerList peers = new PeerList(40, List.of(new Peer("b", "ib", "b:1")));
-    script.onLoss = CoordinatorLoss.HOLD_IF_PEERS_AGREE;
-    script.peers = new Inbound.Peers(peers, peers, false);
-    Tenure tenure = inOnPassive();
+    script.onLoss = CoordinatorLossPolicy.HOLD_IF_PEERS_AGREE;
+    script.peers = new InboundMessage.Peers(peers, peers, false);
+    LeaseLifecycle tenure = inOnPassive();
 
     for (long passed = 0; passed < SIX_TTLS; passed += 100) {
       script.pass(100);
       script.promiseAllBut();
     }
     assertThat(script.news()).doesNotContain("interrupt 30");
-    assertThat(millisToStop(tenure)).isBetween(1L, Promises.MILLIS);
+    assertThat(millisToStop(tenure)).isBetween(1L, GivenPromises.MILLIS);
 
-    script.pass(Promises.MILLIS);
+    script.pass(GivenPromises.MILLIS);
     assertThat(script.news()).contains("interrupt 30", "emergency 30");
   }
 

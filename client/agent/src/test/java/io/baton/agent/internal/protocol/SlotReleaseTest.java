@@ -8,8 +8,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.baton.agent.Cause;
 import io.baton.agent.Readiness;
-import io.baton.agent.internal.protocol.Outbound.ForcedStop;
-import io.baton.agent.internal.protocol.Outbound.Lapse;
+import io.baton.agent.internal.protocol.OutboundMessage.ForcedStop;
+import io.baton.agent.internal.protocol.OutboundMessage.Lapse;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -26,7 +26,7 @@ class SlotReleaseTest {
   }
 
   private void slot1Stops() {
-    script.core.callbackReturned(script.now(), GROUP, 1, 31, Callback.ON_PASSIVE, null);
+    script.core.callbackReturned(script.now(), GROUP, 1, 31, CallbackType.ON_PASSIVE, null);
   }
 
   @Test
@@ -64,7 +64,7 @@ class SlotReleaseTest {
         .extracting(Lapse::cause)
         .containsExactly(Cause.RESIGNED);
     assertThat(script.lastReport().readiness()).isEqualTo(Readiness.READY);
-    assertThat(script.core.obstacle(GROUP)).isEqualTo(Obstacle.NONE);
+    assertThat(script.core.obstacle(GROUP)).isEqualTo(ReadinessBlocker.NONE);
     assertThat(script.news()).noneMatch(line -> line.startsWith("interrupt"));
   }
 

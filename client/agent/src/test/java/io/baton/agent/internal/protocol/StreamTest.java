@@ -60,13 +60,13 @@ class StreamTest {
     script.revision += 10;
     script.ackLatest();
     script.receive(script.set(script.revision - 1));
-    assertThat(script.tenure(30).phase()).isEqualTo(Tenure.Phase.ACTIVE);
+    assertThat(script.tenure(30).phase()).isEqualTo(LeaseLifecycle.Phase.ACTIVE);
   }
 
   @Test
   void ordersOfAnotherSessionAreDropped() {
     script.receive(
-        new Inbound.Assignment(
+        new InboundMessage.Assignment(
             99,
             1_000,
             CoreScript.GROUP,
@@ -75,8 +75,8 @@ class StreamTest {
             1,
             1,
             0,
-            CoordinatorLoss.STOP,
-            Inbound.Peers.NONE,
+            CoordinatorLossPolicy.STOP,
+            InboundMessage.Peers.NONE,
             List.of(hold(30)),
             null,
             List.of(),
@@ -86,35 +86,36 @@ class StreamTest {
 
   @Test
   void anOlderStreamIsOfNoInterest() {
-    Tenure tenure = script.active(30);
+    LeaseLifecycle tenure = script.active(30);
     long old = script.stream;
-    script.core.streamClosed(script.now(), old, new StreamEnd.Broken("reset"));
+    script.core.streamClosed(script.now(), old, new StreamCloseReason.Broken("reset"));
     script.pass(200);
     assertThat(script.stream).isGreaterThan(old);
     script.core.received(script.now(), old, script.set());
     script.core.received(
         script.now(),
         old,
-        new Inbound.Ack(
+        new InboundMessage.Ack(
             CoreScript.SESSION,
             script.revision,
             script.lastKeepAlive(),
-            List.of(new Inbound.Coverage(CoreScript.GROUP, CoreScript.JOIN_REVISION, 90_000))));
-    assertThat(tenure.phase()).isEqualTo(Tenure.Phase.ACTIVE);
+            List.of(
+                new InboundMessage.Coverage(CoreScript.GROUP, CoreScript.JOIN_REVISION, 90_000))));
+    assertThat(tenure.phase()).isEqualTo(LeaseLifecycle.Phase.ACTIVE);
     assertThat(tenure.remainingAt(script.now().nanos())).isLessThan(9_000_000_000L);
   }
 
   @Test
   void aNewStreamResumesTheSessionAndSendsAKeepaliveAtOnce() {
     script.news();
-    script.core.streamClosed(script.now(), script.stream, new StreamEnd.Broken("reset"));
+    script.core.streamClosed(script.now(), script.stream, new StreamCloseReason.Broken("reset"));
     assertThat(script.news()).containsExactly("open stream 2, session 7", "send KeepAlive");
   }
 
   @Test
   void whatACompleteSetDoesNotNameIsLost() {
     script.active(30);
-    script.core.streamClosed(script.now(), script.stream, new StreamEnd.Broken("reset"));
+    script.core.streamClosed(script.now(), script.stream, new StreamCloseReason.Broken("reset"));
     script.news();
     script.welcome();
     assertThat(script.news()).contains("onPassive 30 LOST");
@@ -127,12 +128,12 @@ class StreamTest {
     CoreScript fresh = new CoreScript();
     fresh.core.start(fresh.now());
     fresh.welcome();
-    fresh.core.streamClosed(fresh.now(), fresh.stream, new StreamEnd.Broken("reset"));
-    int joins = fresh.sent(Outbound.Join.class).size();
+    fresh.core.streamClosed(fresh.now(), fresh.stream, new StreamCloseReason.Broken("reset"));
+    int joins = fresh.sent(OutboundMessage.Join.class).size();
     fresh.welcome(CoreScript.SESSION, fresh.set(hold(30)));
     fresh.ackLatest();
     assertThat(fresh.news()).contains("onActive 30");
-    assertThat(fresh.sent(Outbound.Join.class)).hasSize(joins);
+    assertThat(fresh.sent(OutboundMessage.Join.class)).hasSize(joins);
   }
 
   @Test
@@ -143,8 +144,8 @@ class StreamTest {
     script.news();
     script.receive(script.set(hold(30)));
     assertThat(script.news()).doesNotContain("onActive 30");
-    assertThat(script.lastReport().stopped()).contains(new Outbound.SlotEpoch(0, 30));
-    assertThat(script.lastReport().lapsed()).extracting(Outbound.Lapse::epoch).contains(30L);
+    assertThat(script.lastReport().stopped()).contains(new OutboundMessage.SlotEpoch(0, 30));
+    assertThat(script.lastReport().lapsed()).extracting(OutboundMessage.Lapse::epoch).contains(30L);
   }
 
   @Test
@@ -172,13 +173,15 @@ class StreamTest {
   void streamsThatAreTooMuchForTheirCoordinatorAreOpenedMoreAndMoreSlowly() {
     script.news();
     for (int i = 0; i < 6; i++) {
-      script.core.streamClosed(script.now(), script.stream, new StreamEnd.Overloaded("too much"));
+      script.core.streamClosed(
+          script.now(), script.stream, new StreamCloseReason.Overloaded("too much"));
       assertThat(script.news()).noneMatch(line -> line.startsWith("open"));
       awaitOpened();
       script.welcome(CoreScript.SESSION, script.set());
       script.ackLatest();
     }
-    script.core.streamClosed(script.now(), script.stream, new StreamEnd.Overloaded("too much"));
+    script.core.streamClosed(
+        script.now(), script.stream, new StreamCloseReason.Overloaded("too much"));
     script.news();
 
     script.pass(249);
@@ -229,11 +232,13 @@ class StreamTest {
   @Test
   void aLeaderThatFailedIsNotTriedAgainOnTheWordOfTheSameTerm() {
     script.core.leaderHint(script.now(), new LeaderHint(5, "n9:1", List.of()));
-    script.core.streamClosed(script.now(), script.stream, new StreamEnd.Broken("refused"));
+    script.core.streamClosed(script.now(), script.stream, new StreamCloseReason.Broken("refused"));
     script.pass(150);
     assertThat(script.address).isNotEqualTo("n9:1");
     script.core.streamClosed(
-        script.now(), script.stream, new StreamEnd.NotLeader(new LeaderHint(5, "n9:1", List.of())));
+        script.now(),
+        script.stream,
+        new StreamCloseReason.NotLeader(new LeaderHint(5, "n9:1", List.of())));
     script.pass(150);
     assertThat(script.address).isNotEqualTo("n9:1");
   }
@@ -244,7 +249,8 @@ class StreamTest {
     script.core.leaderHint(script.now(), itself);
     for (int i = 0; i < 5; i++) {
       script.news();
-      script.core.streamClosed(script.now(), script.stream, new StreamEnd.NotLeader(itself));
+      script.core.streamClosed(
+          script.now(), script.stream, new StreamCloseReason.NotLeader(itself));
       script.pass(100);
       assertThat(script.news()).anyMatch(line -> line.startsWith("open"));
       assertThat(script.address).isEqualTo("n9:1");
@@ -259,13 +265,17 @@ class StreamTest {
     for (int i = 0; i < 8; i++) {
       assertThat(script.address).isNotEqualTo(silent);
       script.core.streamClosed(
-          script.now(), script.stream, new StreamEnd.NotLeader(new LeaderHint(0, "", List.of())));
+          script.now(),
+          script.stream,
+          new StreamCloseReason.NotLeader(new LeaderHint(0, "", List.of())));
       script.pass(100);
     }
     Set<String> tried = new HashSet<>();
     for (int i = 0; i < 8; i++) {
       script.core.streamClosed(
-          script.now(), script.stream, new StreamEnd.NotLeader(new LeaderHint(0, "", List.of())));
+          script.now(),
+          script.stream,
+          new StreamCloseReason.NotLeader(new LeaderHint(0, "", List.of())));
       script.pass(300);
       tried.add(script.address);
     }
@@ -277,7 +287,9 @@ class StreamTest {
     script.news();
     for (int i = 0; i < 10; i++) {
       script.core.streamClosed(
-          script.now(), script.stream, new StreamEnd.NotLeader(new LeaderHint(0, "", List.of())));
+          script.now(),
+          script.stream,
+          new StreamCloseReason.NotLeader(new LeaderHint(0, "", List.of())));
       script.pass(100);
     }
     assertThat(script.news().stream().filter(line -> line.startsWith("open")))
@@ -289,7 +301,7 @@ class StreamTest {
   void thatNobodyLeadsIsAProblemOnlyIfItLasts() {
     CoreScript fresh = new CoreScript();
     fresh.core.start(fresh.now());
-    StreamEnd nobody = new StreamEnd.NotLeader(new LeaderHint(0, "", List.of()));
+    StreamCloseReason nobody = new StreamCloseReason.NotLeader(new LeaderHint(0, "", List.of()));
     for (int i = 0; i < 10; i++) {
       fresh.core.streamClosed(fresh.now(), fresh.stream, nobody);
       fresh.pass(100);
@@ -320,7 +332,8 @@ class StreamTest {
   private static long openedInAMinuteOfRefusals(CoreScript script) {
     script.news();
     for (int i = 0; i < 600; i++) {
-      script.core.streamClosed(script.now(), script.stream, new StreamEnd.Broken("refused"));
+      script.core.streamClosed(
+          script.now(), script.stream, new StreamCloseReason.Broken("refused"));
       script.pass(100);
     }
     return script.news().stream().filter(line -> line.startsWith("open")).count();
@@ -330,14 +343,16 @@ class StreamTest {
   @Test
   void aNewLeaderThatIsNotReadyYetIsTriedAgainQuickly() {
     for (int i = 0; i < 600; i++) {
-      script.core.streamClosed(script.now(), script.stream, new StreamEnd.Broken("refused"));
+      script.core.streamClosed(
+          script.now(), script.stream, new StreamCloseReason.Broken("refused"));
       script.pass(100);
     }
     LeaderHint leader = new LeaderHint(5, "n2:1", List.of());
     script.core.leaderHint(script.now(), leader);
     script.news();
     for (int i = 0; i < 5; i++) {
-      script.core.streamClosed(script.now(), script.stream, new StreamEnd.NotLeader(leader));
+      script.core.streamClosed(
+          script.now(), script.stream, new StreamCloseReason.NotLeader(leader));
       script.pass(100);
     }
     assertThat(script.news().stream().filter(line -> line.startsWith("open"))).hasSize(5);
@@ -347,7 +362,7 @@ class StreamTest {
   void onlyARefusalByEveryCoordinatorIsTriedAgainSlowly() {
     for (int i = 0; i < 3; i++) {
       script.core.streamClosed(
-          script.now(), script.stream, new StreamEnd.Refused("this is cluster other"));
+          script.now(), script.stream, new StreamCloseReason.Refused("this is cluster other"));
       assertThat(script.news()).contains("problem this is cluster other");
       script.pass(100);
     }
@@ -363,7 +378,8 @@ class StreamTest {
     LeaderHint foreign = new LeaderHint(50, "f1:1", List.of("f1:1", "f2:1"));
     script.core.leaderHint(script.now(), foreign);
     assertThat(script.address).isEqualTo("f1:1");
-    script.core.streamClosed(script.now(), script.stream, new StreamEnd.Refused("cluster other"));
+    script.core.streamClosed(
+        script.now(), script.stream, new StreamCloseReason.Refused("cluster other"));
     assertThat(script.core.coordinators()).containsExactly("n1:1", "n2:1", "n3:1");
     script.pass(100);
     assertThat(script.address).startsWith("n");
@@ -401,7 +417,7 @@ class StreamTest {
     script.core.streamClosed(
         script.now(),
         script.stream,
-        new StreamEnd.NotLeader(new LeaderHint("other", 50, "f1:1", 0, List.of())));
+        new StreamCloseReason.NotLeader(new LeaderHint("other", 50, "f1:1", 0, List.of())));
     for (int i = 0; i < 5; i++) {
       script.pass(100);
       assertThat(script.address).startsWith("n");
@@ -414,7 +430,8 @@ class StreamTest {
   void aSessionThatIsGoneIsReplacedAndJoinedAgain() {
     script.active(30);
     script.news();
-    script.receive(new Inbound.SessionGone(CoreScript.SESSION, ++script.revision, "expired"));
+    script.receive(
+        new InboundMessage.SessionGone(CoreScript.SESSION, ++script.revision, "expired"));
     script.pass(150);
     assertThat(script.news()).contains("onPassive 30 LOST", "open stream 2, session 0");
     script.welcome(8);
@@ -426,7 +443,8 @@ class StreamTest {
   void aWelcomeToAnotherSessionEndsWhatTheOldOneHeldAtOnce() {
     script.active(30);
     script.news();
-    script.receive(new Inbound.Welcome("cluster", 8, 10, 5_000, new LeaderHint(1, "", List.of())));
+    script.receive(
+        new InboundMessage.Welcome("cluster", 8, 10, 5_000, new LeaderHint(1, "", List.of())));
     assertThat(script.news()).contains("onPassive 30 LOST");
   }
 
@@ -436,13 +454,13 @@ class StreamTest {
     fresh.core.start(fresh.now());
     fresh.welcome();
     for (int i = 0; i < 3; i++) {
-      fresh.refuseJoin(Inbound.JoinRefused.Reason.NOT_FOUND);
+      fresh.refuseJoin(InboundMessage.JoinRefused.Reason.NOT_FOUND);
       fresh.ackLatest();
       fresh.pass(1_000);
       fresh.ackLatest();
       fresh.pass(1_001);
     }
-    assertThat(fresh.sent(Outbound.Join.class)).hasSize(4);
+    assertThat(fresh.sent(OutboundMessage.Join.class)).hasSize(4);
     assertThat(fresh.news().stream().filter(line -> line.startsWith("problem"))).hasSize(1);
   }
 
@@ -454,15 +472,15 @@ class StreamTest {
     script.pass(100);
     long again = ++script.revision;
     script.receive(
-        new Inbound.JoinAnswer(
+        new InboundMessage.JoinAnswer(
             CoreScript.SESSION,
             again,
             script.lastJoin().joinId(),
             CoreScript.GROUP,
-            new Inbound.Coverage(CoreScript.GROUP, again, 10_000),
+            new InboundMessage.Coverage(CoreScript.GROUP, again, 10_000),
             null));
     script.receive(
-        new Inbound.Assignment(
+        new InboundMessage.Assignment(
             CoreScript.SESSION,
             again,
             CoreScript.GROUP,
@@ -471,15 +489,16 @@ class StreamTest {
             1_000,
             1_000,
             0,
-            CoordinatorLoss.STOP,
-            Inbound.Peers.NONE,
+            CoordinatorLossPolicy.STOP,
+            InboundMessage.Peers.NONE,
             List.of(stop(30)),
             null,
             List.of(),
             false));
-    assertThat(script.sent(Outbound.Report.class)).allMatch(report -> report.stopped().isEmpty());
+    assertThat(script.sent(OutboundMessage.Report.class))
+        .allMatch(report -> report.stopped().isEmpty());
     script.onPassiveReturns(30);
-    assertThat(script.lastReport().stopped()).containsExactly(new Outbound.SlotEpoch(0, 30));
+    assertThat(script.lastReport().stopped()).containsExactly(new OutboundMessage.SlotEpoch(0, 30));
     assertThat(script.lastReport().joinRevision()).isEqualTo(again);
   }
 }

@@ -6,9 +6,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.baton.agent.Cause;
 import io.baton.agent.Readiness;
-import io.baton.agent.internal.protocol.Inbound.Order;
-import io.baton.agent.internal.protocol.Outbound.SlotEpoch;
-import io.baton.agent.internal.protocol.Tenure.Phase;
+import io.baton.agent.internal.protocol.InboundMessage.Order;
+import io.baton.agent.internal.protocol.LeaseLifecycle.Phase;
+import io.baton.agent.internal.protocol.OutboundMessage.SlotEpoch;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -83,7 +83,7 @@ final class TogetherTest {
 
     script.receive(script.set(hold(0, 30), hold(1, 31)));
     script.core.callbackReturned(
-        script.now(), CoreScript.GROUP, 1, 31, Callback.ON_ACTIVE, "no disk");
+        script.now(), CoreScript.GROUP, 1, 31, CallbackType.ON_ACTIVE, "no disk");
 
     assertThat(script.lastReport().readiness()).isEqualTo(Readiness.SYNCING);
     assertThat(script.tenure(30).phase()).isEqualTo(Phase.ACTIVE);
@@ -114,10 +114,10 @@ final class TogetherTest {
     assertThat(script.news()).contains("interrupt 30");
 
     script.core.callbackReturned(
-        script.now(), CoreScript.GROUP, 3, 33, Callback.ON_ACTIVE, "interrupted");
+        script.now(), CoreScript.GROUP, 3, 33, CallbackType.ON_ACTIVE, "interrupted");
 
     assertThat(script.tenure(33).cause()).isEqualTo(Cause.RESIGNED);
-    script.pass(Membership.TOGETHER / Times.MILLI);
+    script.pass(GroupMembership.TOGETHER / NanoTimes.MILLI);
     assertThat(script.lastReport().readiness()).isEqualTo(Readiness.SYNCING);
     script.ackLatest();
     script.receive(script.set());
@@ -134,13 +134,13 @@ final class TogetherTest {
     }
     script.revision = 10_000;
     script.receive(script.set(orders));
-    int before = script.sent(Outbound.Report.class).size();
+    int before = script.sent(OutboundMessage.Report.class).size();
 
     script.onActiveReturns(1_000, "x".repeat(2_000));
     script.onPassiveReturns(1_000);
 
-    List<Outbound.Report> reports = script.sent(Outbound.Report.class);
-    List<Outbound.Report> parts = reports.subList(before, reports.size());
+    List<OutboundMessage.Report> reports = script.sent(OutboundMessage.Report.class);
+    List<OutboundMessage.Report> parts = reports.subList(before, reports.size());
     assertThat(parts).allSatisfy(TogetherTest::isSmall);
     assertThat(parts.stream().flatMap(p -> p.stopped().stream()).distinct()).hasSize(slots);
     assertThat(parts)
@@ -149,13 +149,13 @@ final class TogetherTest {
             p ->
                 assertThat(p.stopped())
                     .extracting(SlotEpoch::epoch)
-                    .isEqualTo(p.lapsed().stream().map(Outbound.Lapse::epoch).toList()));
+                    .isEqualTo(p.lapsed().stream().map(OutboundMessage.Lapse::epoch).toList()));
   }
 
-  private static void isSmall(Outbound.Report part) {
+  private static void isSmall(OutboundMessage.Report part) {
     int chars = part.lapsed().stream().mapToInt(lapse -> lapse.detail().length()).sum();
-    assertThat(part.lapsed()).hasSizeLessThanOrEqualTo(ReportParts.MAX_TENURES);
-    assertThat(3 * chars).isLessThanOrEqualTo(ReportParts.MAX_BYTES);
+    assertThat(part.lapsed()).hasSizeLessThanOrEqualTo(ReportSplitter.MAX_TENURES);
+    assertThat(3 * chars).isLessThanOrEqualTo(ReportSplitter.MAX_BYTES);
   }
 
   @Test

@@ -11,6 +11,7 @@ import io.baton.agent.Lease;
 import io.baton.agent.NotActiveException;
 import io.baton.agent.Readiness;
 import io.baton.agent.Role;
+import io.baton.agent.internal.identity.StateDirectory;
 import io.baton.proto.v1.AgentMessage;
 import io.baton.proto.v1.Cause;
 import io.baton.proto.v1.CoordinatorAddress;

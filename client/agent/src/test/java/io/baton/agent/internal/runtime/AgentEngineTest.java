@@ -5,10 +5,14 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.baton.agent.Readiness;
 import io.baton.agent.health.CheckSettings;
+import io.baton.agent.internal.clock.AgentClock;
+import io.baton.agent.internal.concurrent.AsyncLog;
+import io.baton.agent.internal.concurrent.RuntimeThreads;
+import io.baton.agent.internal.health.HealthSettings;
 import io.baton.agent.internal.protocol.AgentCore;
+import io.baton.agent.internal.protocol.AgentInstant;
 import io.baton.agent.internal.protocol.LeaderHint;
-import io.baton.agent.internal.protocol.Reading;
-import io.baton.agent.internal.protocol.Site;
+import io.baton.agent.internal.protocol.ReportedLocation;
 import io.baton.agent.internal.runtime.ManualThreads.Mood;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -33,15 +37,15 @@ class AgentEngineTest {
         }
 
         @Override
-        public Reading reading() {
+        public AgentInstant reading() {
           if (clockFails) {
             throw new StackOverflowError("made up");
           }
-          return new Reading(nanos(), 0);
+          return new AgentInstant(nanos(), 0);
         }
       };
-  private final LogLane log = new LogLane(Thread::new);
-  private final Watchdog watchdog = new Watchdog(clock, log);
+  private final AsyncLog log = new AsyncLog(Thread::new);
+  private final DeadlineWatchdog watchdog = new DeadlineWatchdog(clock, log);
   private final LoopbackNetwork network = new LoopbackNetwork();
   private final ManualThreads io = new ManualThreads();
   private final AtomicInteger inputs = new AtomicInteger();
@@ -67,11 +71,11 @@ class AgentEngineTest {
         new GroupSettings(
             "g",
             "m",
-            Listeners.NOBODY,
+            ListenerAdapter.NOBODY,
             false,
             "",
             Map.of(),
-            Site.UNKNOWN,
+            ReportedLocation.UNKNOWN,
             Readiness.READY,
             false,
             new HealthSettings(

@@ -16,8 +16,8 @@ import org.junit.jupiter.api.Timeout;
 
 /** A real agent against a scripted coordinator: what tests of its parts share. */
 @Timeout(30)
-abstract class AgentWithCoordinator {
-  FakeCoordinator coordinator;
+public abstract class AgentWithCoordinator {
+  public FakeCoordinator coordinator;
 
   @BeforeEach
   void start() throws IOException {
@@ -29,7 +29,7 @@ abstract class AgentWithCoordinator {
     coordinator.close();
   }
 
-  final AgentBuilder builder() {
+  public final AgentBuilder builder() {
     return Agent.builder()
         .endpoints(coordinator.address())
         .group("orders")
@@ -43,7 +43,7 @@ abstract class AgentWithCoordinator {
   }
 
   /** What each join has said of the member. */
-  final List<String> joins() {
+  public final List<String> joins() {
     return coordinator.heard().stream()
         .filter(AgentMessage::hasJoin)
         .map(message -> message.getJoin().getReadiness().name().substring("READINESS_".length()))

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import io.baton.agent.Agent;
+import io.baton.agent.internal.transport.CoordinatorChannels;
 import io.baton.agent.watch.GroupWatch;
 import io.baton.tls.CoordinatorAddresses;
 import io.grpc.ManagedChannel;
@@ -44,7 +45,7 @@ class CoordinatorAddressesTest {
 
   /** What gRPC makes of it. */
   private static String authority(String address) {
-    try (Channels channels = new Channels(Runnable::run, Runnable::run)) {
+    try (CoordinatorChannels channels = new CoordinatorChannels(Runnable::run, Runnable::run)) {
       ManagedChannel channel = channels.to(address);
       return channel.authority();
     }

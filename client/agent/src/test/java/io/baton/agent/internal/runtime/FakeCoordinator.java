@@ -50,7 +50,7 @@ import org.jspecify.annotations.Nullable;
  * unless told not to, and grants on demand. Long, since it has an answer to everything that an
  * agent says.
  */
-final class FakeCoordinator extends SessionServiceGrpc.SessionServiceImplBase
+public final class FakeCoordinator extends SessionServiceGrpc.SessionServiceImplBase
     implements AutoCloseable {
   private final @Nullable Server server;
   private final long ttlMillis;
@@ -75,7 +75,7 @@ final class FakeCoordinator extends SessionServiceGrpc.SessionServiceImplBase
   /** Whether the cluster is at feature level 3. */
   volatile boolean acceptsReleasing;
 
-  FakeCoordinator(long ttlMillis) throws IOException {
+  public FakeCoordinator(long ttlMillis) throws IOException {
     this.ttlMillis = ttlMillis;
     this.server =
         NettyServerBuilder.forAddress(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))
@@ -109,7 +109,7 @@ final class FakeCoordinator extends SessionServiceGrpc.SessionServiceImplBase
     return new FakeCoordinator(ttlMillis, null);
   }
 
-  String address() {
+  public String address() {
     return server == null ? "nowhere:1" : "127.0.0.1:" + server.getPort();
   }
 
@@ -152,7 +152,7 @@ final class FakeCoordinator extends SessionServiceGrpc.SessionServiceImplBase
   }
 
   /** The last join that was heard. */
-  Join lastJoin() {
+  public Join lastJoin() {
     return heard.stream()
         .filter(AgentMessage::hasJoin)
         .map(AgentMessage::getJoin)
@@ -290,24 +290,24 @@ final class FakeCoordinator extends SessionServiceGrpc.SessionServiceImplBase
         .count();
   }
 
-  void hint(LeaderHint hint) {
+  public void hint(LeaderHint hint) {
     watchers.forEach(watcher -> watcher.onNext(hint));
   }
 
   /** Whether watches are refused. */
-  void refuseWatchers(boolean refuse) {
+  public void refuseWatchers(boolean refuse) {
     refusing = refuse;
   }
 
-  void endWatches() {
+  public void endWatches() {
     watchers.forEach(watcher -> watcher.onError(Status.UNAVAILABLE.asRuntimeException()));
   }
 
-  int connections() {
+  public int connections() {
     return connections.get();
   }
 
-  int watchers() {
+  public int watchers() {
     return watchers.size();
   }
 

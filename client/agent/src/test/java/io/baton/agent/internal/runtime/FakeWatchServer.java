@@ -1,6 +1,6 @@
 package io.baton.agent.internal.runtime;
 
-import io.baton.agent.internal.grpc.FromWire;
+import io.baton.agent.internal.grpc.InboundCodec;
 import io.baton.proto.v1.ActiveSlot;
 import io.baton.proto.v1.ErrorCode;
 import io.baton.proto.v1.ErrorDetail;
@@ -119,7 +119,7 @@ final class FakeWatchServer extends WatchServiceGrpc.WatchServiceImplBase implem
             .setMessage("events are gone")
             .build();
     Metadata trailers = new Metadata();
-    trailers.put(FromWire.ERROR_DETAIL, detail.toByteArray());
+    trailers.put(InboundCodec.ERROR_DETAIL, detail.toByteArray());
     return Status.OUT_OF_RANGE.asRuntimeException(trailers);
   }
 

@@ -12,6 +12,13 @@ import static org.awaitility.Awaitility.await;
 
 import io.baton.agent.ActiveMember;
 import io.baton.agent.Slots;
+import io.baton.agent.internal.clock.AgentClock;
+import io.baton.agent.internal.clock.SuspendAwareClock;
+import io.baton.agent.internal.concurrent.AsyncLog;
+import io.baton.agent.internal.concurrent.RuntimeThreads;
+import io.baton.agent.internal.watch.KnownCluster;
+import io.baton.agent.internal.watch.RunningGroupWatch;
+import io.baton.agent.internal.watch.WatchSettings;
 import io.baton.agent.watch.GroupSnapshot;
 import io.baton.agent.watch.GroupWatch;
 import io.baton.proto.v1.GroupChanges;
@@ -124,8 +131,8 @@ class GroupWatchTest {
     RuntimeThreads threads =
         new RuntimeThreads(own.io(), own.callbacks(), own.spare(), own.blocking(), observers);
     AgentClock clock = SuspendAwareClock.ofThisMachine(line -> {});
-    LogLane log = new LogLane(Thread::new);
-    Watchdog watchdog = new Watchdog(clock, log);
+    AsyncLog log = new AsyncLog(Thread::new);
+    DeadlineWatchdog watchdog = new DeadlineWatchdog(clock, log);
     try (SharedRuntime runtime =
             new SharedRuntime(clock, log, watchdog, threads, null, (end, millis) -> {});
         GroupWatch watch =

@@ -7,6 +7,7 @@ import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.turbo.TurboFilter;
 import ch.qos.logback.core.spi.FilterReply;
 import com.sun.management.ThreadMXBean;
+import io.baton.agent.internal.concurrent.AsyncLog;
 import io.baton.agent.internal.runtime.ManualThreads.Mood;
 import io.baton.proto.v1.Cause;
 import java.lang.management.ManagementFactory;
@@ -89,7 +90,7 @@ class GuardTest {
   }
 
   private static GuardWorld active(long seed, ThreadFactory log, long bootStepMillis) {
-    GuardWorld world = new GuardWorld(seed, NETWORK, new LogLane(log), bootStepMillis);
+    GuardWorld world = new GuardWorld(seed, NETWORK, new AsyncLog(log), bootStepMillis);
     world.run(100);
     world.grant();
     world.run(100);

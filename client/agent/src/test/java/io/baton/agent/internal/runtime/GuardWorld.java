@@ -6,6 +6,10 @@ import io.baton.agent.Agent;
 import io.baton.agent.AsyncRoleListener;
 import io.baton.agent.Cause;
 import io.baton.agent.Lease;
+import io.baton.agent.internal.clock.BootTime;
+import io.baton.agent.internal.clock.SuspendAwareClock;
+import io.baton.agent.internal.concurrent.AsyncLog;
+import io.baton.agent.internal.concurrent.RuntimeThreads;
 import io.baton.proto.v1.AgentMessage;
 import io.baton.proto.v1.CoordinatorMessage;
 import java.io.IOException;
@@ -39,7 +43,7 @@ final class GuardWorld {
   final LoopbackNetwork network;
   final FakeCoordinator coordinator = FakeCoordinator.withoutNetwork(TTL_MILLIS);
   private final SplittableRandom random;
-  private final Watchdog watchdog;
+  private final DeadlineWatchdog watchdog;
   private final SharedRuntime runtime;
   private final Agent agent;
   private final SuspendAwareClock clock;
@@ -77,14 +81,14 @@ final class GuardWorld {
   /**
    * @param bootStepMillis of the clock that counts suspensions
    */
-  GuardWorld(long seed, LoopbackNetwork network, LogLane log, long bootStepMillis) {
+  GuardWorld(long seed, LoopbackNetwork network, AsyncLog log, long bootStepMillis) {
     this.random = new SplittableRandom(seed);
     this.bootStep = bootStepMillis * MILLI;
     this.network = network;
     network.serve(coordinator, io, this::heard, this::answered);
     BootTime wall = new BootTime.WallTime(() -> (monotonic + slept + wallSet) / MILLI);
     clock = new SuspendAwareClock(() -> monotonic, new Boot(), wall, line -> {});
-    watchdog = new Watchdog(clock, log);
+    watchdog = new DeadlineWatchdog(clock, log);
     RuntimeThreads threads = new RuntimeThreads(io, callbacks, spare, blocking, observers);
     runtime =
         new SharedRuntime(clock, log, watchdog, threads, network, (end, millis) -> run(millis));
@@ -93,7 +97,7 @@ final class GuardWorld {
             AgentSettings.of(
                 "nowhere:1",
                 GROUP,
-                Listeners.of(new Service()),
+                ListenerAdapter.of(new Service()),
                 false,
                 Duration.ofSeconds(5),
                 runtime));

@@ -7,7 +7,8 @@ import static org.awaitility.Awaitility.await;
 import io.baton.agent.Agent;
 import io.baton.agent.Lease;
 import io.baton.agent.NotActiveException;
-import io.baton.agent.internal.protocol.Reading;
+import io.baton.agent.internal.clock.AgentClock;
+import io.baton.agent.internal.protocol.AgentInstant;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
@@ -26,8 +27,8 @@ class HeldLeaseTest {
     }
 
     @Override
-    public Reading reading() {
-      return new Reading(nanos.get(), 0);
+    public AgentInstant reading() {
+      return new AgentInstant(nanos.get(), 0);
     }
   }
 
@@ -42,7 +43,7 @@ class HeldLeaseTest {
                 AgentSettings.of(
                     coordinator.address(),
                     "g",
-                    Listeners.of(listener),
+                    ListenerAdapter.of(listener),
                     false,
                     Duration.ofSeconds(15),
                     runtime))) {

@@ -8,8 +8,8 @@ import io.baton.agent.Cause;
 import io.baton.agent.Lease;
 import io.baton.agent.Readiness;
 import io.baton.agent.ShardListener;
-import io.baton.agent.internal.grpc.FromWire;
-import io.baton.agent.internal.protocol.StreamEnd;
+import io.baton.agent.internal.grpc.InboundCodec;
+import io.baton.agent.internal.protocol.StreamCloseReason;
 import io.baton.proto.v1.AgentMessage;
 import io.grpc.Status;
 import java.util.List;
@@ -54,8 +54,9 @@ class LongReportTest {
 
   @Test
   void aStreamThatWasTooMuchIsToldFromABrokenOne() {
-    assertThat(FromWire.streamEnd(Status.RESOURCE_EXHAUSTED.withDescription("too large"), null))
-        .isEqualTo(new StreamEnd.Overloaded("RESOURCE_EXHAUSTED too large"));
-    assertThat(FromWire.streamEnd(Status.UNAVAILABLE, null)).isInstanceOf(StreamEnd.Broken.class);
+    assertThat(InboundCodec.streamEnd(Status.RESOURCE_EXHAUSTED.withDescription("too large"), null))
+        .isEqualTo(new StreamCloseReason.Overloaded("RESOURCE_EXHAUSTED too large"));
+    assertThat(InboundCodec.streamEnd(Status.UNAVAILABLE, null))
+        .isInstanceOf(StreamCloseReason.Broken.class);
   }
 }

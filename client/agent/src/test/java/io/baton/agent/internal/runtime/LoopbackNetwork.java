@@ -1,5 +1,6 @@
 package io.baton.agent.internal.runtime;
 
+import io.baton.agent.internal.transport.CoordinatorChannels;
 import io.baton.proto.v1.AgentMessage;
 import io.baton.proto.v1.CoordinatorMessage;
 import io.grpc.CallOptions;
@@ -19,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * Leads every call to one {@link FakeCoordinator} in this process, without a socket or a thread.
  * Answers arrive on the given executor.
  */
-final class LoopbackNetwork extends Channels {
+final class LoopbackNetwork extends CoordinatorChannels {
   private Executor arrivals = Runnable::run;
   private @Nullable FakeCoordinator coordinator;
   private Consumer<AgentMessage> sent = message -> {};
@@ -64,7 +65,7 @@ final class LoopbackNetwork extends Channels {
   }
 
   @Override
-  ManagedChannel to(String address) {
+  public ManagedChannel to(String address) {
     if (broken) {
       throw new NoClassDefFoundError("io/grpc/Something");
     }

@@ -14,7 +14,8 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /** A pool whose tasks run when the test says so, and which has the troubles of real ones. */
-final class ManualThreads extends AbstractExecutorService implements ScheduledExecutorService {
+public final class ManualThreads extends AbstractExecutorService
+    implements ScheduledExecutorService {
   /** How it takes and runs its tasks. */
   enum Mood {
     WILLING,
@@ -52,7 +53,7 @@ final class ManualThreads extends AbstractExecutorService implements ScheduledEx
   }
 
   /** Runs what waits, and what that adds; whether there was anything. */
-  boolean runAll() {
+  public boolean runAll() {
     boolean any = false;
     for (Runnable task = next(); task != null; task = next()) {
       try {

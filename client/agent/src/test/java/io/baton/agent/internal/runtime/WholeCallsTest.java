@@ -8,7 +8,8 @@ import io.baton.agent.Cause;
 import io.baton.agent.Lease;
 import io.baton.agent.Role;
 import io.baton.agent.ShardListener;
-import io.baton.agent.internal.protocol.Reading;
+import io.baton.agent.internal.clock.AgentClock;
+import io.baton.agent.internal.protocol.AgentInstant;
 import io.baton.proto.v1.AgentMessage;
 import io.baton.proto.v1.CoordinatorLoss;
 import java.time.Duration;
@@ -42,8 +43,8 @@ class WholeCallsTest {
     }
 
     @Override
-    public Reading reading() {
-      return new Reading(nanos.get(), 0);
+    public AgentInstant reading() {
+      return new AgentInstant(nanos.get(), 0);
     }
   }
 
@@ -101,7 +102,7 @@ class WholeCallsTest {
         AgentSettings.of(
             coordinator.address(),
             "g",
-            Listeners.of(shards),
+            ListenerAdapter.of(shards),
             true,
             Duration.ofSeconds(1),
             runtime));

@@ -1,0 +1,57 @@
+package io.baton.agent;
+
+import io.baton.agent.health.Check;
+import io.baton.agent.internal.health.HealthSettings;
+import io.baton.agent.internal.protocol.ReportedLocation;
+import io.baton.agent.internal.runtime.GroupSettings;
+import io.baton.agent.internal.runtime.ListenerAdapter;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/** A group to belong to, as far as it was described. */
+final class GroupDefinition {
+  final String name;
+  final Map<String, String> metadata = new LinkedHashMap<>();
+  String member = "";
+  String address = "";
+  int weight = 1;
+  AsyncShardListener listener = ListenerAdapter.NOBODY;
+  boolean together;
+  @Nullable Readiness readiness;
+  final List<HealthSettings.NamedCheck> checks = new ArrayList<>();
+  final Map<String, Duration> movements = new LinkedHashMap<>();
+  @Nullable Resync resync;
+  boolean specCommands;
+  Function<List<String>, Check> commandRunner = HealthSettings.CHILD_PROCESS;
+  boolean checksWhileActive;
+
+  GroupDefinition(String name) {
+    this.name = name;
+  }
+
+  GroupSettings settings(String host, String zone, String peerAddress) {
+    SettingRules.groupName(name);
+    SettingRules.member(member, name);
+    SettingRules.weight(weight, name);
+    SettingRules.address(address, name);
+    SettingRules.metadata(metadata, name);
+    return new GroupSettings(
+        name,
+        member,
+        listener,
+        together,
+        address,
+        metadata,
+        new ReportedLocation(host, zone, weight, peerAddress),
+        Objects.requireNonNullElse(readiness, Readiness.SYNCING),
+        readiness == Readiness.SYNCING,
+        new HealthSettings(
+            checks, movements, resync, specCommands, checksWhileActive, commandRunner));
+  }
+}

@@ -1,0 +1,318 @@
+package io.baton.agent.internal.grpc;
+
+import com.google.protobuf.InvalidProtocolBufferException;
+import io.baton.agent.ActiveMember;
+import io.baton.agent.Cause;
+import io.baton.agent.internal.protocol.CoordinatorLossPolicy;
+import io.baton.agent.internal.protocol.GroupCheck;
+import io.baton.agent.internal.protocol.GroupCheck.Kind;
+import io.baton.agent.internal.protocol.InboundMessage;
+import io.baton.agent.internal.protocol.InboundMessage.JoinRefused.Reason;
+import io.baton.agent.internal.protocol.LeaderHint;
+import io.baton.agent.internal.protocol.LockClaim;
+import io.baton.agent.internal.protocol.Peer;
+import io.baton.agent.internal.protocol.PeerList;
+import io.baton.agent.internal.protocol.StreamCloseReason;
+import io.baton.proto.v1.Ack;
+import io.baton.proto.v1.Assignment;
+import io.baton.proto.v1.Check;
+import io.baton.proto.v1.ClaimPhase;
+import io.baton.proto.v1.ClaimState;
+import io.baton.proto.v1.CompleteSet;
+import io.baton.proto.v1.CoordinatorAddress;
+import io.baton.proto.v1.CoordinatorMessage;
+import io.baton.proto.v1.Coverage;
+import io.baton.proto.v1.ErrorCode;
+import io.baton.proto.v1.ErrorDetail;
+import io.baton.proto.v1.GroupView;
+import io.baton.proto.v1.JoinAnswer;
+import io.baton.proto.v1.LeaderAddress;
+import io.baton.proto.v1.Order;
+import io.baton.proto.v1.SessionGone;
+import io.baton.proto.v1.Welcome;
+import io.grpc.Metadata;
+import io.grpc.Status;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** What coordinators say, as the core understands it. */
+public final class InboundCodec {
+  /** The trailer in which a coordinator says what was wrong. */
+  public static final Metadata.Key<byte[]> ERROR_DETAIL =
+      Metadata.Key.of("baton-error-bin", Metadata.BINARY_BYTE_MARSHALLER);
+
+  private InboundCodec() {}
+
+  /** Null: a message of a later version, to be passed over. */
+  public static @Nullable InboundMessage message(CoordinatorMessage message) {
+    return switch (message.getMessageCase()) {
+      case WELCOME -> welcome(message.getWelcome());
+      case COMPLETE_SET -> completeSet(message.getCompleteSet());
+      case ASSIGNMENT -> assignment(message.getAssignment());
+      case ACK -> ack(message.getAck());
+      case JOIN_ANSWER -> joinAnswer(message.getJoinAnswer());
+      case GROUP_VIEW -> groupView(message.getGroupView());
+      case CLAIM -> claim(message.getClaim());
+      case SESSION_GONE -> sessionGone(message.getSessionGone());
+      case LEADER_HINT -> new InboundMessage.Leader(hint(message.getLeaderHint()));
+      case MESSAGE_NOT_SET -> null;
+    };
+  }
+
+  /** Who leads, and which coordinators there are. */
+  public static LeaderHint hint(io.baton.proto.v1.LeaderHint hint) {
+    List<String> coordinators =
+        hint.getCoordinatorsList().stream()
+            .map(CoordinatorAddress::getAddress)
+            .filter(address -> !address.isEmpty())
+            .toList();
+    return new LeaderHint(
+        hint.getClusterId(),
+        hint.getTerm(),
+        hint.getLeaderAddress(),
+        hint.getRevision(),
+        coordinators);
+  }
+
+  private static InboundMessage welcome(Welcome welcome) {
+    return new InboundMessage.Welcome(
+        welcome.getClusterId(),
+        welcome.getSession(),
+        welcome.getDriftPermille(),
+        welcome.getDefaultTtlMillis(),
+        hint(welcome.getLeader()),
+        welcome.getDevCluster());
+  }
+
+  private static InboundMessage completeSet(CompleteSet set) {
+    return new InboundMessage.CompleteSet(
+        set.getSession(),
+        set.getRevision(),
+        set.getAssignmentsList().stream().map(InboundCodec::assignment).toList(),
+        set.hasClaims()
+            ? set.getClaims().getClaimsList().stream().map(InboundCodec::claim).toList()
+            : null);
+  }
+
+  private static InboundMessage.ClaimState claim(ClaimState claim) {
+    ErrorDetail refused = claim.getRefused();
+    return new InboundMessage.ClaimState(
+        claim.getSession(),
+        claim.getGroup(),
+        claim.getNumber(),
+        claim.getPhase() != ClaimPhase.CLAIM_PHASE_UNSPECIFIED,
+        claim.getPhase() == ClaimPhase.CLAIM_PHASE_HELD ? claim.getEpoch() : 0,
+        claim.hasRefused()
+            ? new LockClaim.Refusal(
+                refused.getCode() == ErrorCode.ERROR_CODE_CONFLICT, describe(refused))
+            : null);
+  }
+
+  private static InboundMessage.Assignment assignment(Assignment assignment) {
+    return new InboundMessage.Assignment(
+        assignment.getSession(),
+        assignment.getRevision(),
+        assignment.getGroup(),
+        assignment.getJoinRevision(),
+        assignment.getTtlMillis(),
+        assignment.getPromoteMillis(),
+        assignment.getDemoteMillis(),
+        assignment.getKeepaliveMillis(),
+        loss(assignment.getOnCoordinatorLoss()),
+        new InboundMessage.Peers(
+            peers(assignment.getPeers().getAcknowledged()),
+            peers(assignment.getPeers().getOffered()),
+            assignment.getAfterPromises()),
+        assignment.getLeasesList().stream().map(InboundCodec::order).toList(),
+        assignment.getMembershipEnded() ? cause(assignment.getEndedCause()) : null,
+        assignment.getChecksList().stream().map(InboundCodec::check).toList(),
+        assignment.getAcceptsReleasing());
+  }
+
+  private static GroupCheck check(Check check) {
+    return switch (check.getKindCase()) {
+      case HTTP -> check(check, Kind.HTTP, List.of(check.getHttp().getUrl()));
+      case TCP -> check(check, Kind.TCP, List.of(check.getTcp().getAddress()));
+      case GRPC ->
+          check(
+              check,
+              Kind.GRPC,
+              List.of(check.getGrpc().getAddress(), check.getGrpc().getService()));
+      case DISK -> check(check, Kind.DISK, List.of(check.getDisk().getPath()));
+      case COMMAND -> check(check, Kind.COMMAND, check.getCommand().getArgvList());
+      case KIND_NOT_SET -> check(check, Kind.UNKNOWN, List.of());
+    };
+  }
+
+  private static GroupCheck check(Check check, Kind kind, List<String> target) {
+    return new GroupCheck(
+        check.getName(),
+        kind,
+        target,
+        check.getDisk().getMinFreeBytes(),
+        check.getIntervalMillis(),
+        check.getTimeoutMillis(),
+        check.getRise(),
+        check.getFall());
+  }
+
+  /** What this version does not know it does not risk. */
+  private static CoordinatorLossPolicy loss(io.baton.proto.v1.CoordinatorLoss loss) {
+    return switch (loss) {
+      case COORDINATOR_LOSS_HOLD_IF_FENCED -> CoordinatorLossPolicy.HOLD_IF_FENCED;
+      case COORDINATOR_LOSS_HOLD_IF_PEERS_AGREE -> CoordinatorLossPolicy.HOLD_IF_PEERS_AGREE;
+      default -> CoordinatorLossPolicy.STOP;
+    };
+  }
+
+  private static PeerList peers(io.baton.proto.v1.PeerList list) {
+    return new PeerList(
+        list.getRevision(),
+        list.getPeersList().stream()
+            .map(peer -> new Peer(peer.getMember(), peer.getIncarnation(), peer.getAddress()))
+            .toList());
+  }
+
+  private static InboundMessage.Order order(Order order) {
+    return new InboundMessage.Order(
+        order.getSlot(),
+        order.getEpoch(),
+        order.getRevokedAtRevision() == 0 ? null : cause(order.getRevokeCause()),
+        order.getReleaseRequestedAtRevision() == 0 ? null : cause(order.getReleaseCause()));
+  }
+
+  private static Cause cause(io.baton.proto.v1.Cause cause) {
+    return switch (cause) {
+      case CAUSE_SWITCHOVER -> Cause.SWITCHOVER;
+      case CAUSE_GROUP_DELETED -> Cause.GROUP_DELETED;
+      case CAUSE_SUPERSEDED, CAUSE_PROVEN_DEAD -> Cause.SUPERSEDED;
+      default -> Cause.REVOKED;
+    };
+  }
+
+  private static InboundMessage ack(Ack ack) {
+    return new InboundMessage.Ack(
+        ack.getSession(),
+        ack.getRevision(),
+        ack.getNumber(),
+        ack.getCoveredList().stream().map(InboundCodec::coverage).toList());
+  }
+
+  private static InboundMessage.Coverage coverage(Coverage coverage) {
+    return new InboundMessage.Coverage(
+        coverage.getGroup(),
+        coverage.getJoinRevision(),
+        coverage.getTtlMillis(),
+        coverage.getDrained());
+  }
+
+  private static InboundMessage joinAnswer(JoinAnswer answer) {
+    return new InboundMessage.JoinAnswer(
+        answer.getSession(),
+        answer.getRevision(),
+        answer.getJoinId(),
+        answer.getGroup(),
+        answer.hasJoined() ? coverage(answer.getJoined()) : null,
+        answer.hasRefused() ? refused(answer.getGroup(), answer.getRefused()) : null);
+  }
+
+  private static InboundMessage.JoinRefused refused(String group, ErrorDetail error) {
+    Reason reason =
+        switch (error.getCode()) {
+          case ERROR_CODE_NOT_FOUND -> Reason.NOT_FOUND;
+          case ERROR_CODE_ALREADY_EXISTS -> Reason.ALREADY_EXISTS;
+          case ERROR_CODE_INVALID, ERROR_CODE_PRECONDITION, ERROR_CODE_DENIED, ERROR_CODE_LIMIT ->
+              Reason.INVALID;
+          default -> Reason.TRANSIENT;
+        };
+    return new InboundMessage.JoinRefused(reason, withRemedy(group, reason, error));
+  }
+
+  /** The agent adds the remedy, so that it is also there with older coordinators. */
+  private static String withRemedy(String group, Reason reason, ErrorDetail error) {
+    if (reason == Reason.NOT_FOUND && error.getField().endsWith("group")) {
+      return error.getMessage()
+          + "; check the name, or create it with: baton group create "
+          + group;
+    }
+    if (reason == Reason.ALREADY_EXISTS && error.getField().endsWith("member")) {
+      return error.getMessage()
+          + ". Give each instance its own member id. If the other process has just died, this"
+          + " resolves itself after the group's TTL";
+    }
+    return describe(error);
+  }
+
+  private static InboundMessage groupView(GroupView view) {
+    return new InboundMessage.GroupView(
+        view.getSession(),
+        view.getRevision(),
+        view.getGroup(),
+        view.getSlots(),
+        view.getActiveList().stream()
+            .map(
+                active ->
+                    new ActiveMember(
+                        active.getSlot(),
+                        active.getEpoch(),
+                        active.getMember(),
+                        active.getAddress(),
+                        active.getMetadataMap(),
+                        active.getStarted()))
+            .toList());
+  }
+
+  private static InboundMessage sessionGone(SessionGone gone) {
+    return new InboundMessage.SessionGone(
+        gone.getSession(), gone.getRevision(), gone.getCause().name());
+  }
+
+  /** Why a stream ended, by its status and the detail in its trailers. */
+  public static StreamCloseReason streamEnd(Status status, @Nullable Metadata trailers) {
+    ErrorDetail detail = detail(trailers);
+    if (detail == null) {
+      String text = StatusText.ofCoordinator(status);
+      return status.getCode() == Status.Code.RESOURCE_EXHAUSTED
+          ? new StreamCloseReason.Overloaded(text)
+          : new StreamCloseReason.Broken(text);
+    }
+    return switch (detail.getCode()) {
+      case ERROR_CODE_NOT_LEADER -> new StreamCloseReason.NotLeader(hint(detail.getLeader()));
+      case ERROR_CODE_WRONG_CLUSTER ->
+          new StreamCloseReason.Refused(
+              "the coordinator belongs to another cluster than before ("
+                  + detail.getMessage()
+                  + "). If the cluster was replaced on purpose, restart this process",
+              detail.getDevClusterId());
+      case ERROR_CODE_INVALID -> new StreamCloseReason.Refused(describe(detail));
+      case ERROR_CODE_OVERLOADED, ERROR_CODE_LIMIT, ERROR_CODE_DENIED, ERROR_CODE_UNAUTHENTICATED ->
+          new StreamCloseReason.Overloaded(describe(detail));
+      default -> new StreamCloseReason.Broken(describe(detail));
+    };
+  }
+
+  private static LeaderHint hint(LeaderAddress leader) {
+    return new LeaderHint(
+        leader.getClusterId(), leader.getTerm(), leader.getAddress(), 0, List.of());
+  }
+
+  /** What was wrong; null where no coordinator said so. */
+  public static @Nullable ErrorDetail detail(@Nullable Metadata trailers) {
+    byte[] bytes = trailers == null ? null : trailers.get(ERROR_DETAIL);
+    if (bytes == null) {
+      return null;
+    }
+    try {
+      return ErrorDetail.parseFrom(bytes);
+    } catch (InvalidProtocolBufferException e) {
+      return ErrorDetail.newBuilder().setMessage("unreadable detail: " + e.getMessage()).build();
+    }
+  }
+
+  /** The same in one line, with the field that it is about. */
+  public static String describe(ErrorDetail error) {
+    return error.getField().isEmpty()
+        ? error.getMessage()
+        : error.getField() + ": " + error.getMessage();
+  }
+}

@@ -1,0 +1,198 @@
+package io.baton.agent.internal.grpc;
+
+import io.baton.agent.Cause;
+import io.baton.agent.Readiness;
+import io.baton.agent.internal.protocol.MemberConfig;
+import io.baton.agent.internal.protocol.MemberProgress;
+import io.baton.agent.internal.protocol.OutboundMessage;
+import io.baton.proto.v1.Acquire;
+import io.baton.proto.v1.AgentMessage;
+import io.baton.proto.v1.CloseSession;
+import io.baton.proto.v1.ForcedStop;
+import io.baton.proto.v1.Join;
+import io.baton.proto.v1.KeepAlive;
+import io.baton.proto.v1.Lapse;
+import io.baton.proto.v1.LapseCause;
+import io.baton.proto.v1.Leave;
+import io.baton.proto.v1.Open;
+import io.baton.proto.v1.Release;
+import io.baton.proto.v1.Report;
+import io.baton.proto.v1.Site;
+import io.baton.proto.v1.SlotEpoch;
+
+/** What the core says, as the wire has it. */
+public final class OutboundCodec implements OutboundMessage.Handler<AgentMessage> {
+  private static final int PROTOCOL = 1;
+  private static final int LONGEST_DETAIL = 512;
+
+  /** For {@link OutboundMessage#accept}. */
+  public static final OutboundCodec TO_WIRE = new OutboundCodec();
+
+  private OutboundCodec() {}
+
+  @Override
+  public AgentMessage open(OutboundMessage.Open message) {
+    return AgentMessage.newBuilder()
+        .setOpen(
+            Open.newBuilder()
+                .setProtocolMin(PROTOCOL)
+                .setProtocolMax(PROTOCOL)
+                .setAgentId(message.agentId())
+                .setStreamNumber(message.streamNumber())
+                .setSession(message.session())
+                .setClusterId(message.clusterId())
+                .setSeenRevision(message.seenRevision()))
+        .build();
+  }
+
+  @Override
+  public AgentMessage keepAlive(OutboundMessage.KeepAlive message) {
+    KeepAlive.Builder keepAlive = KeepAlive.newBuilder().setNumber(message.number());
+    message.progress().forEach((group, p) -> keepAlive.putProgress(group, progress(p)));
+    return AgentMessage.newBuilder().setKeepAlive(keepAlive).build();
+  }
+
+  @Override
+  public AgentMessage join(OutboundMessage.Join message) {
+    MemberConfig member = message.member();
+    return AgentMessage.newBuilder()
+        .setJoin(
+            Join.newBuilder()
+                .setJoinId(message.joinId())
+                .setGroup(member.group())
+                .setMember(member.member())
+                .setIncarnation(member.incarnation())
+                .setDirectory(member.directory())
+                .addAllDeadIncarnations(member.deadIncarnations())
+                .setAddress(member.address())
+                .putAllMetadata(member.metadata())
+                .setReadiness(readiness(message.readiness()))
+                .setSite(
+                    Site.newBuilder()
+                        .setHost(member.site().host())
+                        .setZone(member.site().zone())
+                        .setWeight(member.site().weight())
+                        .setPeerAddress(member.site().peerAddress()))
+                .setSharesOut(member.together())
+                .setStoppedEpoch(message.stoppedEpoch())
+                .setRunsChecks(true)
+                .setHandlesReleaseRequests(true))
+        .build();
+  }
+
+  @Override
+  public AgentMessage leave(OutboundMessage.Leave message) {
+    return AgentMessage.newBuilder()
+        .setLeave(
+            Leave.newBuilder().setGroup(message.group()).setJoinRevision(message.joinRevision()))
+        .build();
+  }
+
+  @Override
+  public AgentMessage report(OutboundMessage.Report message) {
+    Report.Builder report =
+        Report.newBuilder()
+            .setGroup(message.group())
+            .setJoinRevision(message.joinRevision())
+            .setReadiness(readiness(message.readiness()))
+            .setReadinessDetail(detail(message.detail()))
+            .setPeersRevision(message.peersRevision())
+            .setStoppedEpoch(message.stoppedEpoch())
+            .setReturns(message.returns())
+            .setHandlesReleaseRequests(true);
+    message.started().forEach(grant -> report.addStarted(grant(grant)));
+    message.stopped().forEach(grant -> report.addStopped(grant(grant)));
+    message.lapsed().forEach(lapse -> report.addLapsed(lapse(lapse)));
+    message.releasing().forEach(release -> report.addReleasing(lapse(release)));
+    message.demoting().forEach(grant -> report.addDemoting(grant(grant)));
+    message.forced().forEach(stop -> report.addForced(forced(stop)));
+    return AgentMessage.newBuilder().setReport(report).build();
+  }
+
+  @Override
+  public AgentMessage acquire(OutboundMessage.Acquire message) {
+    return AgentMessage.newBuilder()
+        .setAcquire(
+            Acquire.newBuilder()
+                .setGroup(message.group())
+                .setJoinRevision(message.joinRevision())
+                .setNumber(message.number())
+                .setName(message.name())
+                .setPermits(message.permits())
+                .setRestMillis(message.restMillis())
+                .setWaits(message.waits()))
+        .build();
+  }
+
+  @Override
+  public AgentMessage release(OutboundMessage.Release message) {
+    return AgentMessage.newBuilder()
+        .setRelease(
+            Release.newBuilder()
+                .setGroup(message.group())
+                .setNumber(message.number())
+                .setRestMillis(message.restMillis()))
+        .build();
+  }
+
+  @Override
+  public AgentMessage closeSession(OutboundMessage.CloseSession message) {
+    return AgentMessage.newBuilder().setClose(CloseSession.getDefaultInstance()).build();
+  }
+
+  private static SlotEpoch grant(OutboundMessage.SlotEpoch grant) {
+    return SlotEpoch.newBuilder().setSlot(grant.slot()).setEpoch(grant.epoch()).build();
+  }
+
+  private static Lapse lapse(OutboundMessage.Lapse lapse) {
+    return Lapse.newBuilder()
+        .setSlot(lapse.slot())
+        .setEpoch(lapse.epoch())
+        .setCause(cause(lapse.cause()))
+        .setDetail(detail(lapse.detail()))
+        .setServiceFailed(lapse.cause() == Cause.FAILED)
+        .build();
+  }
+
+  private static ForcedStop forced(OutboundMessage.ForcedStop stop) {
+    return ForcedStop.newBuilder()
+        .setSlot(stop.slot())
+        .setEpoch(stop.epoch())
+        .setDetail(detail(stop.detail()))
+        .build();
+  }
+
+  private static String detail(String text) {
+    return text.length() <= LONGEST_DETAIL ? text : text.substring(0, LONGEST_DETAIL);
+  }
+
+  private static io.baton.proto.v1.Progress progress(MemberProgress progress) {
+    io.baton.proto.v1.Progress.Builder builder =
+        io.baton.proto.v1.Progress.newBuilder().setPosition(progress.position());
+    if (progress.resyncPermille() >= 0) {
+      builder.setResyncPermille(progress.resyncPermille());
+    }
+    return builder.build();
+  }
+
+  private static LapseCause cause(Cause cause) {
+    return switch (cause) {
+      case DEADLINE -> LapseCause.LAPSE_CAUSE_DEADLINE;
+      case PROMOTION_FAILED -> LapseCause.LAPSE_CAUSE_PROMOTION_FAILED;
+      case PROMOTION_TIMEOUT -> LapseCause.LAPSE_CAUSE_PROMOTION_TIMEOUT;
+      case RESIGNED -> LapseCause.LAPSE_CAUSE_RESIGNED;
+      case CLOSING -> LapseCause.LAPSE_CAUSE_CLOSING;
+      case LOST, FAILED -> LapseCause.LAPSE_CAUSE_LOST;
+      case SWITCHOVER, GROUP_DELETED, SUPERSEDED, REVOKED ->
+          throw new IllegalArgumentException(cause + " is no lapse");
+    };
+  }
+
+  private static io.baton.proto.v1.Readiness readiness(Readiness readiness) {
+    return switch (readiness) {
+      case SYNCING -> io.baton.proto.v1.Readiness.READINESS_SYNCING;
+      case READY -> io.baton.proto.v1.Readiness.READINESS_READY;
+      case UNHEALTHY -> io.baton.proto.v1.Readiness.READINESS_UNHEALTHY;
+    };
+  }
+}

@@ -1,0 +1,116 @@
+package io.baton.agent.internal.lock;
+
+import io.baton.agent.internal.protocol.LockClaim;
+import io.baton.agent.internal.runtime.AgentEngine;
+import io.baton.agent.lock.HeldLock;
+import io.baton.agent.lock.LockRequest;
+import io.baton.agent.lock.Locks;
+import io.baton.agent.lock.LocksUnavailableException;
+import io.baton.agent.lock.NamedLock;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/** The locks of one group: waits, on the caller's thread, for what the core makes of its claims. */
+public final class GroupLocks implements Locks {
+  private static final long RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
+
+  private final AgentEngine engine;
+  private final String group;
+  private final ThreadLocks threads = new ThreadLocks(this);
+
+  public GroupLocks(AgentEngine engine, String group) {
+    this.engine = engine;
+    this.group = group;
+  }
+
+  @Override
+  public Optional<HeldLock> acquire(LockRequest request) throws InterruptedException {
+    long begun = System.nanoTime();
+    long patience = LockGrant.nanos(request.patience());
+    while (true) {
+      if (Thread.interrupted()) {
+        throw new InterruptedException();
+      }
+      LockGrant grant = new LockGrant(engine, group, request);
+      if (isGranted(grant, begun, patience)) {
+        return Optional.of(grant);
+      }
+      LockClaim claim = grant.claim();
+      LockClaim.Refusal refusal = claim.refusal();
+      long waited = System.nanoTime() - begun;
+      if (waited >= patience && (refusal == null ? claim.isQueued() : refusal.taken())) {
+        return Optional.empty();
+      }
+      if (engine.isClosing() || (waited >= patience && grant.responseTimeLeft(begun) <= 0)) {
+        throw new LocksUnavailableException(request.name(), why(refusal));
+      }
+      if (refusal != null) {
+        TimeUnit.NANOSECONDS.sleep(RETRY_NANOS);
+      }
+    }
+  }
+
+  /**
+   * Otherwise it is given up. A patience that is shorter than a round trip still gets a free lock.
+   */
+  private static boolean isGranted(LockGrant grant, long begun, long patience)
+      throws InterruptedException {
+    boolean held = false;
+    try {
+      grant.awaitResponse(GroupLocks::isAnswered, begun);
+      grant.await(claim -> claim.phase() != LockClaim.Phase.OPEN, patience, begun);
+      held = grant.claim().wasHeld();
+    } finally {
+      if (!held) {
+        grant.giveUp();
+      }
+    }
+    return held;
+  }
+
+  private static boolean isAnswered(LockClaim claim) {
+    return claim.phase() != LockClaim.Phase.OPEN || claim.isQueued();
+  }
+
+  private String why(LockClaim.@Nullable Refusal refusal) {
+    if (engine.isClosing()) {
+      return "the agent is closed";
+    }
+    return refusal != null ? refusal.why() : engine.problem().orElse("no coordinator has answered");
+  }
+
+  @Override
+  public Optional<HeldLock> tryLock(String name, Duration atMost, Duration atLeast) {
+    return acquireUninterruptibly(LockRequest.of(name).held(atMost, atLeast));
+  }
+
+  /** An interrupt costs the place in the queue, and is set again afterwards. */
+  Optional<HeldLock> acquireUninterruptibly(LockRequest request) {
+    boolean interrupted = Thread.interrupted();
+    try {
+      while (true) {
+        try {
+          return acquire(request);
+        } catch (InterruptedException e) {
+          interrupted = true;
+        }
+      }
+    } finally {
+      if (interrupted) {
+        Thread.currentThread().interrupt();
+      }
+    }
+  }
+
+  @Override
+  public NamedLock lock(String name) {
+    return threads.of(LockRequest.of(name));
+  }
+
+  @Override
+  public NamedLock readLock(String name) {
+    return threads.of(LockRequest.of(name).permits(LockRequest.SHARED));
+  }
+}

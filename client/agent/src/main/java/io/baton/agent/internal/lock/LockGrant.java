@@ -1,0 +1,124 @@
+package io.baton.agent.internal.lock;
+
+import io.baton.agent.internal.protocol.LockClaim;
+import io.baton.agent.internal.runtime.AgentEngine;
+import io.baton.agent.lock.HeldLock;
+import io.baton.agent.lock.LockRequest;
+import java.time.Duration;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Predicate;
+
+/** What the service sees of a claim. One thread at a time waits for it. */
+final class LockGrant implements HeldLock {
+  /**
+   * How long a caller waits for a response, and an outage is waited out: longer than an election.
+   */
+  private static final long ANSWER_NANOS = TimeUnit.SECONDS.toNanos(5);
+
+  private final AgentEngine engine;
+  private final String group;
+  private final Semaphore changes = new Semaphore(0);
+  private final AtomicBoolean released = new AtomicBoolean();
+  private final LockClaim claim;
+
+  /** Asks for the lock. */
+  LockGrant(AgentEngine engine, String group, LockRequest request) {
+    this.engine = engine;
+    this.group = group;
+    LockClaim.Terms terms =
+        new LockClaim.Terms(
+            request.name(),
+            request.permits(),
+            nanos(request.atMost()),
+            nanos(request.atLeast()),
+            !request.patience().isZero());
+    this.claim = engine.ask((core, now) -> core.claim(now, group, terms, changes::release));
+  }
+
+  /** {@code Long.MAX_VALUE} for what does not fit. */
+  static long nanos(Duration time) {
+    return TimeUnit.NANOSECONDS.convert(time);
+  }
+
+  LockClaim claim() {
+    return claim;
+  }
+
+  /** Waits until the claim is so, or that much has passed since {@code begunNanos}. */
+  void await(Predicate<LockClaim> wanted, long nanos, long begunNanos) throws InterruptedException {
+    while (!wanted.test(claim)) {
+      if (!changes.tryAcquire(nanos - (System.nanoTime() - begunNanos), TimeUnit.NANOSECONDS)) {
+        return;
+      }
+    }
+  }
+
+  /** Waits until the condition holds or {@link #responseTimeLeft} has run out. */
+  void awaitResponse(Predicate<LockClaim> wanted, long begunNanos) throws InterruptedException {
+    while (!wanted.test(claim)) {
+      long left = responseTimeLeft(begunNanos);
+      if (left <= 0) {
+        return;
+      }
+      boolean unused = changes.tryAcquire(left, TimeUnit.NANOSECONDS);
+    }
+  }
+
+  /**
+   * How much longer a response is worth waiting for. An outage that began before the call counts
+   * from its own start, so that callers do not each wait in vain during a long one.
+   */
+  long responseTimeLeft(long begunNanos) {
+    return ANSWER_NANOS - Math.max(System.nanoTime() - begunNanos, engine.outageNanos(group));
+  }
+
+  /** Does not wait for the cluster. */
+  void giveUp() {
+    if (claim.phase() != LockClaim.Phase.OVER) {
+      engine.drive((core, now) -> core.release(now, group, claim));
+    }
+  }
+
+  @Override
+  public String name() {
+    return claim.terms().name();
+  }
+
+  @Override
+  public long epoch() {
+    return claim.epoch();
+  }
+
+  @Override
+  public boolean isHeld() {
+    return claim.isValidAt(engine.clock().nanos());
+  }
+
+  @Override
+  public boolean extend(Duration atMost, Duration atLeast) {
+    LockRequest checked = LockRequest.of(name()).held(atMost, atLeast);
+    return engine.ask(
+        (core, now) ->
+            core.extend(now, group, claim, nanos(checked.atMost()), nanos(checked.atLeast())));
+  }
+
+  @Override
+  public void close() {
+    if (released.getAndSet(true)) {
+      return;
+    }
+    giveUp();
+    try {
+      awaitResponse(each -> each.phase() == LockClaim.Phase.OVER, System.nanoTime());
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  @Override
+  public String toString() {
+    return "lock " + name() + " of group " + group + ", epoch " + epoch();
+  }
+}

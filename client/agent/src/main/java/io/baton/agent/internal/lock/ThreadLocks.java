@@ -1,0 +1,141 @@
+package io.baton.agent.internal.lock;
+
+import io.baton.agent.lock.HeldLock;
+import io.baton.agent.lock.LockLostException;
+import io.baton.agent.lock.LockRequest;
+import io.baton.agent.lock.NamedLock;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.Condition;
+
+/**
+ * Which thread holds which lock of a group, and how often. Each thread has a claim of its own, so
+ * threads of one process queue with those of all others.
+ */
+final class ThreadLocks {
+  private record Owner(Thread thread, String name) {}
+
+  /** Its thread owns it. */
+  private static final class Hold {
+    final HeldLock grant;
+    final int permits;
+
+    /** How often it was entered, by the permits of the form that was used. */
+    final Map<Integer, Integer> entries = new HashMap<>();
+
+    Hold(HeldLock grant, int permits) {
+      this.grant = grant;
+      this.permits = permits;
+      entries.put(permits, 1);
+    }
+  }
+
+  private final GroupLocks locks;
+  private final Map<Owner, Hold> holds = new ConcurrentHashMap<>();
+
+  ThreadLocks(GroupLocks locks) {
+    this.locks = locks;
+  }
+
+  NamedLock of(LockRequest request) {
+    return new Reentrant(request);
+  }
+
+  private final class Reentrant implements NamedLock {
+    private final LockRequest request;
+
+    Reentrant(LockRequest request) {
+      this.request = request;
+    }
+
+    @Override
+    public void lock() {
+      if (!reenter()) {
+        var unused = enter(locks.acquireUninterruptibly(request.patience(LockRequest.FOR_EVER)));
+      }
+    }
+
+    @Override
+    public void lockInterruptibly() throws InterruptedException {
+      var unused = tryLock(LockRequest.FOR_EVER);
+    }
+
+    @Override
+    public boolean tryLock() {
+      return reenter() || enter(locks.acquireUninterruptibly(request));
+    }
+
+    @Override
+    public boolean tryLock(long time, TimeUnit unit) throws InterruptedException {
+      return tryLock(Duration.ofNanos(Math.max(0, unit.toNanos(time))));
+    }
+
+    private boolean tryLock(Duration patience) throws InterruptedException {
+      if (Thread.interrupted()) {
+        throw new InterruptedException();
+      }
+      return reenter() || enter(locks.acquire(request.patience(patience)));
+    }
+
+    private boolean reenter() {
+      Hold hold = holds.get(owner());
+      if (hold == null) {
+        return false;
+      }
+      if (hold.permits > request.permits()) {
+        throw new IllegalMonitorStateException(
+            "lock " + request.name() + ": a reader would wait for itself to write");
+      }
+      hold.grant.assertHeld();
+      hold.entries.merge(request.permits(), 1, Integer::sum);
+      return true;
+    }
+
+    private boolean enter(Optional<HeldLock> grant) {
+      grant.ifPresent(held -> holds.put(owner(), new Hold(held, request.permits())));
+      return grant.isPresent();
+    }
+
+    @Override
+    public void unlock() {
+      Hold hold = own();
+      hold.entries.computeIfPresent(
+          request.permits(), (any, count) -> count > 1 ? count - 1 : null);
+      if (!hold.entries.isEmpty()) {
+        return;
+      }
+      holds.remove(owner());
+      boolean lost = !hold.grant.isHeld();
+      hold.grant.close();
+      if (lost) {
+        throw new LockLostException(request.name(), hold.grant.epoch());
+      }
+    }
+
+    @Override
+    public HeldLock held() {
+      return own().grant;
+    }
+
+    @Override
+    public Condition newCondition() {
+      throw new UnsupportedOperationException("a lock of the cluster has no conditions");
+    }
+
+    private Hold own() {
+      Hold hold = holds.get(owner());
+      if (hold == null || !hold.entries.containsKey(request.permits())) {
+        throw new IllegalMonitorStateException("lock " + request.name() + " is not this thread's");
+      }
+      return hold;
+    }
+
+    private Owner owner() {
+      return new Owner(Thread.currentThread(), request.name());
+    }
+  }
+}

@@ -1,0 +1,135 @@
+package io.baton.agent.internal.port;
+
+import io.baton.agent.internal.concurrent.AsyncLog;
+import io.baton.agent.internal.protocol.PromiseRequest;
+import io.baton.agent.internal.protocol.PromiseResponse;
+import io.baton.agent.internal.runtime.AgentSettings;
+import io.baton.agent.internal.runtime.SharedRuntime;
+import io.baton.agent.internal.transport.CoordinatorEndpoint;
+import io.baton.http.HttpServerPort;
+import io.baton.http.PageAuthorizer;
+import io.baton.metrics.MetricsPage;
+import io.baton.tls.Audit;
+import io.baton.tls.Credentials;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.InetSocketAddress;
+import java.security.cert.CertificateException;
+import java.time.Duration;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The ports on which an agent listens, if any: for other members, and for who asks for its role or
+ * its metrics.
+ */
+public final class MemberPorts implements AutoCloseable {
+  private static final Duration HTTP_LIMIT = Duration.ofSeconds(10);
+
+  private final PortAccessWatch watch;
+  private final @Nullable PeerServer peers;
+  private final @Nullable HttpServerPort http;
+  private final @Nullable MetricsPage metrics;
+
+  /**
+   * Opens all of them, or none.
+   *
+   * @throws UncheckedIOException it can't listen there
+   */
+  public MemberPorts(
+      AgentSettings settings,
+      SharedRuntime runtime,
+      PortAccessWatch watch,
+      RoleEndpoints pages,
+      MetricsPage.Source meters,
+      Function<PromiseRequest, PromiseResponse> core) {
+    Credentials credentials = runtime.channels().credentials();
+    Audit audit = new Audit(line -> runtime.log().info("audit: " + line));
+    CoordinatorEndpoint bind =
+        settings.http().isEmpty() ? null : CoordinatorEndpoint.parse(settings.http());
+    PageAuthorizer.Readers readers =
+        (name, page) ->
+            pages.groupsOn(page).stream().allMatch(group -> watch.audience().mayRead(name, group));
+    this.watch = watch;
+    this.peers =
+        settings.peers() == null
+            ? null
+            : PeerServer.start(
+                settings.peers(),
+                new PeerAuthorizer(credentials, watch::audience, audit),
+                new PeerConnections(
+                    PeerConnections.STRANGERS,
+                    PeerConnections.MEMBERS,
+                    PeerConnections.PATIENCE,
+                    audit),
+                runtime.io(),
+                core);
+    PageAuthorizer guard = new PageAuthorizer(credentials, readers, audit);
+    this.http = bind == null ? null : openHttp(bind, guard, pages);
+    this.metrics = http == null ? null : serveMetrics(http, guard, meters, runtime.log());
+    if (peers != null || http != null) {
+      watch.start(audience -> warnIfRefusedItself(settings, runtime, audience));
+    }
+  }
+
+  /**
+   * Coordinators may know it by a token; other members know only its certificate, and would say so
+   * in an outage.
+   */
+  private static void warnIfRefusedItself(
+      AgentSettings settings, SharedRuntime runtime, PortAccessPolicy audience) {
+    Credentials credentials = runtime.channels().credentials();
+    if (settings.peers() == null || !credentials.canServe()) {
+      return;
+    }
+    try {
+      String name = credentials.keys().ownName();
+      settings.groups().stream()
+          .filter(group -> !audience.mayBe(name, group.group(), group.member()))
+          .forEach(
+              group ->
+                  runtime
+                      .log()
+                      .warn(
+                          "group=%s other members will promise nothing: the certificate's name %s may not be member %s"
+                              .formatted(group.group(), name, group.member())));
+    } catch (CertificateException e) {
+      runtime.log().warn("other members will promise nothing: " + e.getMessage());
+    }
+  }
+
+  /** To who may read the roles of all of the agent's groups. */
+  private static MetricsPage serveMetrics(
+      HttpServerPort port, PageAuthorizer guard, MetricsPage.Source meters, AsyncLog log) {
+    MetricsPage page =
+        new MetricsPage(meters, failure -> log.warn("the metrics can't be read", failure));
+    port.route(MetricsPage.PATH, guard.restrict(page));
+    return page;
+  }
+
+  private HttpServerPort openHttp(
+      CoordinatorEndpoint bind, PageAuthorizer guard, RoleEndpoints pages) {
+    try {
+      return new HttpServerPort(
+          new InetSocketAddress(bind.host(), bind.port()), HTTP_LIMIT, guard, pages::answer);
+    } catch (IOException e) {
+      close();
+      throw new UncheckedIOException(
+          "http: can't listen on " + bind.host() + ":" + bind.port() + ": " + e.getMessage(), e);
+    }
+  }
+
+  @Override
+  public void close() {
+    watch.close();
+    if (peers != null) {
+      peers.close();
+    }
+    if (http != null) {
+      http.close();
+    }
+    if (metrics != null) {
+      metrics.close();
+    }
+  }
+}

@@ -1,0 +1,116 @@
+package io.baton.agent.internal.port;
+
+import io.baton.agent.InvalidSettingException;
+import io.baton.agent.internal.protocol.PromiseRequest;
+import io.baton.agent.internal.protocol.PromiseResponse;
+import io.baton.agent.internal.transport.CoordinatorEndpoint;
+import io.baton.proto.v1.AgreeRequest;
+import io.baton.proto.v1.AgreeResponse;
+import io.baton.proto.v1.PeerServiceGrpc;
+import io.baton.tls.Credentials;
+import io.baton.tls.TlsOrPlain;
+import io.grpc.Server;
+import io.grpc.Status;
+import io.grpc.stub.StreamObserver;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.InetSocketAddress;
+import java.util.Optional;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+
+/** Answers other members of the agent's groups. */
+final class PeerServer implements AutoCloseable {
+  private static final int LARGEST_MESSAGE_BYTES = 64 * 1024;
+  private static final int CALLS_A_CONNECTION = 64;
+  private static final int PING_SECONDS = 5;
+  private static final int IDLE_SECONDS = 60;
+
+  private final Server server;
+
+  private PeerServer(Server server) {
+    this.server = server;
+  }
+
+  /**
+   * Starts to answer.
+   *
+   * @throws UncheckedIOException it can't listen there
+   */
+  static PeerServer start(
+      PeerSettings settings,
+      PeerAuthorizer guard,
+      PeerConnections connections,
+      Executor executor,
+      Function<PromiseRequest, PromiseResponse> core) {
+    Credentials credentials = guard.credentials();
+    if (credentials.isSecure() && !credentials.canServe()) {
+      throw new InvalidSettingException(
+          "peers",
+          "other members speak TLS, so this one needs a certificate for " + settings.address());
+    }
+    if (!credentials.isSecure()) {
+      settings.requirePlaintextAllowed();
+    }
+    CoordinatorEndpoint bind = CoordinatorEndpoint.parse(settings.bind());
+    try {
+      return new PeerServer(
+          TlsOrPlain.at(
+                  new InetSocketAddress(bind.host(), bind.port()), credentials, connections::admit)
+              .intercept(guard)
+              .intercept(connections)
+              .maxConnectionIdle(IDLE_SECONDS, TimeUnit.SECONDS)
+              .maxInboundMessageSize(LARGEST_MESSAGE_BYTES)
+              .maxConcurrentCallsPerConnection(CALLS_A_CONNECTION)
+              .permitKeepAliveTime(PING_SECONDS, TimeUnit.SECONDS)
+              .permitKeepAliveWithoutCalls(true)
+              .executor(executor)
+              .addService(new PeerEndpoint(guard, core))
+              .build()
+              .start());
+    } catch (IOException e) {
+      throw new UncheckedIOException("peers: can't listen on " + settings.bind(), e);
+    }
+  }
+
+  private static final class PeerEndpoint extends PeerServiceGrpc.PeerServiceImplBase {
+    private final PeerAuthorizer guard;
+    private final Function<PromiseRequest, PromiseResponse> core;
+
+    PeerEndpoint(PeerAuthorizer guard, Function<PromiseRequest, PromiseResponse> core) {
+      this.guard = guard;
+      this.core = core;
+    }
+
+    @Override
+    public void agree(AgreeRequest request, StreamObserver<AgreeResponse> out) {
+      Optional<Status> refusal = guard.refusal(request.getGroup(), request.getMember());
+      if (refusal.isPresent()) {
+        out.onError(refusal.get().asRuntimeException());
+        return;
+      }
+      PromiseResponse promise =
+          core.apply(
+              new PromiseRequest(
+                  request.getClusterId(),
+                  request.getGroup(),
+                  request.getMember(),
+                  request.getEpoch(),
+                  request.getPeer(),
+                  request.getIncarnation()));
+      out.onNext(
+          AgreeResponse.newBuilder()
+              .setPromisedMillis(promise.millis())
+              .setRefusal(promise.refusal())
+              .build());
+      out.onCompleted();
+    }
+  }
+
+  /** Answers nobody any more; returns at once. */
+  @Override
+  public void close() {
+    server.shutdownNow();
+  }
+}

@@ -1,0 +1,48 @@
+package io.baton.agent.internal.protocol;
+
+/** How long a lease lasts on this side (rule 11): the TTL less the drift bound and the margin. */
+final class LeaseDurations {
+  private static final long LEAST_DEFAULT_MARGIN = 250 * NanoTimes.MILLI;
+
+  private final long configuredMargin;
+  private int driftPermille = 10;
+
+  /** A margin of 0 means max(250 ms, TTL / 10). */
+  LeaseDurations(long configuredMarginNanos) {
+    this.configuredMargin = configuredMarginNanos;
+  }
+
+  void drift(int permille) {
+    driftPermille = permille;
+  }
+
+  long deadline(long sentAt, long ttlMillis) {
+    long ttl = ttlMillis * NanoTimes.MILLI;
+    return sentAt + ttl - ttl / 1000 * driftPermille - margin(ttlMillis);
+  }
+
+  /** How long so many milliseconds of another machine's clock may take here. */
+  long longest(long millis) {
+    long nanos = millis * NanoTimes.MILLI;
+    return nanos + nanos / 1000 * driftPermille;
+  }
+
+  /** Why the configured margin lets a lease expire between two renewals; empty if it does not. */
+  String marginProblem(long ttlMillis, long keepAliveNanos) {
+    long slack = deadline(0, ttlMillis) - keepAliveNanos;
+    if (configuredMargin == 0 || slack > 0) {
+      return "";
+    }
+    return "the margin of %d ms is too long for the group's TTL of %d ms; set it well below %d ms, leave it out, or raise the TTL"
+        .formatted(
+            configuredMargin / NanoTimes.MILLI,
+            ttlMillis,
+            (configuredMargin + slack) / NanoTimes.MILLI);
+  }
+
+  long margin(long ttlMillis) {
+    return configuredMargin != 0
+        ? configuredMargin
+        : Math.max(LEAST_DEFAULT_MARGIN, ttlMillis * NanoTimes.MILLI / 10);
+  }
+}

@@ -1,0 +1,274 @@
+package io.baton.agent.internal.protocol;
+
+import io.baton.agent.internal.protocol.LockClaim.Phase;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The locks that the agent holds and asks for in one group. There may be thousands, so only a new
+ * stream or the end of a session looks at all of them.
+ *
+ * <p>A lock that is not valid any more is still not released before the service says so, or its
+ * longest time has passed: the service may be at work under it.
+ */
+final class LockClaims {
+  /** Below what a coordinator takes from one stream, so that no keepalive waits behind claims. */
+  private static final int MOST_UNANSWERED = 48;
+
+  private static final LockClaim.Refusal CLOSED =
+      new LockClaim.Refusal(false, "the agent is closed");
+  private static final LockClaim.Refusal UNKNOWN =
+      new LockClaim.Refusal(false, "the leading coordinator is too old to know locks");
+  private static final LockClaim.Terms NOBODYS = new LockClaim.Terms("", 1, 0, 0, false);
+
+  private final String group;
+  private final Map<Long, LockClaim> byNumber = new LinkedHashMap<>();
+  private final Set<LockClaim> unsent = new LinkedHashSet<>();
+  private final Set<LockClaim> unanswered = new HashSet<>();
+  private final Set<LockClaim> unconfirmed = new LinkedHashSet<>();
+  private final TreeSet<LockClaim> heldByEnd =
+      new TreeSet<>(
+          Comparator.comparingLong(LockClaim::endsAt).thenComparingLong(LockClaim::number));
+  private @Nullable LockValidityWindow cover;
+  private long lastNumber;
+  private boolean coordinatorKnowsLocks;
+  private boolean closing;
+
+  LockClaims(String group) {
+    this.group = group;
+  }
+
+  // ------------------------------------------------------------------ what the service says
+
+  LockClaim ask(LockClaim.Terms terms, Runnable changed) {
+    LockClaim claim = new LockClaim(++lastNumber, terms, changed);
+    if (closing) {
+      claim.over(CLOSED);
+    } else {
+      byNumber.put(claim.number(), claim);
+      unsent.add(claim);
+    }
+    return claim;
+  }
+
+  boolean extend(LockClaim claim, long atMostNanos, long atLeastNanos, long now) {
+    if (!claim.isValidAt(now)) {
+      return false;
+    }
+    heldByEnd.remove(claim);
+    claim.time(atMostNanos, atLeastNanos, now);
+    heldByEnd.add(claim);
+    return true;
+  }
+
+  /** Gives it back, or up. */
+  void release(LockClaim claim) {
+    if (claim.phase() == Phase.OPEN && claim.joinRevision() == 0) {
+      forget(claim, null);
+    } else if (claim.phase() == Phase.OPEN || claim.phase() == Phase.HELD) {
+      giveBack(claim);
+    }
+  }
+
+  private void giveBack(LockClaim claim) {
+    heldByEnd.remove(claim);
+    unconfirmed.remove(claim);
+    claim.releasing();
+    unsent.add(claim);
+  }
+
+  private void forget(LockClaim claim, LockClaim.@Nullable Refusal why) {
+    heldByEnd.remove(claim);
+    byNumber.remove(claim.number());
+    unsent.remove(claim);
+    unanswered.remove(claim);
+    unconfirmed.remove(claim);
+    claim.over(why);
+  }
+
+  /** Nothing is granted any more; what is held stays so until it is released. */
+  void close() {
+    if (!closing) {
+      closing = true;
+      all().stream().filter(claim -> claim.phase() == Phase.OPEN).forEach(this::release);
+    }
+  }
+
+  /** Nobody is told anything any more. */
+  void closed() {
+    endCover();
+    all().forEach(claim -> forget(claim, CLOSED));
+  }
+
+  // ------------------------------------------------------------------ what the cluster says
+
+  /**
+   * Rule 13: what is absent is lost. What was not answered is said again.
+   *
+   * @param listed null: the coordinator knows no locks
+   */
+  void completeSet(@Nullable List<InboundMessage.ClaimState> listed) {
+    coordinatorKnowsLocks = listed != null;
+    Map<Long, InboundMessage.ClaimState> present = new HashMap<>();
+    if (listed != null) {
+      listed.stream().filter(s -> s.group().equals(group)).forEach(s -> present.put(s.number(), s));
+    }
+    unanswered.clear();
+    for (LockClaim claim : all()) {
+      if (claim.phase() == Phase.RELEASING) {
+        unsent.add(claim);
+      } else if (present.containsKey(claim.number())) {
+        unsent.remove(claim);
+      } else if (claim.epoch() == 0) {
+        unsent.add(claim);
+      } else {
+        forget(claim, null);
+      }
+    }
+    present.values().stream()
+        .sorted(Comparator.comparingLong(InboundMessage.ClaimState::number))
+        .forEach(this::told);
+  }
+
+  void told(InboundMessage.ClaimState state) {
+    LockClaim claim = byNumber.get(state.number());
+    if (claim == null) {
+      if (state.exists()) {
+        LockClaim stray = new LockClaim(state.number(), NOBODYS, () -> {});
+        byNumber.put(stray.number(), stray);
+        giveBack(stray);
+      }
+    } else if (!state.exists()) {
+      forget(claim, state.refused());
+    } else if (claim.phase() == Phase.OPEN) {
+      unanswered.remove(claim);
+      if (state.epoch() == 0) {
+        claim.waiting();
+      } else {
+        claim.granted(state.epoch());
+        unconfirmed.add(claim);
+      }
+    } else if (unsent.contains(claim)) {
+      // It was given up meanwhile, and its release needs the room.
+      unanswered.remove(claim);
+    }
+  }
+
+  void sessionGone() {
+    endCover();
+    all().stream()
+        .filter(claim -> claim.phase() != Phase.OPEN || claim.joinRevision() != 0)
+        .forEach(claim -> forget(claim, null));
+  }
+
+  // ------------------------------------------------------------------ time
+
+  /** Runs before every other thing the core does: no message revives what time has ended. */
+  void expire(long now) {
+    if (cover != null && cover.hasRunOut(now)) {
+      endCover();
+    }
+    while (!heldByEnd.isEmpty() && now >= heldByEnd.first().endsAt()) {
+      giveBack(heldByEnd.first());
+    }
+  }
+
+  void doubt(long now, long patienceNanos) {
+    if (cover != null) {
+      cover.doubt(now, patienceNanos);
+    }
+  }
+
+  private void endCover() {
+    if (cover != null) {
+      cover.end();
+      cover = null;
+    }
+  }
+
+  /** Level-triggered: locks live by the deadline of the present membership, and by no other. */
+  void follow(@Nullable GroupMembership current, long now) {
+    long joinRevision = current == null ? 0 : current.joinRevision();
+    if (cover != null && cover.joinRevision() != joinRevision) {
+      endCover();
+    }
+    if (current != null && now < current.deadline()) {
+      cover = cover == null ? new LockValidityWindow(joinRevision, current.deadline()) : cover;
+      cover.raise(current.deadline());
+    }
+    if (!unconfirmed.isEmpty()) {
+      List.copyOf(unconfirmed).forEach(claim -> confirm(claim, joinRevision, now));
+    }
+  }
+
+  private void confirm(LockClaim claim, long joinRevision, long now) {
+    if (claim.joinRevision() != joinRevision) {
+      giveBack(claim);
+    } else if (cover != null && cover.coversAt(now)) {
+      unconfirmed.remove(claim);
+      claim.hold(cover, now);
+      heldByEnd.add(claim);
+    }
+  }
+
+  // ------------------------------------------------------------------ what to send
+
+  void speak(@Nullable GroupMembership current, long now, Consumer<OutboundMessage> out) {
+    if (!coordinatorKnowsLocks && !unsent.isEmpty()) {
+      List.copyOf(unsent).forEach(claim -> forget(claim, UNKNOWN));
+    }
+    for (Iterator<LockClaim> next = unsent.iterator();
+        next.hasNext() && unanswered.size() < MOST_UNANSWERED; ) {
+      LockClaim claim = next.next();
+      if (claim.phase() == Phase.RELEASING) {
+        out.accept(claim.release(group, now));
+      } else if (current != null) {
+        out.accept(claim.acquire(group, current.joinRevision()));
+      } else {
+        continue;
+      }
+      next.remove();
+      unanswered.add(claim);
+    }
+  }
+
+  // ------------------------------------------------------------------ looks
+
+  /** Whether the service has asked for a lock: it renews as often as holders do from then on. */
+  boolean inUse() {
+    return lastNumber > 0;
+  }
+
+  /** Whether the service has still to release one. */
+  boolean holds() {
+    return !heldByEnd.isEmpty();
+  }
+
+  /** The names of the locks that the service has still to release. */
+  List<String> heldNames() {
+    return heldByEnd.stream().map(claim -> claim.terms().name()).toList();
+  }
+
+  /** Whether the cluster has been told all that there is to tell. */
+  boolean isSaid() {
+    return unsent.isEmpty();
+  }
+
+  long nextWake() {
+    return heldByEnd.isEmpty() ? NanoTimes.NEVER : heldByEnd.first().endsAt();
+  }
+
+  private List<LockClaim> all() {
+    return List.copyOf(byNumber.values());
+  }
+}

@@ -1,0 +1,23 @@
+package io.baton.agent.internal.protocol;
+
+/**
+ * Tracks for how long a member has been unable to send lock requests: it has no working stream, or
+ * has not joined its group.
+ */
+final class OutageTracker {
+  private long since = NanoTimes.NEVER;
+
+  /** Does nothing if an outage has already begun. */
+  void begin(long at) {
+    since = Math.min(since, at);
+  }
+
+  void end() {
+    since = NanoTimes.NEVER;
+  }
+
+  /** Returns 0 if there is no outage. */
+  long lengthAt(long now) {
+    return now > since ? now - since : 0;
+  }
+}

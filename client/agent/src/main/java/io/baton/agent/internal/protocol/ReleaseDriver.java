@@ -1,0 +1,101 @@
+package io.baton.agent.internal.protocol;
+
+import io.baton.agent.Cause;
+import java.util.List;
+
+/**
+ * Advances the graceful releases of one group: lets onPassive begin once the tasks in flight have
+ * returned, and interrupts work that has run out of time. The coordinator times a release that it
+ * requested; the agent times its own, by the demote deadline or by the close timeout.
+ */
+final class ReleaseDriver {
+  private static final String RESIGN_TIMED_OUT = "the work did not stop within demote-deadline";
+  private static final String CLOSE_TIMED_OUT = "the work did not stop within the close timeout";
+  private static final String BLOCKED_ANOTHER =
+      "onPassive was interrupted because another lease of the member had to stop";
+
+  private final CoreEffects effects;
+  private final CallbackQueue callbacks;
+  private boolean closing;
+  private long closeInterruptAt = NanoTimes.NEVER;
+
+  ReleaseDriver(CoreEffects effects, CallbackQueue callbacks) {
+    this.effects = effects;
+    this.callbacks = callbacks;
+  }
+
+  /** The agent is closing: its releases are interrupted at that time instead. Idempotent. */
+  void close(long interruptAt) {
+    if (!closing) {
+      closing = true;
+      closeInterruptAt = interruptAt;
+    }
+  }
+
+  /** Level-triggered: takes every step that is due. */
+  void evaluate(List<GroupMembership> memberships, long now) {
+    if (now >= closeInterruptAt) {
+      memberships.forEach(each -> each.tenures().forEach(t -> t.interrupt(CLOSE_TIMED_OUT)));
+      closeInterruptAt = NanoTimes.NEVER;
+    }
+    for (GroupMembership membership : memberships) {
+      for (LeaseLifecycle tenure : membership.tenures()) {
+        advance(membership, tenure, now);
+        deliverInterrupt(tenure);
+        if (now >= unblockAt(tenure)) {
+          callbacks.interrupted(BLOCKED_ANOTHER);
+          effects.interrupt(tenure);
+        }
+      }
+    }
+  }
+
+  private void advance(GroupMembership membership, LeaseLifecycle tenure, long now) {
+    LeaseRelease release = tenure.release();
+    if (release == null) {
+      return;
+    }
+    if (now >= resignBy(tenure)) {
+      tenure.interrupt(RESIGN_TIMED_OUT);
+      membership.end(tenure, Cause.RESIGNED, release.detail(), now);
+    } else if (tenure.counts() && (tenure.isInterruptDue() || !effects.hasTasksInFlight(tenure))) {
+      membership.stopGracefully(tenure);
+    }
+  }
+
+  /** An onPassive that has not begun is spared: it has to clean up after the interrupted tasks. */
+  private void deliverInterrupt(LeaseLifecycle tenure) {
+    if (tenure.isInterruptDue()) {
+      if (callbacks.isRunning(tenure)) {
+        effects.interrupt(tenure);
+      } else {
+        effects.interruptTasks(tenure);
+      }
+      tenure.interruptDelivered();
+    }
+  }
+
+  private long resignBy(LeaseLifecycle tenure) {
+    LeaseRelease release = tenure.release();
+    return release != null && release.byHolder() && tenure.isRenewed() && !closing
+        ? release.sinceNanos() + tenure.demoteNanos()
+        : NanoTimes.NEVER;
+  }
+
+  /**
+   * Callbacks run one at a time, so a lease that is no longer renewed may be waiting for the slow
+   * onPassive of one that is. That call is interrupted while half of the time is still left.
+   */
+  private long unblockAt(LeaseLifecycle tenure) {
+    OverrunEscalation escalation = tenure.escalation();
+    if (escalation == null || !callbacks.isReleasing() || callbacks.wasInterrupted()) {
+      return NanoTimes.NEVER;
+    }
+    return callbacks.isRunning(tenure) ? NanoTimes.NEVER : escalation.halfway();
+  }
+
+  /** When the next step for that tenure is due. */
+  long nextWake(LeaseLifecycle tenure) {
+    return Math.min(closeInterruptAt, Math.min(resignBy(tenure), unblockAt(tenure)));
+  }
+}

@@ -1,0 +1,149 @@
+package io.baton.agent.internal.runtime;
+
+import io.baton.agent.Cause;
+import io.baton.agent.ForcedStopException;
+import io.baton.agent.Lease;
+import io.baton.agent.NotActiveException;
+import io.baton.agent.RoleListener;
+import io.baton.agent.internal.clock.AgentClock;
+import io.baton.agent.internal.concurrent.AsyncLog;
+import io.baton.agent.internal.concurrent.RuntimeThreads;
+import io.baton.agent.internal.protocol.AgentInstant;
+import io.baton.agent.internal.protocol.CoordinatorLossPolicy;
+import io.baton.agent.internal.protocol.InboundMessage;
+import io.baton.agent.internal.protocol.LeaderHint;
+import io.baton.agent.internal.transport.CoordinatorChannels;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Lives through a lease in made-up time, before there is a real one: whatever its end takes of
+ * classes is loaded while there is a class path. That of a service whose files were replaced, or
+ * which may open no more of them, is gone when an activity has to end.
+ */
+final class LeaseWarmUp implements AgentClock, RoleListener {
+  private static final AtomicBoolean HELD = new AtomicBoolean();
+  private static final String GROUP = "drill";
+  private static final long SESSION = 1;
+  private static final long TTL_MILLIS = 5_000;
+  private static final int MOST_LOOKS = 1_000;
+
+  private long nanos;
+  private boolean ended;
+
+  private LeaseWarmUp() {}
+
+  /** The first time only. */
+  static void hold(CoordinatorChannels unused) {
+    if (HELD.compareAndSet(false, true)) {
+      new LeaseWarmUp().run(unused);
+    }
+  }
+
+  /** Nobody else has a part in it: no thread is to be had, and what is logged stays unwritten. */
+  private void run(CoordinatorChannels network) {
+    ScheduledThreadPoolExecutor nobody = new ScheduledThreadPoolExecutor(0);
+    nobody.shutdown();
+    AsyncLog silence = new AsyncLog(task -> null);
+    SharedRuntime runtime =
+        new SharedRuntime(
+            this,
+            silence,
+            new DeadlineWatchdog(this, silence),
+            new RuntimeThreads(nobody, nobody, nobody, nobody, nobody),
+            network,
+            (end, millis) -> pass(millis));
+    RunningAgent agent =
+        (RunningAgent)
+            RunningAgent.start(
+                AgentSettings.of(
+                    "nowhere:1",
+                    GROUP,
+                    ListenerAdapter.of(this),
+                    false,
+                    Duration.ofSeconds(1),
+                    runtime));
+    AgentEngine engine = agent.engine();
+    hear(
+        engine,
+        new InboundMessage.Welcome(
+            GROUP, SESSION, 0, TTL_MILLIS, new LeaderHint(1, "", List.of())));
+    hear(engine, new InboundMessage.CompleteSet(SESSION, 1, List.of(grant(null))));
+    InboundMessage.Coverage covered = new InboundMessage.Coverage(GROUP, 1, TTL_MILLIS);
+    hear(engine, new InboundMessage.Ack(SESSION, 1, 1, List.of(covered)));
+    CallbackRun onActive = engine.seats().get(GROUP).calls().present();
+    if (onActive != null) {
+      onActive.run();
+    }
+    hear(engine, grant(Cause.SWITCHOVER));
+    pass(TTL_MILLIS);
+    for (int i = 0; i < MOST_LOOKS && !ended; i++) {
+      engine.tick();
+      pass(1);
+    }
+    agent.close();
+  }
+
+  private static void hear(AgentEngine engine, InboundMessage message) {
+    engine.drive((core, now) -> core.received(now, 1, message));
+  }
+
+  private static InboundMessage.Assignment grant(@Nullable Cause release) {
+    return new InboundMessage.Assignment(
+        SESSION,
+        1,
+        GROUP,
+        1,
+        TTL_MILLIS,
+        TTL_MILLIS,
+        TTL_MILLIS,
+        0,
+        CoordinatorLossPolicy.STOP,
+        InboundMessage.Peers.NONE,
+        List.of(new InboundMessage.Order(0, 1, null, release)),
+        null,
+        List.of(),
+        true);
+  }
+
+  // ------------------------------------------------------------------ the service's part
+
+  @Override
+  public void onActive(Lease lease) {
+    lease.assertActive();
+  }
+
+  @Override
+  public void onPassive(Lease lease, Cause cause) {
+    try {
+      lease.assertActive();
+    } catch (NotActiveException e) {
+      onPassive(cause);
+    }
+  }
+
+  @Override
+  public void onPassive(Cause cause) {
+    ended = true;
+    throw new ForcedStopException("rehearsal");
+  }
+
+  // ------------------------------------------------------------------ time
+
+  private void pass(long millis) {
+    nanos += millis * 1_000_000;
+  }
+
+  @Override
+  public long nanos() {
+    return nanos;
+  }
+
+  @Override
+  public AgentInstant reading() {
+    return new AgentInstant(nanos, 0);
+  }
+}

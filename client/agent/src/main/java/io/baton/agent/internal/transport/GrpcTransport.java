@@ -1,0 +1,54 @@
+package io.baton.agent.internal.transport;
+
+import io.baton.agent.internal.protocol.OutboundMessage;
+import org.jspecify.annotations.Nullable;
+
+/** Carries the session stream to a coordinator over gRPC. */
+public final class GrpcTransport implements SessionTransport {
+  private final CoordinatorChannels channels;
+  private final SessionStream.Receiver receiver;
+  private @Nullable SessionStream stream;
+  private String streamAddress = "";
+
+  public GrpcTransport(CoordinatorChannels channels, SessionStream.Receiver receiver) {
+    this.channels = channels;
+    this.receiver = receiver;
+  }
+
+  @Override
+  public void open(long number, String address, OutboundMessage.Open open) {
+    closeCurrent();
+    stream = SessionStream.open(number, channels.to(address), receiver);
+    streamAddress = address;
+    stream.send(open);
+  }
+
+  @Override
+  public void send(long number, OutboundMessage message) {
+    if (stream != null && stream.number() == number) {
+      stream.send(message);
+    }
+  }
+
+  @Override
+  public void close(long number) {
+    if (stream != null && stream.number() == number) {
+      closeCurrent();
+    }
+  }
+
+  @Override
+  public void abandon(long number) {
+    if (stream != null && stream.number() == number) {
+      closeCurrent();
+      channels.distrust(streamAddress, System.nanoTime());
+    }
+  }
+
+  private void closeCurrent() {
+    if (stream != null) {
+      stream.close();
+      stream = null;
+    }
+  }
+}

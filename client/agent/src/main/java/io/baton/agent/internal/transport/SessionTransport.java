@@ -1,0 +1,24 @@
+package io.baton.agent.internal.transport;
+
+import io.baton.agent.internal.protocol.OutboundMessage;
+
+/**
+ * Carries an agent's session stream. Only the newest stream is open; calls for an earlier one are
+ * ignored. All methods run on the agent's outbox, one at a time.
+ */
+public interface SessionTransport {
+  /** Closes the current stream, opens a new one, and sends its first message. */
+  void open(long number, String address, OutboundMessage.Open open);
+
+  void send(long number, OutboundMessage message);
+
+  void close(long number);
+
+  /** Closes a stream that has gone silent; its connection must not be reused. */
+  default void abandon(long number) {
+    close(number);
+  }
+
+  /** The agent has shut down. */
+  default void stop() {}
+}

@@ -1,0 +1,22 @@
+package io.baton.agent.internal.watch;
+
+import io.baton.agent.internal.runtime.SharedRuntime;
+import io.baton.agent.watch.GroupListener;
+import io.baton.tls.CoordinatorAddresses;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A watch of a group, as its builder was told.
+ *
+ * @param runtime null: its own
+ */
+public record WatchSettings(
+    List<String> endpoints, String group, GroupListener listener, @Nullable SharedRuntime runtime) {
+  public WatchSettings {
+    endpoints = CoordinatorAddresses.ofBuilder(endpoints);
+    if (group.isEmpty()) {
+      throw new IllegalArgumentException("group: is missing");
+    }
+  }
+}

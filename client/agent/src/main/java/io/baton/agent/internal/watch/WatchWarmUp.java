@@ -1,0 +1,80 @@
+package io.baton.agent.internal.watch;
+
+import com.google.protobuf.InvalidProtocolBufferException;
+import io.baton.proto.v1.ActiveSlot;
+import io.baton.proto.v1.GroupChanges;
+import io.baton.proto.v1.GroupOutline;
+import io.baton.proto.v1.GroupSnapshot;
+import io.baton.proto.v1.PresentMember;
+import io.baton.proto.v1.Readiness;
+import io.baton.proto.v1.WatchGroupResponse;
+import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.atomic.AtomicBoolean;
+
+/**
+ * Takes made-up news of a group, over and over. The first handover may come after weeks of quiet,
+ * and whoever routes by a watch has some milliseconds then: it should find code that has run.
+ */
+final class WatchWarmUp {
+  private static final int TIMES = 500;
+  private static final AtomicBoolean HELD = new AtomicBoolean();
+
+  private WatchWarmUp() {}
+
+  /** The first time only, on another thread; takes less than half a second. */
+  static void hold(Executor elsewhere) {
+    if (HELD.compareAndSet(false, true)) {
+      try {
+        elsewhere.execute(WatchWarmUp::run);
+      } catch (RejectedExecutionException closed) {
+        // Nobody waits for news.
+      }
+    }
+  }
+
+  private static void run() {
+    GroupViewAssembler states = new GroupViewAssembler("rehearsal");
+    try {
+      for (int i = 1; i <= TIMES; i++) {
+        boolean whole = states.take(WatchGroupResponse.parseFrom(message(i).toByteArray()));
+        assert whole;
+        var unused = states.snapshot().ownerOf(0);
+      }
+    } catch (InvalidProtocolBufferException impossible) {
+      throw new IllegalStateException(impossible);
+    }
+  }
+
+  /** A picture, and then in turns that the slot is held, revoked and free. */
+  private static WatchGroupResponse message(int number) {
+    WatchGroupResponse.Builder message = WatchGroupResponse.newBuilder().setRevision(number);
+    if (number == 1) {
+      return message
+          .setSnapshot(
+              GroupSnapshot.newBuilder()
+                  .setBegins(true)
+                  .setGroup(GroupOutline.newBuilder().setSlots(1))
+                  .addMembers(member(number)))
+          .build();
+    }
+    ActiveSlot.Builder slot =
+        ActiveSlot.newBuilder().setMember("a").setJoinRevision(1).setEpoch(number);
+    GroupChanges.Builder changes = GroupChanges.newBuilder().addMembers(member(number));
+    return switch (number % 3) {
+      case 0 -> message.setChanges(changes.addActives(slot.setStarted(true))).build();
+      case 1 -> message.setChanges(changes.addActives(slot.setRevoked(true))).build();
+      default -> message.setChanges(changes.addFreeSlots(0)).build();
+    };
+  }
+
+  private static PresentMember member(int number) {
+    return PresentMember.newBuilder()
+        .setId("a")
+        .setJoinRevision(1)
+        .setAddress("10.0.0.1:" + (8_000 + number))
+        .setReadiness(Readiness.READINESS_READY)
+        .putMetadata("zone", "a")
+        .build();
+  }
+}

@@ -1,0 +1,104 @@
+package io.baton.agent.internal.clock;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import java.io.IOException;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** A clock whose file system may never answer. */
+@Timeout(30)
+class SampledBootTimeTest {
+  private static final long MILLI = 1_000_000L;
+
+  private final AtomicLong monotonic = new AtomicLong();
+  private final AtomicLong boot = new AtomicLong(50_000 * MILLI);
+  private final CountDownLatch hang = new CountDownLatch(1);
+  private volatile boolean hanging;
+
+  private final BootTime source =
+      new BootTime() {
+        @Override
+        public long nanos() throws IOException {
+          if (hanging) {
+            try {
+              hang.await();
+            } catch (InterruptedException e) {
+              throw new IOException(e);
+            }
+          }
+          return boot.get();
+        }
+
+        @Override
+        public long toleranceNanos() {
+          return 30 * MILLI;
+        }
+      };
+
+  @Test
+  void whatTheSourceGainsIsSeenSoon() throws IOException {
+    SampledBootTime time = new SampledBootTime(source, monotonic::get);
+    assertThat(time.nanos()).isEqualTo(50_000 * MILLI);
+    boot.addAndGet(60_000 * MILLI);
+    await().until(() -> time.nanos() == 110_000 * MILLI);
+    time.close();
+  }
+
+  @Test
+  void aSourceThatHangsHoldsNobodyUpAndCanNotBeReadAnyMore() throws IOException {
+    SampledBootTime time = new SampledBootTime(source, monotonic::get);
+    hanging = true;
+    assertThatThrownBy(
+            () -> {
+              while (!Thread.interrupted()) {
+                monotonic.addAndGet(50 * MILLI);
+                long unused = time.nanos();
+                Thread.onSpinWait();
+              }
+            })
+        .isInstanceOf(IOException.class)
+        .hasMessageContaining("does not answer");
+    hang.countDown();
+    time.close();
+  }
+
+  /** Between the two clocks, which made a suspension of what never was one. */
+  @Test
+  void aReaderThatIsHeldUpLooksAgain() throws IOException {
+    AtomicInteger pauses = new AtomicInteger(2);
+    BootTime slow =
+        new BootTime() {
+          @Override
+          public long nanos() {
+            long read = boot.get();
+            if (pauses.getAndDecrement() > 0) {
+              boot.addAndGet(100 * MILLI);
+              monotonic.addAndGet(100 * MILLI);
+            }
+            return read;
+          }
+
+          @Override
+          public long toleranceNanos() {
+            return 30 * MILLI;
+          }
+        };
+    SampledBootTime time = new SampledBootTime(slow, monotonic::get);
+    assertThat(time.nanos()).isEqualTo(boot.get());
+    time.close();
+  }
+
+  @Test
+  void aProcessThatStoodStillBlamesNobody() throws IOException {
+    SampledBootTime time = new SampledBootTime(source, monotonic::get);
+    monotonic.addAndGet(60_000 * MILLI);
+    assertThat(time.nanos()).isEqualTo(110_000 * MILLI);
+    time.close();
+  }
+}

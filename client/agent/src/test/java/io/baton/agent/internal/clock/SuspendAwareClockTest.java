@@ -1,0 +1,169 @@
+package io.baton.agent.internal.clock;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.baton.agent.internal.protocol.AgentInstant;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.Test;
+
+/** Rule 12: what counts as a suspension. */
+class SuspendAwareClockTest {
+  private static final long MILLI = 1_000_000L;
+
+  private final AtomicLong monotonic = new AtomicLong(5_000 * MILLI);
+  private final AtomicLong slept = new AtomicLong();
+  private long pauseWhileReading;
+
+  /** Steps of 10 ms, like the kernel's. */
+  private final BootTime bootTime =
+      new BootTime() {
+        @Override
+        public long nanos() {
+          long boot = (monotonic.get() + slept.get()) / (10 * MILLI) * (10 * MILLI);
+          monotonic.addAndGet(pauseWhileReading);
+          return boot;
+        }
+
+        @Override
+        public long toleranceNanos() {
+          return 30 * MILLI;
+        }
+      };
+
+  private final SuspendAwareClock clock = new SuspendAwareClock(monotonic::get, bootTime);
+
+  @Test
+  void aSuspensionIsAddedAndCountedOnce() {
+    slept.addAndGet(60_000 * MILLI);
+    assertThat(clock.nanos()).isGreaterThanOrEqualTo(59_990 * MILLI);
+    assertThat(clock.reading().suspensions()).isEqualTo(1);
+    assertThat(clock.reading().suspensions()).isEqualTo(1);
+  }
+
+  @Test
+  void theStepsOfTheBootClockAreNoSuspension() {
+    for (int i = 0; i < 10_000; i++) {
+      monotonic.addAndGet(MILLI + i % 7_000);
+      assertThat(clock.reading().suspensions()).isZero();
+    }
+  }
+
+  @Test
+  void aPauseBetweenTheReadingsIsNoSuspension() {
+    pauseWhileReading = 2_000 * MILLI;
+    assertThat(clock.reading().suspensions()).isZero();
+    pauseWhileReading = 0;
+    assertThat(clock.reading().suspensions()).isZero();
+  }
+
+  @Test
+  void theClockOfThisMachineRunsAtItsMonotonicPace() {
+    SuspendAwareClock real = SuspendAwareClock.ofThisMachine(line -> {});
+    long before = System.nanoTime();
+    long first = real.nanos();
+    long second = real.nanos();
+    long after = System.nanoTime();
+    assertThat(second - first).isBetween(0L, after - before);
+  }
+
+  // ------------------------------------------------------------------ clocks that fail
+
+  /** Wall time, which somebody may set. */
+  private final AtomicLong set = new AtomicLong();
+
+  private final List<String> news = new ArrayList<>();
+  private boolean broken;
+  private boolean closed;
+
+  private SuspendAwareClock witnessed(BootTime measure) {
+    BootTime wall =
+        new BootTime.WallTime(() -> (monotonic.get() + slept.get() + set.get()) / MILLI);
+    return new SuspendAwareClock(monotonic::get, measure, wall, news::add);
+  }
+
+  private BootTime breakable() {
+    return new BootTime() {
+      @Override
+      public long nanos() throws IOException {
+        if (broken) {
+          throw new IOException("Transport endpoint is not connected");
+        }
+        return bootTime.nanos();
+      }
+
+      @Override
+      public long toleranceNanos() {
+        return bootTime.toleranceNanos();
+      }
+
+      @Override
+      public void close() {
+        closed = true;
+      }
+    };
+  }
+
+  @Test
+  void wallTimeTakesThePlaceOfOneThatCouldNeverBeRead() {
+    broken = true;
+    SuspendAwareClock witnessed = witnessed(breakable());
+
+    assertThat(news)
+        .containsExactly(
+            "the clock that counts suspensions can't be read, wall time takes its place");
+    slept.addAndGet(60_000 * MILLI);
+    assertThat(witnessed.reading().suspensions()).isEqualTo(1);
+  }
+
+  @Test
+  void aMeasureThatCanNotBeReadIsADoubtOnceAndWallTimeTakesItsPlace() {
+    SuspendAwareClock witnessed = witnessed(breakable());
+    long before = witnessed.nanos();
+    broken = true;
+    assertThat(witnessed.nanos()).isEqualTo(before);
+    assertThat(witnessed.reading()).isEqualTo(new AgentInstant(before, 1, 1));
+    assertThat(news).singleElement().asString().contains("not connected");
+    assertThat(closed).as("nobody reads it any more").isTrue();
+
+    slept.addAndGet(5_000 * MILLI);
+
+    assertThat(witnessed.reading()).isEqualTo(new AgentInstant(before + 5_000 * MILLI, 2, 1));
+  }
+
+  @Test
+  void withoutAnyMeasureMonotonicTimeIsLeft() {
+    SuspendAwareClock alone = new SuspendAwareClock(monotonic::get, breakable(), null, news::add);
+    broken = true;
+    monotonic.addAndGet(7 * MILLI);
+    assertThat(alone.reading()).isEqualTo(new AgentInstant(7 * MILLI, 1, 1));
+    assertThat(alone.reading()).isEqualTo(new AgentInstant(7 * MILLI, 1, 1));
+  }
+
+  @Test
+  void wallTimeThatIsSetForwardIsADoubtAndTakesNothingFromALease() {
+    SuspendAwareClock witnessed = witnessed(bootTime);
+    set.addAndGet(3_600_000 * MILLI);
+    assertThat(witnessed.reading()).isEqualTo(new AgentInstant(0, 1, 1));
+    assertThat(witnessed.reading()).isEqualTo(new AgentInstant(0, 1, 1));
+    set.addAndGet(-3_600_000 * MILLI);
+    assertThat(witnessed.reading()).isEqualTo(new AgentInstant(0, 1, 1));
+  }
+
+  @Test
+  void theSmallStepsOfTimeServersAreNoDoubt() {
+    SuspendAwareClock witnessed = witnessed(bootTime);
+    set.addAndGet(200 * MILLI);
+    assertThat(witnessed.reading().doubts()).isZero();
+  }
+
+  @Test
+  void aSuspensionThatBothClocksShowIsCountedOnceAndIsNoDoubt() {
+    SuspendAwareClock witnessed = witnessed(bootTime);
+    slept.addAndGet(60_000 * MILLI);
+    assertThat(witnessed.reading()).isEqualTo(new AgentInstant(60_000 * MILLI, 1, 0));
+    assertThat(witnessed.reading()).isEqualTo(new AgentInstant(60_000 * MILLI, 1, 0));
+  }
+}

@@ -1,0 +1,41 @@
+package io.baton.agent.internal.identity;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.baton.agent.Agent;
+import io.baton.agent.AgentBuilder;
+import io.baton.agent.internal.runtime.AgentWithCoordinator;
+import java.nio.charset.StandardCharsets;
+import org.junit.jupiter.api.Test;
+
+/** The host that a member reports. */
+final class HostNameTest extends AgentWithCoordinator {
+  private String reportedBy(AgentBuilder builder) {
+    try (Agent agent = builder.start()) {
+      await().until(() -> agent.isConnected() && !joins().isEmpty());
+      return coordinator.lastJoin().getSite().getHost();
+    }
+  }
+
+  @Test
+  void theDefaultIsTheMachinesHostName() throws Exception {
+    byte[] printed = new ProcessBuilder("uname", "-n").start().getInputStream().readAllBytes();
+
+    assertThat(reportedBy(builder()))
+        .isNotEmpty()
+        .isEqualTo(new String(printed, StandardCharsets.UTF_8).strip());
+  }
+
+  @Test
+  void anEmptyHostReportsNone() {
+    assertThat(reportedBy(builder().host(""))).isEmpty();
+  }
+
+  @Test
+  void aNameIsOnlyChangedAsFarAsTheCoordinatorsNeedIt() {
+    assertThat(HostName.normalize("DB_1.Example.org\n")).isEqualTo("DB_1.Example.org");
+    assertThat(HostName.normalize("x".repeat(300))).hasSize(253);
+    assertThat(HostName.normalize("(none)\n")).isEmpty();
+  }
+}

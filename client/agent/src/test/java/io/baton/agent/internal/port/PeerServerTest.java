@@ -1,0 +1,106 @@
+package io.baton.agent.internal.port;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.baton.agent.internal.protocol.PromiseResponse;
+import io.baton.proto.v1.AgreeRequest;
+import io.baton.proto.v1.PeerServiceGrpc;
+import io.baton.tls.Audit;
+import io.baton.tls.Credentials;
+import io.grpc.ConnectivityState;
+import io.grpc.ManagedChannel;
+import io.grpc.netty.shaded.io.grpc.netty.NettyChannelBuilder;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** Connections to a member's peer port are bounded, and strangers' don't count against members'. */
+@Timeout(120)
+class PeerServerTest {
+  private final List<String> audit = new CopyOnWriteArrayList<>();
+  private final Deque<AutoCloseable> opened = new ArrayDeque<>();
+  private int port;
+
+  @AfterEach
+  void stop() throws Exception {
+    for (AutoCloseable each : opened) {
+      each.close();
+    }
+  }
+
+  @Test
+  void strangersCrowdOutOnlyStrangers() throws IOException {
+    start(Duration.ofHours(1));
+    ManagedChannel member = member();
+    Socket first = silent();
+    Socket second = silent();
+
+    assertThat(audit()).singleElement().asString().contains("too many connections of strangers");
+    assertThat(member.getState(false)).isEqualTo(ConnectivityState.READY);
+    var unused = member();
+    assertThat(first.getInputStream().read()).isEqualTo(-1);
+    assertThat(second.getInputStream().read()).isEqualTo(-1);
+    assertThat(audit).anyMatch(line -> line.contains("too many connections of members"));
+  }
+
+  @Test
+  void whoDoesNotAskIsClosed() throws IOException {
+    start(Duration.ofMillis(50));
+
+    assertThat(silent().getInputStream().read()).isEqualTo(-1);
+    assertThat(audit).singleElement().asString().contains("has not asked as a member");
+  }
+
+  private List<String> audit() {
+    await().atMost(Duration.ofSeconds(20)).until(() -> !audit.isEmpty());
+    return audit;
+  }
+
+  /** With room for one stranger and one member. */
+  private void start(Duration patience) throws IOException {
+    try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+      port = free.getLocalPort();
+    }
+    String address = "127.0.0.1:" + port;
+    Audit lines = new Audit(audit::add);
+    opened.push(
+        PeerServer.start(
+            new PeerSettings(address, address, false),
+            new PeerAuthorizer(Credentials.NONE, () -> PortAccessPolicy.NOBODY, lines),
+            new PeerConnections(1, 1, patience, lines),
+            Runnable::run,
+            ask -> new PromiseResponse(1, "")));
+  }
+
+  private Socket silent() throws IOException {
+    Socket socket = new Socket(InetAddress.getLoopbackAddress(), port);
+    opened.push(socket);
+    socket.setSoTimeout(20_000);
+    return socket;
+  }
+
+  private ManagedChannel member() {
+    ManagedChannel channel =
+        NettyChannelBuilder.forAddress("127.0.0.1", port)
+            .proxyDetector(target -> null)
+            .usePlaintext()
+            .build();
+    opened.push(channel::shutdownNow);
+    assertThat(
+            PeerServiceGrpc.newBlockingStub(channel)
+                .agree(AgreeRequest.getDefaultInstance())
+                .getPromisedMillis())
+        .isEqualTo(1);
+    return channel;
+  }
+}

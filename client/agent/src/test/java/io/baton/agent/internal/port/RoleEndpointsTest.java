@@ -1,0 +1,106 @@
+package io.baton.agent.internal.port;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.baton.agent.ActiveMember;
+import io.baton.agent.Readiness;
+import java.net.URI;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import org.junit.jupiter.api.Test;
+
+final class RoleEndpointsTest {
+  private static final RoleSnapshot PASSIVE = look(0, false, true, false, Readiness.READY);
+  private static final RoleSnapshot ACTIVE = look(17, false, true, false, Readiness.READY);
+
+  @Test
+  void onlyTheActiveIsSentWhatTheActiveDoes() {
+    assertThat(status(ACTIVE, "/active")).isEqualTo(200);
+    assertThat(status(ACTIVE, "/passive")).isEqualTo(503);
+    assertThat(status(PASSIVE, "/active")).isEqualTo(503);
+    assertThat(status(PASSIVE, "/passive")).isEqualTo(200);
+  }
+
+  @Test
+  void whoStandsByIsAsReadyAsTheActive() {
+    assertThat(status(ACTIVE, "/ready")).isEqualTo(200);
+    assertThat(status(PASSIVE, "/ready")).isEqualTo(200);
+    assertThat(status(look(0, false, true, false, Readiness.SYNCING), "/ready")).isEqualTo(503);
+    assertThat(status(look(0, false, false, false, Readiness.READY), "/ready")).isEqualTo(503);
+  }
+
+  @Test
+  void onlyWhoIsStuckNeedsANewProcess() {
+    assertThat(status(look(0, true, true, true, Readiness.READY), "/live")).isEqualTo(503);
+    assertThat(status(look(0, false, false, false, Readiness.UNHEALTHY), "/live")).isEqualTo(200);
+  }
+
+  @Test
+  void whoStopsMayKeepItsConnectionsWhereThatIsAskedFor() {
+    RoleSnapshot stopping = look(0, true, true, false, Readiness.READY);
+
+    assertThat(status(stopping, "/active")).isEqualTo(503);
+    assertThat(status(stopping, "/active?draining=404")).isEqualTo(404);
+    assertThat(status(PASSIVE, "/active?draining=404")).isEqualTo(503);
+  }
+
+  @Test
+  void aMemberThatIsStillStoppingIsNotAStandby() {
+    assertThat(status(look(0, true, true, false, Readiness.READY), "/passive")).isEqualTo(503);
+  }
+
+  @Test
+  void aRoleIsToldWhateverItIs() {
+    assertThat(pages(ACTIVE, Set.of("jobs")).answer("GET", URI.create("/role")).body())
+        .isEqualTo(
+            "{\"group\":\"jobs\",\"member\":\"a\",\"role\":\"active\",\"epoch\":17,"
+                + "\"remaining_millis\":900,\"ready\":true,\"why\":\"it says \\\"hi\\\"\","
+                + "\"connected\":true,\"active\":[{\"slot\":0,\"member\":\"a\","
+                + "\"address\":\"a:80\",\"epoch\":17}]}\n");
+  }
+
+  @Test
+  void ofSeveralGroupsOneHasToBeNamed() {
+    RoleEndpoints pages = pages(ACTIVE, new TreeSet<>(Set.of("jobs", "mails")));
+
+    assertThat(pages.answer("HEAD", URI.create("/groups/jobs/active")).status()).isEqualTo(200);
+    assertThat(pages.answer("GET", URI.create("/groups/others/active")).status()).isEqualTo(404);
+    assertThat(pages.answer("GET", URI.create("/active")).body())
+        .isEqualTo("{\"error\":\"name a group\",\"groups\":[\"jobs\",\"mails\"]}\n");
+  }
+
+  @Test
+  void nothingIsDoneHere() {
+    assertThat(pages(ACTIVE, Set.of("jobs")).answer("POST", URI.create("/active")).status())
+        .isEqualTo(405);
+    assertThat(status(ACTIVE, "/actve")).isEqualTo(404);
+    assertThat(pages(ACTIVE, Set.of("jobs")).answer("OPTIONS", URI.create("*")).status())
+        .isEqualTo(404);
+  }
+
+  private static int status(RoleSnapshot look, String path) {
+    return pages(look, Set.of("jobs")).answer("GET", URI.create(path)).status();
+  }
+
+  private static RoleEndpoints pages(RoleSnapshot look, Set<String> groups) {
+    return new RoleEndpoints(groups, group -> look);
+  }
+
+  private static RoleSnapshot look(
+      long epoch, boolean stopping, boolean joined, boolean stuck, Readiness readiness) {
+    return new RoleSnapshot(
+        "jobs",
+        "a",
+        epoch,
+        epoch == 0 ? 0 : 900,
+        stopping,
+        joined,
+        joined,
+        stuck,
+        readiness,
+        "it says \"hi\"",
+        epoch == 0 ? List.of() : List.of(new ActiveMember(0, 17, "a", "a:80", Map.of(), true)));
+  }
+}

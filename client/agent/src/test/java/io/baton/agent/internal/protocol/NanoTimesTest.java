@@ -1,0 +1,36 @@
+package io.baton.agent.internal.protocol;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Test;
+
+class NanoTimesTest {
+  @Test
+  void whoHoldsALeaseRenewsFiveTimesATtlAndOthersThreeTimes() {
+    assertThat(keepAliveMillis(3_000, true)).isEqualTo(600);
+    assertThat(keepAliveMillis(3_000, false)).isEqualTo(1_000);
+  }
+
+  @Test
+  void everybodyRenewsEveryTwoSecondsAtLeast() {
+    assertThat(keepAliveMillis(60_000, true)).isEqualTo(2_000);
+    assertThat(keepAliveMillis(60_000, false)).isEqualTo(2_000);
+  }
+
+  /** Half a second before a leader wonders; a short TTL leaves no room for that. */
+  @Test
+  void aShortTtlIsRenewedAsIfALeaseWereHeld() {
+    assertThat(keepAliveMillis(2_000, false)).isEqualTo(500);
+    assertThat(keepAliveMillis(1_000, false)).isEqualTo(200);
+  }
+
+  @Test
+  void whoRenewsLessOftenLooksForALeaderAsQuickly() {
+    assertThat(NanoTimes.pace(5_000, false).opening())
+        .isEqualTo(NanoTimes.pace(5_000, true).opening());
+  }
+
+  private static long keepAliveMillis(long ttlMillis, boolean holdsLeases) {
+    return NanoTimes.pace(ttlMillis, holdsLeases).keepAlive() / NanoTimes.MILLI;
+  }
+}

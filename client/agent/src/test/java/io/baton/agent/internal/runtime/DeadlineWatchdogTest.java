@@ -1,0 +1,198 @@
+package io.baton.agent.internal.runtime;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.baton.agent.internal.clock.AgentClock;
+import io.baton.agent.internal.clock.SuspendAwareClock;
+import io.baton.agent.internal.concurrent.AsyncLog;
+import io.baton.agent.internal.protocol.AgentInstant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** Nothing that an agent throws ends the watchdog, nor makes it busy. */
+@Timeout(60)
+class DeadlineWatchdogTest {
+  private static final long MILLI = 1_000_000L;
+
+  private final AsyncLog log = new AsyncLog(Thread::new);
+  private final List<String> woken = new ArrayList<>();
+
+  @AfterEach
+  void close() {
+    log.close();
+  }
+
+  /** Stands still unless moved. */
+  private static class ManualClock implements AgentClock {
+    final AtomicLong millis = new AtomicLong();
+    final AtomicInteger suspensions = new AtomicInteger();
+
+    @Override
+    public long nanos() {
+      return millis.get() * MILLI;
+    }
+
+    @Override
+    public AgentInstant reading() {
+      return new AgentInstant(nanos(), suspensions.get());
+    }
+  }
+
+  @Test
+  void anErrorInOneAgentLeavesTheOthersTheirAlarms() throws InterruptedException {
+    SuspendAwareClock clock = SuspendAwareClock.ofThisMachine(line -> {});
+    try (DeadlineWatchdog watchdog = new DeadlineWatchdog(clock, log).start()) {
+      DeadlineWatchdog.Alarm failing =
+          watchdog.alarm(
+              () -> {
+                throw new OutOfMemoryError("unable to create native thread");
+              });
+      failing.setTo(clock.nanos());
+      CountDownLatch others = new CountDownLatch(1);
+      watchdog.alarm(others::countDown).setTo(clock.nanos() + 100 * MILLI);
+      assertThat(others.await(10, TimeUnit.SECONDS)).isTrue();
+    }
+  }
+
+  /** One that sets itself anew, unless it is told to fail. */
+  private DeadlineWatchdog.Alarm alarm(
+      DeadlineWatchdog watchdog, String name, long next, boolean[] fails) {
+    DeadlineWatchdog.Alarm[] itself = new DeadlineWatchdog.Alarm[1];
+    itself[0] =
+        watchdog.alarm(
+            () -> {
+              woken.add(name);
+              if (fails[0] && woken.size() < 10) {
+                throw new OutOfMemoryError("Java heap space");
+              }
+              itself[0].setTo(next);
+            });
+    return itself[0];
+  }
+
+  private List<String> wokenAt(DeadlineWatchdog watchdog, ManualClock clock, long millis) {
+    clock.millis.set(millis);
+    woken.clear();
+    watchdog.wakeDue();
+    return woken;
+  }
+
+  @Test
+  void whoFailsIsWokenAgainAfterAPause() {
+    ManualClock clock = new ManualClock();
+    DeadlineWatchdog watchdog = new DeadlineWatchdog(clock, log);
+    boolean[] fails = {true};
+    alarm(watchdog, "a", Long.MAX_VALUE, fails).setTo(10 * MILLI);
+    assertThat(wokenAt(watchdog, clock, 9)).isEmpty();
+    assertThat(wokenAt(watchdog, clock, 10)).containsExactly("a");
+    assertThat(wokenAt(watchdog, clock, 11)).isEmpty();
+    fails[0] = false;
+    assertThat(wokenAt(watchdog, clock, 60)).containsExactly("a");
+    assertThat(wokenAt(watchdog, clock, 1_000)).isEmpty();
+  }
+
+  @Test
+  void theEarliestComesFirstAndASuspensionWakesAll() {
+    ManualClock clock = new ManualClock();
+    DeadlineWatchdog watchdog = new DeadlineWatchdog(clock, log);
+    boolean[] fails = {false};
+    alarm(watchdog, "a", Long.MAX_VALUE, fails).setTo(30 * MILLI);
+    DeadlineWatchdog.Alarm b = alarm(watchdog, "b", 200 * MILLI, fails);
+    b.setTo(20 * MILLI);
+    alarm(watchdog, "c", 400 * MILLI, fails).setTo(90 * MILLI);
+    assertThat(wokenAt(watchdog, clock, 40)).containsExactly("b", "a");
+    b.setTo(Long.MAX_VALUE);
+    clock.suspensions.incrementAndGet();
+    assertThat(wokenAt(watchdog, clock, 41)).containsExactly("c");
+    assertThat(wokenAt(watchdog, clock, 399)).isEmpty();
+  }
+
+  private static void awaitForAnyTime(CountDownLatch latch) {
+    try {
+      latch.await();
+    } catch (InterruptedException e) {
+      throw new IllegalStateException(e);
+    }
+  }
+
+  /** Its thread may be lent to a callback that nobody else can run, for any time. */
+  @Test
+  void whoIsHeldUpAfterItWasSetAnewIsWokenByAnotherThread() throws Exception {
+    ManualClock clock = new ManualClock();
+    DeadlineWatchdog watchdog = new DeadlineWatchdog(clock, log);
+    CountDownLatch held = new CountDownLatch(1);
+    CountDownLatch over = new CountDownLatch(1);
+    AtomicInteger rings = new AtomicInteger();
+    DeadlineWatchdog.Alarm[] itself = new DeadlineWatchdog.Alarm[1];
+    itself[0] =
+        watchdog.alarm(
+            () -> {
+              boolean first = rings.incrementAndGet() == 1;
+              itself[0].setTo(first ? 20 * MILLI : Long.MAX_VALUE);
+              if (first) {
+                held.countDown();
+                awaitForAnyTime(over);
+              }
+            });
+    itself[0].setTo(10 * MILLI);
+    clock.millis.set(10);
+    Thread one = new Thread(watchdog::wakeDue);
+    one.start();
+    try {
+      held.await();
+      clock.millis.set(20);
+      watchdog.wakeDue();
+      assertThat(rings).hasValue(2);
+    } finally {
+      over.countDown();
+      one.join();
+    }
+  }
+
+  /** A clock that fails from the watchdog's first look on, which is counted down. */
+  private static ManualClock failing(CountDownLatch looks) {
+    return new ManualClock() {
+      @Override
+      public AgentInstant reading() {
+        if (millis.get() > 0) {
+          looks.countDown();
+          throw new StackOverflowError();
+        }
+        return super.reading();
+      }
+    };
+  }
+
+  /** Too many looks in the time that has passed: it may have been longer, and never shorter. */
+  @Test
+  void itsOwnFailuresAreFollowedByAPause() throws InterruptedException {
+    CountDownLatch looks = new CountDownLatch(10);
+    ManualClock failing = failing(looks);
+    DeadlineWatchdog watchdog = new DeadlineWatchdog(failing, log);
+    failing.millis.set(1);
+    long start = System.nanoTime();
+    watchdog.start();
+    looks.await();
+    watchdog.close();
+    assertThat(System.nanoTime() - start).isGreaterThan(100 * MILLI);
+  }
+
+  @Test
+  @SuppressWarnings("NullAway") // to say something fails, as where there is no memory for the words
+  void itsThreadsOutliveTheWordsForTheirFailure() throws InterruptedException {
+    CountDownLatch looks = new CountDownLatch(5);
+    ManualClock failing = failing(looks);
+    try (DeadlineWatchdog watchdog = new DeadlineWatchdog(failing, null)) {
+      failing.millis.set(1);
+      watchdog.start();
+      assertThat(looks.await(20, TimeUnit.SECONDS)).isTrue();
+    }
+  }
+}

@@ -1,0 +1,129 @@
+package io.baton.agent.internal.runtime;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.baton.agent.ActiveMember;
+import io.baton.agent.internal.concurrent.AsyncLog;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Executor;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** The latest view always comes; how many were overtaken depends on the observer. */
+class ObserverMailboxTest {
+  private final List<String> told = new ArrayList<>();
+  private final List<Runnable> threads = new ArrayList<>();
+  private final AsyncLog log = new AsyncLog(Thread::new);
+
+  @AfterEach
+  void close() {
+    log.close();
+  }
+
+  private static List<ActiveMember> epoch(long epoch) {
+    return List.of(new ActiveMember(0, epoch, "m", "", Map.of(), true));
+  }
+
+  private void tell(String group, List<ActiveMember> active) {
+    told.add(group + active.get(0).epoch());
+  }
+
+  private void runThreads() {
+    List.copyOf(threads).forEach(Runnable::run);
+    threads.clear();
+  }
+
+  @Test
+  void aBusyObserverHoldsOneThreadAndIsToldOfTheLatestOnly() {
+    ObserverMailbox slot = new ObserverMailbox(this::tell, threads::add, log);
+    for (int i = 1; i <= 1_000; i++) {
+      slot.changed("a", epoch(i));
+      slot.changed("b", epoch(i));
+    }
+    assertThat(threads).hasSize(1);
+    runThreads();
+    assertThat(told).containsExactly("a1000", "b1000");
+  }
+
+  @Test
+  void whatChangesDuringACallIsToldAfterIt() {
+    List<ObserverMailbox> self = new ArrayList<>();
+    self.add(
+        new ObserverMailbox(
+            (group, active) -> {
+              if (told.isEmpty()) {
+                self.get(0).changed(group, epoch(2));
+                self.get(0).changed(group, epoch(3));
+              }
+              tell(group, active);
+            },
+            threads::add,
+            log));
+    self.get(0).changed("a", epoch(1));
+    runThreads();
+    assertThat(told).containsExactly("a1", "a3");
+    self.get(0).changed("a", epoch(4));
+    runThreads();
+    assertThat(told).endsWith("a4");
+  }
+
+  static List<Throwable> whatAUsersMayThrow() {
+    return List.of(
+        new IllegalStateException("unchecked"),
+        new StackOverflowError("error"),
+        new IOException("checked, but undeclared"),
+        new RuntimeException("can't describe itself") {
+          @Override
+          public String getMessage() {
+            throw new IllegalStateException("no text");
+          }
+        });
+  }
+
+  @ParameterizedTest
+  @MethodSource("whatAUsersMayThrow")
+  void anObserverThatThrowsIsToldOfTheNext(Throwable thrown) {
+    ObserverMailbox slot =
+        new ObserverMailbox(
+            (group, active) -> {
+              tell(group, active);
+              throwUndeclared(thrown);
+            },
+            threads::add,
+            log);
+    slot.changed("a", epoch(1));
+    slot.changed("b", epoch(1));
+    runThreads();
+    slot.changed("c", epoch(1));
+    runThreads();
+    assertThat(told).containsExactly("a1", "b1", "c1");
+  }
+
+  @SuppressWarnings("unchecked")
+  private static <T extends Throwable> void throwUndeclared(Throwable thrown) throws T {
+    throw (T) thrown;
+  }
+
+  @Test
+  void withoutAThreadTheViewWaitsForARetry() {
+    boolean[] full = {true};
+    Executor pool =
+        task -> {
+          if (full[0]) {
+            throw new OutOfMemoryError("no thread");
+          }
+          task.run();
+        };
+    ObserverMailbox slot = new ObserverMailbox(this::tell, pool, log);
+    slot.changed("a", epoch(1));
+    assertThat(slot.retry()).isFalse();
+    full[0] = false;
+    assertThat(slot.retry()).isTrue();
+    assertThat(told).containsExactly("a1");
+  }
+}

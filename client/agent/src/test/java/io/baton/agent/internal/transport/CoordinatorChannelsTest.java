@@ -1,0 +1,31 @@
+package io.baton.agent.internal.transport;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.baton.agent.internal.runtime.FakeCoordinator;
+import io.grpc.ConnectivityState;
+import io.grpc.ManagedChannel;
+import java.time.Duration;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Test;
+
+final class CoordinatorChannelsTest {
+  @Test
+  void agentsThatFindACoordinatorSilentTogetherShareOneNewConnection() throws Exception {
+    try (FakeCoordinator coordinator = new FakeCoordinator(1_000);
+        CoordinatorChannels channels = new CoordinatorChannels(Runnable::run, Runnable::run)) {
+      ManagedChannel channel = channels.to(coordinator.address());
+      channels.distrust(coordinator.address(), 1);
+      await()
+          .atMost(Duration.ofMinutes(1))
+          .until(() -> channel.getState(true) == ConnectivityState.READY);
+
+      channels.distrust(coordinator.address(), 2);
+      assertThat(channel.getState(false)).isEqualTo(ConnectivityState.READY);
+
+      channels.distrust(coordinator.address(), TimeUnit.SECONDS.toNanos(1));
+      await().until(() -> channel.getState(false) == ConnectivityState.IDLE);
+    }
+  }
+}

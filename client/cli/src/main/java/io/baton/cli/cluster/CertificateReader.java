@@ -1,0 +1,159 @@
+package io.baton.cli.cluster;
+
+import com.google.protobuf.ByteString;
+import io.baton.cli.doctor.CertificateFacts;
+import io.baton.cli.doctor.ContactResult;
+import io.baton.operator.internal.Endpoint;
+import io.baton.proto.v1.ExamineResponse;
+import io.baton.tls.Credentials;
+import io.baton.tls.Keys;
+import java.io.IOException;
+import java.net.Socket;
+import java.security.GeneralSecurityException;
+import java.security.cert.CertificateException;
+import java.security.cert.CertificateFactory;
+import java.security.cert.X509Certificate;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLSocket;
+import javax.net.ssl.TrustManager;
+import javax.net.ssl.X509TrustManager;
+
+/** Reads what certificates say: this command's own, and those that coordinators show. */
+public final class CertificateReader {
+  private static final int DNS_NAME = 2;
+  private static final int IP_ADDRESS = 7;
+
+  private CertificateReader() {}
+
+  /** Its chain and the authority behind that; none where it speaks no TLS. */
+  public static List<CertificateFacts> of(Credentials credentials) {
+    return credentials.isSecure()
+        ? of(credentials.keys().chain(), List.of(credentials.keys().trust().getAcceptedIssuers()))
+        : List.of();
+  }
+
+  static List<CertificateFacts> of(ExamineResponse told) {
+    return of(parse(told.getCertificatesList()), parse(told.getAuthoritiesList()));
+  }
+
+  /**
+   * While an authority is changed, the old one may end without harm. So only the one counts that
+   * has issued the chain, or else the one that lasts longest.
+   */
+  private static List<CertificateFacts> of(
+      List<X509Certificate> chain, List<X509Certificate> authorities) {
+    Optional<X509Certificate> behind =
+        authorities.stream()
+            .max(
+                Comparator.comparing((X509Certificate each) -> hasIssued(each, chain))
+                    .thenComparing(each -> each.getNotAfter().toInstant()));
+    return Stream.concat(chain.stream(), behind.stream()).map(CertificateReader::facts).toList();
+  }
+
+  private static boolean hasIssued(X509Certificate authority, List<X509Certificate> chain) {
+    if (chain.isEmpty()) {
+      return false;
+    }
+    try {
+      chain.get(chain.size() - 1).verify(authority.getPublicKey());
+      return true;
+    } catch (GeneralSecurityException another) {
+      return false;
+    }
+  }
+
+  private static List<X509Certificate> parse(List<ByteString> encoded) {
+    try {
+      CertificateFactory factory = CertificateFactory.getInstance("X.509");
+      List<X509Certificate> certificates = new ArrayList<>();
+      for (ByteString each : encoded) {
+        certificates.add((X509Certificate) factory.generateCertificate(each.newInput()));
+      }
+      return certificates;
+    } catch (CertificateException unreadable) {
+      return List.of();
+    }
+  }
+
+  private static CertificateFacts facts(X509Certificate certificate) {
+    String name;
+    List<String> hosts = List.of();
+    try {
+      hosts =
+          Stream.ofNullable(certificate.getSubjectAlternativeNames())
+              .flatMap(Collection::stream)
+              .filter(other -> other.get(0).equals(DNS_NAME) || other.get(0).equals(IP_ADDRESS))
+              .map(other -> String.valueOf(other.get(1)))
+              .toList();
+      name = Keys.name(certificate);
+    } catch (CertificateException nameless) {
+      name = certificate.getSubjectX500Principal().getName();
+    }
+    return new CertificateFacts(
+        name,
+        certificate.getIssuerX500Principal().getName(),
+        hosts,
+        certificate.getNotBefore().toInstant(),
+        certificate.getNotAfter().toInstant(),
+        certificate.getBasicConstraints() >= 0);
+  }
+
+  /**
+   * What a port shows in a handshake, which is broken off then: nothing is sent to whoever is not
+   * trusted. Blocks for twice the patience at most.
+   */
+  static Optional<ContactResult.Shown> shownAt(Endpoint endpoint, Keys keys, Duration patience) {
+    Onlooker onlooker = new Onlooker(keys.trust());
+    try (Socket plain = PortProbe.connect(endpoint, patience)) {
+      SSLContext context = SSLContext.getInstance("TLS");
+      context.init(null, new TrustManager[] {onlooker}, null);
+      try (SSLSocket tls =
+          (SSLSocket)
+              context
+                  .getSocketFactory()
+                  .createSocket(plain, endpoint.host(), endpoint.port(), true)) {
+        tls.startHandshake();
+      }
+      return onlooker.seen;
+    } catch (IOException | GeneralSecurityException brokenOff) {
+      return onlooker.seen;
+    }
+  }
+
+  /** Notes what it is shown, and accepts nothing. */
+  private static final class Onlooker implements X509TrustManager {
+    private final X509TrustManager trust;
+    Optional<ContactResult.Shown> seen = Optional.empty();
+
+    Onlooker(X509TrustManager trust) {
+      this.trust = trust;
+    }
+
+    @Override
+    public void checkServerTrusted(X509Certificate[] chain, String kind)
+        throws CertificateException {
+      seen = Optional.of(new ContactResult.Shown(facts(chain[0]), false));
+      trust.checkServerTrusted(chain, kind);
+      seen = Optional.of(new ContactResult.Shown(facts(chain[0]), true));
+      throw new CertificateException("it was only to be seen");
+    }
+
+    @Override
+    public void checkClientTrusted(X509Certificate[] chain, String kind)
+        throws CertificateException {
+      throw new CertificateException("this is a client");
+    }
+
+    @Override
+    public X509Certificate[] getAcceptedIssuers() {
+      return new X509Certificate[0];
+    }
+  }
+}

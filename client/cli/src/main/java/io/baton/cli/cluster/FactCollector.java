@@ -1,0 +1,165 @@
+package io.baton.cli.cluster;
+
+import io.baton.cli.doctor.ClientFacts;
+import io.baton.cli.doctor.ClusterFacts;
+import io.baton.cli.doctor.ClusterRoster;
+import io.baton.cli.doctor.ContactFailure;
+import io.baton.cli.doctor.ContactResult;
+import io.baton.cli.doctor.CoordinatorFacts;
+import io.baton.operator.internal.ChannelPool;
+import io.baton.operator.internal.ClusterClient;
+import io.baton.operator.internal.CommandFailure;
+import io.baton.operator.internal.Deadline;
+import io.baton.operator.internal.Endpoint;
+import io.baton.proto.v1.Coordinator;
+import io.baton.proto.v1.GetStatusResponse;
+import io.baton.tls.Credentials;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/**
+ * Gathers the facts for {@code baton doctor}: asks the endpoints, then the other coordinators that
+ * these name, then the leader. All of a step are asked at once, so the silent cost one timeout a
+ * step. It judges nothing. One thread.
+ */
+public final class FactCollector implements AutoCloseable {
+  /** An election that is under way is no finding. */
+  private static final Duration ELECTION = Duration.ofSeconds(2);
+
+  private static final Duration PAUSE = Duration.ofMillis(200);
+
+  private final ChannelPool channels;
+  private final SingleEndpointClient visitor;
+  private final Duration timeout;
+  private final ExecutorService threads =
+      Executors.newCachedThreadPool(
+          work -> {
+            Thread thread = new Thread(work, "survey");
+            thread.setDaemon(true);
+            return thread;
+          });
+
+  private record Leader(Endpoint endpoint, GetStatusResponse status) {}
+
+  /** Opens nothing yet; each call may take the timeout. */
+  public FactCollector(Credentials credentials, Duration timeout) {
+    this.channels = new ChannelPool(credentials);
+    this.visitor = new SingleEndpointClient(channels, credentials, timeout);
+    this.timeout = timeout;
+  }
+
+  /**
+   * Blocks for some two seconds where all is well.
+   *
+   * @param completed gives a leader's status the groups and members that one answer has no room for
+   */
+  public ClusterFacts facts(
+      ClientFacts asker, BiFunction<Endpoint, GetStatusResponse, GetStatusResponse> completed) {
+    ClusterRoster first = ClusterRoster.of(contacts(List.of(), asker.endpoints()));
+    ClusterRoster asked = withAll(first);
+    Optional<Leader> leader = leader(asked);
+    List<Long> roundMicros =
+        leader.map(found -> visitor.roundMicros(found.endpoint())).orElse(List.of());
+    ClusterRoster roster =
+        leader
+            .map(found -> completed.apply(found.endpoint(), found.status()))
+            .map(status -> withAll(new ClusterRoster(asked.contacts(), Optional.of(status))))
+            .orElse(asked);
+    return new ClusterFacts(Instant.now(), asker, roster, examinations(roster), roundMicros);
+  }
+
+  /** With a contact for every coordinator of its status. */
+  private ClusterRoster withAll(ClusterRoster roster) {
+    List<String> addresses =
+        roster.coordinators().stream()
+            .map(Coordinator::getApiAddress)
+            .filter(address -> !address.isEmpty())
+            .toList();
+    return new ClusterRoster(contacts(roster.contacts(), addresses), roster.status());
+  }
+
+  private List<ContactResult> contacts(List<ContactResult> known, List<String> addresses) {
+    List<String> fresh = new ArrayList<>(new LinkedHashSet<>(addresses));
+    known.forEach(contact -> fresh.remove(contact.address()));
+    List<ContactResult> all = new ArrayList<>(known);
+    all.addAll(atOnce(fresh, visitor::contact));
+    return all;
+  }
+
+  private Optional<Leader> leader(ClusterRoster roster) {
+    List<Endpoint> candidates =
+        serving(roster).map(contact -> Endpoint.parse(contact.address())).toList();
+    Deadline deadline = Deadline.in(timeout.compareTo(ELECTION) < 0 ? timeout : ELECTION);
+    while (true) {
+      Optional<Leader> leader =
+          atOnce(candidates, each -> visitor.leaders(each).map(status -> new Leader(each, status)))
+              .stream()
+              .flatMap(Optional::stream)
+              .findFirst();
+      if (leader.isPresent() || candidates.isEmpty() || deadline.passed()) {
+        return leader;
+      }
+      deadline.pause(PAUSE);
+    }
+  }
+
+  private static Stream<ContactResult> serving(ClusterRoster roster) {
+    return roster.answering().stream().filter(contact -> contact.status().isPresent());
+  }
+
+  /** Those that are starting too: they know what they wait for. Each once, by any address. */
+  private List<CoordinatorFacts> examinations(ClusterRoster roster) {
+    List<ContactResult> contacts =
+        Stream.concat(
+                serving(roster),
+                roster.contacts().stream().filter(each -> each.met(ContactFailure.Kind.STARTING)))
+            .toList();
+    Map<String, CoordinatorFacts> byId = new TreeMap<>();
+    atOnce(
+            contacts,
+            contact ->
+                visitor.examine(
+                    contact,
+                    roster.coordinator(contact.id()).map(Coordinator::getHttpAddress).orElse("")))
+        .forEach(examination -> byId.putIfAbsent(examination.id(), examination));
+    byId.remove("");
+    return List.copyOf(byId.values());
+  }
+
+  private <A, R> List<R> atOnce(List<A> all, Function<A, R> question) {
+    List<Future<R>> asked =
+        all.stream().map(each -> threads.submit(() -> question.apply(each))).toList();
+    List<R> answers = new ArrayList<>();
+    try {
+      for (Future<R> answer : asked) {
+        answers.add(answer.get());
+      }
+      return answers;
+    } catch (InterruptedException interrupted) {
+      throw ClusterClient.interrupted();
+    } catch (ExecutionException failed) {
+      throw failed.getCause() instanceof CommandFailure failure
+          ? failure
+          : new IllegalStateException(failed);
+    }
+  }
+
+  @Override
+  public void close() {
+    threads.shutdownNow();
+    channels.close();
+  }
+}

@@ -1,0 +1,243 @@
+package io.baton.cli.cluster;
+
+import io.baton.cli.doctor.ClockReading;
+import io.baton.cli.doctor.ContactFailure;
+import io.baton.cli.doctor.ContactResult;
+import io.baton.cli.doctor.CoordinatorFacts;
+import io.baton.operator.internal.CallFailure;
+import io.baton.operator.internal.ChannelPool;
+import io.baton.operator.internal.Deadline;
+import io.baton.operator.internal.Endpoint;
+import io.baton.proto.v1.AdminServiceGrpc;
+import io.baton.proto.v1.DoctorServiceGrpc;
+import io.baton.proto.v1.ExamineRequest;
+import io.baton.proto.v1.ExamineResponse;
+import io.baton.proto.v1.GetStatusRequest;
+import io.baton.proto.v1.GetStatusResponse;
+import io.baton.proto.v1.HelloRequest;
+import io.baton.proto.v1.HelloResponse;
+import io.baton.proto.v1.ListCoordinatorsRequest;
+import io.baton.proto.v1.ReadClocksRequest;
+import io.baton.proto.v1.ReadClocksResponse;
+import io.baton.tls.Credentials;
+import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
+import io.grpc.netty.shaded.io.netty.handler.ssl.NotSslRecordException;
+import java.net.UnknownHostException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import javax.net.ssl.SSLException;
+
+/**
+ * Asks one address for itself: it follows no leader and tries nothing again, and a failure is a
+ * fact like any other. Each call blocks for the timeout at most. Thread-safe.
+ */
+final class SingleEndpointClient {
+  private static final int READINGS = 5;
+
+  /** Only the quickest counts, and the first few are slow in a process that has just started. */
+  private static final int CLOCK_READINGS = 20;
+
+  /**
+   * Over so long, round trips of a millisecond leave a clock's rate open by a tenth of a percent.
+   */
+  private static final Duration CLOCK_WINDOW = Duration.ofMillis(1_500);
+
+  /** Slower answers need a longer one, up to what somebody would wait for. */
+  private static final Duration LONGEST_CLOCK_WINDOW = Duration.ofSeconds(5);
+
+  /** Who is slow has shown it by then. */
+  private static final Duration ENOUGH = Duration.ofSeconds(2);
+
+  private final ChannelPool channels;
+  private final Credentials credentials;
+  private final Duration timeout;
+
+  SingleEndpointClient(ChannelPool channels, Credentials credentials, Duration timeout) {
+    this.channels = channels;
+    this.credentials = credentials;
+    this.timeout = timeout;
+  }
+
+  /** Who is there, and what it knows of the cluster. */
+  ContactResult contact(String address) {
+    Optional<HelloResponse> hello = Optional.empty();
+    Endpoint endpoint = Endpoint.parse(address);
+    try {
+      hello = Optional.of(admin(endpoint).hello(HelloRequest.getDefaultInstance()));
+      return new ContactResult(
+          address, hello, Optional.of(status(endpoint, true)), Optional.empty(), Optional.empty());
+    } catch (StatusRuntimeException failure) {
+      ContactFailure obstacle = obstacle(endpoint, failure);
+      return new ContactResult(
+          address,
+          hello,
+          Optional.empty(),
+          Optional.of(obstacle),
+          obstacle.kind() == ContactFailure.Kind.DISTRUSTED
+              ? CertificateReader.shownAt(endpoint, credentials.keys(), timeout)
+              : Optional.empty());
+    }
+  }
+
+  /** Its linearizable status; empty unless it leads. */
+  Optional<GetStatusResponse> leaders(Endpoint endpoint) {
+    try {
+      return Optional.of(status(endpoint, false));
+    } catch (StatusRuntimeException notLeading) {
+      return Optional.empty();
+    }
+  }
+
+  /** What a few linearizable reads take, up to the first that fails. */
+  List<Long> roundMicros(Endpoint leader) {
+    List<Long> micros = new ArrayList<>();
+    Deadline enough = Deadline.in(ENOUGH);
+    try {
+      while (micros.size() < READINGS && !enough.passed()) {
+        long sent = System.nanoTime();
+        var unused = admin(leader).listCoordinators(ListCoordinatorsRequest.getDefaultInstance());
+        micros.add(TimeUnit.NANOSECONDS.toMicros(System.nanoTime() - sent));
+      }
+      return micros;
+    } catch (StatusRuntimeException leadsNoMore) {
+      return micros;
+    }
+  }
+
+  /**
+   * Has a coordinator examine itself, and reads its clocks before and after.
+   *
+   * @param httpAddress empty where it has none, or none is known
+   */
+  CoordinatorFacts examine(ContactResult contact, String httpAddress) {
+    Endpoint endpoint = Endpoint.parse(contact.address());
+    List<ClockReading> clocks = new ArrayList<>();
+    Optional<ExamineResponse> told = Optional.empty();
+    Optional<ContactFailure> obstacle = Optional.empty();
+    try {
+      clocks.add(bestReading(endpoint));
+      Deadline window = Deadline.in(clockWindow(clocks.get(0)));
+      told = Optional.of(doctor(endpoint).examine(ExamineRequest.getDefaultInstance()));
+      window.pause(LONGEST_CLOCK_WINDOW);
+      clocks.add(bestReading(endpoint));
+    } catch (StatusRuntimeException failure) {
+      if (told.isEmpty()) {
+        obstacle = Optional.of(obstacle(endpoint, failure));
+      }
+      if (failure.getStatus().getCode() == Status.Code.UNIMPLEMENTED) {
+        readingByStatus(endpoint).ifPresent(clocks::add);
+      }
+    }
+    return new CoordinatorFacts(
+        told.map(ExamineResponse::getCoordinatorId).orElse(contact.id()),
+        told.map(ExamineResponse::getVersion)
+            .or(() -> contact.hello().map(HelloResponse::getVersion))
+            .orElse(""),
+        told,
+        obstacle,
+        told.map(CertificateReader::of).orElse(List.of()),
+        clocks,
+        httpAddress.isEmpty() ? "" : PortProbe.failure(httpAddress, timeout));
+  }
+
+  /** Two such round trips leave half a percent of it open. */
+  private static Duration clockWindow(ClockReading first) {
+    long nanos = Math.max(CLOCK_WINDOW.toNanos(), 400 * first.roundTripNanos());
+    return Duration.ofNanos(Math.min(nanos, LONGEST_CLOCK_WINDOW.toNanos()));
+  }
+
+  private ClockReading bestReading(Endpoint endpoint) {
+    Deadline enough = Deadline.in(ENOUGH);
+    ClockReading best = reading(endpoint);
+    for (int i = 1; i < CLOCK_READINGS && !enough.passed(); i++) {
+      ClockReading next = reading(endpoint);
+      best = next.roundTripNanos() < best.roundTripNanos() ? next : best;
+    }
+    return best;
+  }
+
+  private ClockReading reading(Endpoint endpoint) {
+    DoctorServiceGrpc.DoctorServiceBlockingStub stub = doctor(endpoint);
+    long sent = System.nanoTime();
+    long wall = System.currentTimeMillis();
+    ReadClocksResponse there = stub.readClocks(ReadClocksRequest.getDefaultInstance());
+    return new ClockReading(
+        sent,
+        System.nanoTime(),
+        wall,
+        there.getWallMillis(),
+        OptionalLong.of(there.getMonotonicNanos()));
+  }
+
+  /** Every version has its wall clock in its status. */
+  private Optional<ClockReading> readingByStatus(Endpoint endpoint) {
+    long sent = System.nanoTime();
+    long wall = System.currentTimeMillis();
+    try {
+      long there = status(endpoint, true).getAtMillis();
+      return Optional.of(
+          new ClockReading(sent, System.nanoTime(), wall, there, OptionalLong.empty()));
+    } catch (StatusRuntimeException gone) {
+      return Optional.empty();
+    }
+  }
+
+  private GetStatusResponse status(Endpoint endpoint, boolean local) {
+    return admin(endpoint).getStatus(GetStatusRequest.newBuilder().setLocal(local).build());
+  }
+
+  private AdminServiceGrpc.AdminServiceBlockingStub admin(Endpoint endpoint) {
+    return AdminServiceGrpc.newBlockingStub(channels.to(endpoint)).withDeadlineAfter(timeout);
+  }
+
+  private DoctorServiceGrpc.DoctorServiceBlockingStub doctor(Endpoint endpoint) {
+    return DoctorServiceGrpc.newBlockingStub(channels.to(endpoint)).withDeadlineAfter(timeout);
+  }
+
+  private static ContactFailure obstacle(Endpoint endpoint, StatusRuntimeException failure) {
+    CallFailure call = CallFailure.of(endpoint, failure, true);
+    ContactFailure.Kind kind = call.fromCoordinator() ? ofRefusal(call) : ofTransport(failure);
+    return new ContactFailure(
+        kind,
+        switch (kind) {
+          case UNKNOWN_HOST -> "its name is not known";
+          case UNKNOWN_CALL -> "what answers is no coordinator's API";
+          default -> call.message();
+        });
+  }
+
+  private static ContactFailure.Kind ofRefusal(CallFailure call) {
+    return switch (call.detail().getCode()) {
+      case ERROR_CODE_UNAUTHENTICATED -> ContactFailure.Kind.UNPROVEN;
+      case ERROR_CODE_DENIED -> ContactFailure.Kind.DENIED;
+      case ERROR_CODE_NOT_LEADER -> ContactFailure.Kind.STARTING;
+      default -> ContactFailure.Kind.BUSY;
+    };
+  }
+
+  private static ContactFailure.Kind ofTransport(StatusRuntimeException failure) {
+    List<Throwable> causes =
+        Stream.<Throwable>iterate(failure, Objects::nonNull, Throwable::getCause).toList();
+    if (causes.stream().anyMatch(UnknownHostException.class::isInstance)) {
+      return ContactFailure.Kind.UNKNOWN_HOST;
+    }
+    if (causes.stream().anyMatch(NotSslRecordException.class::isInstance)) {
+      return ContactFailure.Kind.PLAINTEXT;
+    }
+    if (causes.stream().anyMatch(SSLException.class::isInstance)) {
+      return ContactFailure.Kind.DISTRUSTED;
+    }
+    return switch (failure.getStatus().getCode()) {
+      case DEADLINE_EXCEEDED -> ContactFailure.Kind.SILENT;
+      case UNIMPLEMENTED, INTERNAL, PERMISSION_DENIED -> ContactFailure.Kind.UNKNOWN_CALL;
+      default -> ContactFailure.Kind.CLOSED;
+    };
+  }
+}

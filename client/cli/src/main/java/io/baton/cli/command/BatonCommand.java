@@ -1,0 +1,333 @@
+package io.baton.cli.command;
+
+import io.baton.cli.command.access.AccessChangeCommand;
+import io.baton.cli.command.access.AccessCommands;
+import io.baton.cli.command.access.AccessGrantCommand;
+import io.baton.cli.command.access.AccessListCommand;
+import io.baton.cli.command.access.CertsCommands;
+import io.baton.cli.command.access.CertsInitCommand;
+import io.baton.cli.command.access.CertsIssueCommand;
+import io.baton.cli.command.cluster.ClusterCommands;
+import io.baton.cli.command.cluster.CoordinatorAddCommand;
+import io.baton.cli.command.cluster.CoordinatorCommands;
+import io.baton.cli.command.cluster.CoordinatorListCommand;
+import io.baton.cli.command.cluster.CoordinatorRemoveCommand;
+import io.baton.cli.command.cluster.CoordinatorReplaceCommand;
+import io.baton.cli.command.cluster.LogLevelCommand;
+import io.baton.cli.command.cluster.RaiseLevelCommand;
+import io.baton.cli.command.cluster.RecoverCommand;
+import io.baton.cli.command.cluster.SnapshotCommands;
+import io.baton.cli.command.cluster.SnapshotRestoreCommand;
+import io.baton.cli.command.cluster.SnapshotSaveCommand;
+import io.baton.cli.command.cluster.SnapshotVerifyCommand;
+import io.baton.cli.command.failover.AckCommand;
+import io.baton.cli.command.failover.DrainCommand;
+import io.baton.cli.command.failover.FailoverCommand;
+import io.baton.cli.command.failover.PauseCommand;
+import io.baton.cli.command.failover.ResumeCommand;
+import io.baton.cli.command.failover.RevokeCommand;
+import io.baton.cli.command.failover.SwitchoverCommand;
+import io.baton.cli.command.failover.UndrainCommand;
+import io.baton.cli.command.group.ApplyCommand;
+import io.baton.cli.command.group.GroupCommands;
+import io.baton.cli.command.group.GroupCreateCommand;
+import io.baton.cli.command.group.GroupDeleteCommand;
+import io.baton.cli.command.group.GroupDescribeCommand;
+import io.baton.cli.command.group.GroupDiffCommand;
+import io.baton.cli.command.group.GroupEditCommand;
+import io.baton.cli.command.group.GroupSetCommand;
+import io.baton.cli.command.inspect.DoctorCommand;
+import io.baton.cli.command.inspect.ExplainCommand;
+import io.baton.cli.command.inspect.GroupsCommand;
+import io.baton.cli.command.inspect.HistoryCommand;
+import io.baton.cli.command.inspect.LeasesCommand;
+import io.baton.cli.command.inspect.LocksCommand;
+import io.baton.cli.command.inspect.MembersCommand;
+import io.baton.cli.command.inspect.StatusCommand;
+import io.baton.cli.command.inspect.TimelineCommand;
+import io.baton.cli.command.inspect.TopCommand;
+import io.baton.cli.command.inspect.WatchCommand;
+import io.baton.cli.command.sidecar.BalancerCommands;
+import io.baton.cli.command.sidecar.HaproxyCommand;
+import io.baton.cli.command.sidecar.KubernetesCommand;
+import io.baton.cli.command.sidecar.ProxyCommand;
+import io.baton.cli.command.sidecar.RunCommand;
+import io.baton.cli.output.OutputFormat;
+import io.baton.cli.output.ProcessStreams;
+import io.baton.cli.text.TimeArgument;
+import io.baton.files.Quantities;
+import io.baton.operator.internal.EnumNames;
+import io.baton.proto.v1.Cause;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ScopeType;
+
+/** The command itself: the options that every verb takes, before it or after it. */
+@Command(
+    name = "baton",
+    description = "Decides which copy of a service is active.",
+    synopsisSubcommandLabel = "VERB",
+    commandListHeading = "%nVerbs:%n",
+    footer = {
+      "",
+      "Exit codes: 0 done, 1 failed, 2 usage, 3 no coordinator reachable, "
+          + "4 no leader or quorum, 5 precondition failed, 6 not found, "
+          + "7 waiting ran out of time, 8 permission denied, 130/143 interrupted; "
+          + "of status --check and doctor: 10 WARNING, 11 DOWN.",
+      "$BATON_CREDENTIALS names the directory of a certificate or token.",
+      "All times are UTC. \"baton VERB --help\" says more."
+    })
+public final class BatonCommand implements Runnable {
+  /** In the order in which help lists them. */
+  private static final List<String> VERBS =
+      List.of(
+          "status",
+          "doctor",
+          "top",
+          "members",
+          "groups",
+          "group",
+          "apply",
+          "leases",
+          "locks",
+          "watch",
+          "history",
+          "timeline",
+          "switchover",
+          "failover",
+          "revoke",
+          "drain",
+          "undrain",
+          "pause",
+          "resume",
+          "ack",
+          "explain",
+          "coordinator",
+          "cluster",
+          "log-level",
+          "access",
+          "certs",
+          "snapshot",
+          "recover",
+          "run",
+          "proxy",
+          "lb",
+          "server",
+          "version");
+
+  /** Of help: longer lines are no pleasure to read. */
+  private static final int MOST_WIDTH = 100;
+
+  private static final int LEAST_WIDTH = 80;
+
+  static final String DEFAULT_ENDPOINTS = "127.0.0.1:7000";
+
+  @Option(
+      names = {"-e", "--endpoints"},
+      paramLabel = "HOST:PORT,...",
+      scope = ScopeType.INHERIT,
+      description =
+          "Coordinators to ask; any of them will do. Default: $BATON_ENDPOINTS or 127.0.0.1:7000.")
+  String endpoints = "";
+
+  @Option(
+      names = {"-o", "--output"},
+      paramLabel = "FORMAT",
+      scope = ScopeType.INHERIT,
+      description =
+          "How to print: table; wide, with every column; for programs json=v2, yaml, or json as the"
+              + " first release printed it. Default: table, which fits the terminal.")
+  OutputFormat output = OutputFormat.table;
+
+  @Option(
+      names = "--timeout",
+      paramLabel = "DURATION",
+      scope = ScopeType.INHERIT,
+      description =
+          "How long to try, such as 500ms or 1m. A verb that waits names its own default at the end"
+              + " of its help. Default: 5s.")
+  Duration timeout = Duration.ZERO;
+
+  @Option(
+      names = {"-h", "--help"},
+      usageHelp = true,
+      scope = ScopeType.INHERIT,
+      description = "Say how it is used.")
+  boolean help;
+
+  @CommandLine.Spec CommandLine.Model.CommandSpec spec = CommandLine.Model.CommandSpec.create();
+
+  private BatonCommand() {}
+
+  /**
+   * The command line for these arguments. It has the verbs that they name, since all of them take
+   * longer to make than one takes to run; and all where they name none, or ask for help.
+   */
+  public static CommandLine commandLine(ProcessStreams shell, String... arguments) {
+    BatonCommand root = new BatonCommand();
+    CliContext context = new CliContext(shell, root);
+    List<String> words = List.of(arguments);
+    Set<String> named = new LinkedHashSet<>(VERBS);
+    boolean helps = words.contains("--help") || words.contains("-h");
+    if (!helps) {
+      named.retainAll(words);
+    }
+    CommandLine line = new CommandLine(root);
+    for (String name : named.isEmpty() ? VERBS : named) {
+      line.addSubcommand(name, verb(name, context));
+    }
+    return line.setExpandAtFiles(false)
+        .setUsageHelpWidth(named.isEmpty() || helps ? helpWidth(shell) : LEAST_WIDTH)
+        .registerConverter(Duration.class, BatonCommand::duration)
+        .registerConverter(Instant.class, BatonCommand::instant)
+        .registerConverter(OutputFormat.class, BatonCommand::format)
+        .registerConverter(Cause.class, BatonCommand::cause);
+  }
+
+  private static int helpWidth(ProcessStreams shell) {
+    return Math.max(LEAST_WIDTH, Math.min(shell.display().columns(), MOST_WIDTH));
+  }
+
+  private static Object verb(String name, CliContext context) {
+    return switch (name) {
+      case "status" -> new StatusCommand(context);
+      case "doctor" -> new DoctorCommand(context);
+      case "top" -> new TopCommand(context);
+      case "members" -> new MembersCommand(context);
+      case "groups" -> new GroupsCommand(context);
+      case "group" -> group(context);
+      case "apply" -> new ApplyCommand(context);
+      case "leases" -> new LeasesCommand(context);
+      case "locks" -> new LocksCommand(context);
+      case "watch" -> new WatchCommand(context);
+      case "history" -> new HistoryCommand(context);
+      case "timeline" -> new TimelineCommand(context);
+      case "switchover" -> new SwitchoverCommand(context);
+      case "failover" -> new FailoverCommand(context);
+      case "revoke" -> new RevokeCommand(context);
+      case "drain" -> new DrainCommand(context);
+      case "undrain" -> new UndrainCommand(context);
+      case "pause" -> new PauseCommand(context);
+      case "resume" -> new ResumeCommand(context);
+      case "ack" -> new AckCommand(context);
+      case "explain" -> new ExplainCommand(context);
+      case "coordinator" -> coordinator(context);
+      case "cluster" -> cluster(context);
+      case "log-level" -> new LogLevelCommand(context);
+      case "access" -> access(context);
+      case "certs" -> certs(context);
+      case "snapshot" -> snapshot(context);
+      case "recover" -> new RecoverCommand(context);
+      case "run" -> new RunCommand(context);
+      case "proxy" -> new ProxyCommand(context);
+      case "lb" -> balancer(context);
+      case "server" -> new ServerCommand();
+      case "version" -> new VersionCommand(context);
+      default -> throw new IllegalArgumentException(name);
+    };
+  }
+
+  private static CommandLine group(CliContext context) {
+    return new CommandLine(new GroupCommands())
+        .addSubcommand("list", new GroupsCommand(context))
+        .addSubcommand("create", new GroupCreateCommand(context))
+        .addSubcommand("describe", new GroupDescribeCommand(context))
+        .addSubcommand("set", new GroupSetCommand(context))
+        .addSubcommand("edit", new GroupEditCommand(context))
+        .addSubcommand("diff", new GroupDiffCommand(context))
+        .addSubcommand("delete", new GroupDeleteCommand(context));
+  }
+
+  private static CommandLine coordinator(CliContext context) {
+    return new CommandLine(new CoordinatorCommands())
+        .addSubcommand("list", new CoordinatorListCommand(context))
+        .addSubcommand("add", new CoordinatorAddCommand(context))
+        .addSubcommand("replace", new CoordinatorReplaceCommand(context))
+        .addSubcommand("remove", new CoordinatorRemoveCommand(context));
+  }
+
+  private static CommandLine cluster(CliContext context) {
+    return new CommandLine(new ClusterCommands())
+        .addSubcommand("raise-level", new RaiseLevelCommand(context));
+  }
+
+  private static CommandLine access(CliContext context) {
+    return new CommandLine(new AccessCommands())
+        .addSubcommand("list", new AccessListCommand(context))
+        .addSubcommand("grant", new AccessGrantCommand(context))
+        .addSubcommand("revoke", new AccessChangeCommand.Revoke(context))
+        .addSubcommand("enable", new AccessChangeCommand.Enable(context))
+        .addSubcommand("disable", new AccessChangeCommand.Disable(context));
+  }
+
+  private static CommandLine certs(CliContext context) {
+    return new CommandLine(new CertsCommands())
+        .addSubcommand("init", new CertsInitCommand(context))
+        .addSubcommand("issue", new CertsIssueCommand(context));
+  }
+
+  private static CommandLine snapshot(CliContext context) {
+    return new CommandLine(new SnapshotCommands())
+        .addSubcommand("save", new SnapshotSaveCommand(context))
+        .addSubcommand("verify", new SnapshotVerifyCommand(context))
+        .addSubcommand("restore", new SnapshotRestoreCommand(context));
+  }
+
+  private static CommandLine balancer(CliContext context) {
+    return new CommandLine(new BalancerCommands())
+        .addSubcommand("haproxy", new HaproxyCommand(context))
+        .addSubcommand("kubernetes", new KubernetesCommand(context));
+  }
+
+  private static Duration duration(String text) {
+    try {
+      Duration duration = Quantities.duration(text);
+      if (duration.isZero()) {
+        throw new CommandLine.TypeConversionException("'" + text + "' is no time at all");
+      }
+      return duration;
+    } catch (IllegalArgumentException wrong) {
+      throw new CommandLine.TypeConversionException(String.valueOf(wrong.getMessage()));
+    }
+  }
+
+  private static Instant instant(String text) {
+    try {
+      return TimeArgument.parse(text, Instant.now());
+    } catch (IllegalArgumentException wrong) {
+      throw new CommandLine.TypeConversionException(String.valueOf(wrong.getMessage()));
+    }
+  }
+
+  private static OutputFormat format(String text) {
+    try {
+      return OutputFormat.parse(text);
+    } catch (IllegalArgumentException wrong) {
+      throw new CommandLine.TypeConversionException(String.valueOf(wrong.getMessage()));
+    }
+  }
+
+  private static Cause cause(String text) {
+    return EnumNames.cause(text)
+        .orElseThrow(
+            () ->
+                new CommandLine.TypeConversionException(
+                    "'" + text + "' is no cause: write one of " + EnumNames.causes()));
+  }
+
+  /** What is wrong with a word that is no verb, with the one that is meant where that is known. */
+  public static String noVerb(String word) {
+    return "there is no verb '" + word + "'" + ArgumentAliases.suggestion(word, VERBS);
+  }
+
+  @Override
+  public void run() {
+    throw new CommandLine.ParameterException(spec.commandLine(), "a verb is missing");
+  }
+}

@@ -1,0 +1,65 @@
+package io.baton.cli.command;
+
+import io.baton.files.Spelling;
+import io.baton.operator.ExitCode;
+import io.baton.operator.internal.ClusterClient;
+import io.baton.operator.internal.CommandFailure;
+import io.baton.proto.v1.Group;
+import io.baton.proto.v1.ListGroupsRequest;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/** A verb that talks to the cluster. */
+public abstract class ClusterSubcommand implements Callable<Integer> {
+  private static final Pattern NO_GROUP = Pattern.compile("there is no group ([^ ;]+)");
+
+  public final CliContext context;
+
+  public ClusterSubcommand(CliContext context) {
+    this.context = context;
+  }
+
+  @Override
+  public final Integer call() {
+    Duration patience = requestTimeout();
+    try (ClusterClient cluster = patience == null ? context.connect() : context.connect(patience)) {
+      try {
+        return run(cluster).number();
+      } catch (CommandFailure failure) {
+        throw failure.code() == ExitCode.NOT_FOUND ? withSuggestion(failure, cluster) : failure;
+      }
+    }
+  }
+
+  /** The group that was meant, where somebody has misspelt one. */
+  private static CommandFailure withSuggestion(CommandFailure failure, ClusterClient cluster) {
+    Matcher unknown = NO_GROUP.matcher(failure.lines().get(0));
+    if (!unknown.find()) {
+      return failure;
+    }
+    try {
+      ListGroupsRequest request = ListGroupsRequest.newBuilder().setLocal(true).build();
+      List<String> names =
+          cluster.read(true, stub -> stub.listGroups(request)).getGroupsList().stream()
+              .map(Group::getName)
+              .toList();
+      return Spelling.nearest(unknown.group(1), names)
+          .filter(name -> !name.equals(unknown.group(1)))
+          .map(name -> failure.adding("did you mean " + name + "?"))
+          .orElse(failure);
+    } catch (CommandFailure noAnswer) {
+      return failure;
+    }
+  }
+
+  /** How long a request of this verb may take; null: as for all verbs. */
+  public @Nullable Duration requestTimeout() {
+    return null;
+  }
+
+  public abstract ExitCode run(ClusterClient cluster);
+}

@@ -1,0 +1,34 @@
+package io.baton.cli.command;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.util.Properties;
+import picocli.CommandLine.Command;
+
+/** What this is. */
+@Command(name = "version", description = "Print the version of this command.")
+public final class VersionCommand implements Runnable {
+  private final CliContext context;
+
+  VersionCommand(CliContext context) {
+    this.context = context;
+  }
+
+  @Override
+  public void run() {
+    String version = version();
+    context.print(context.json() ? "{\"version\": \"" + version + "\"}" : "baton " + version);
+  }
+
+  public static String version() {
+    Properties properties = new Properties();
+    try (InputStream file =
+        VersionCommand.class.getResourceAsStream("/io/baton/cli/version.properties")) {
+      properties.load(file);
+    } catch (IOException broken) {
+      throw new UncheckedIOException(broken);
+    }
+    return properties.getProperty("version", "unknown");
+  }
+}

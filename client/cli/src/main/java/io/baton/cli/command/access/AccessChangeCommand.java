@@ -1,0 +1,90 @@
+package io.baton.cli.command.access;
+
+import io.baton.cli.command.CliContext;
+import io.baton.cli.command.ClusterSubcommand;
+import io.baton.operator.ExitCode;
+import io.baton.operator.internal.ClusterClient;
+import io.baton.proto.v1.AccessServiceGrpc;
+import io.baton.proto.v1.AdminServiceGrpc;
+import io.baton.proto.v1.ChangeAccessRequest;
+import io.baton.proto.v1.ChangeAccessResponse;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** A verb that changes who may do what. */
+public abstract class AccessChangeCommand extends ClusterSubcommand {
+  @Option(names = "--reason", paramLabel = "TEXT", description = "Kept in the history.")
+  String reason = "";
+
+  AccessChangeCommand(CliContext context) {
+    super(context);
+  }
+
+  /** At the same coordinator, and with the same patience. */
+  static AccessServiceGrpc.AccessServiceBlockingStub beside(
+      AdminServiceGrpc.AdminServiceBlockingStub admin) {
+    return AccessServiceGrpc.newBlockingStub(admin.getChannel())
+        .withDeadline(admin.getCallOptions().getDeadline());
+  }
+
+  final ChangeAccessResponse change(ClusterClient cluster, ChangeAccessRequest.Builder request) {
+    return cluster.command(
+        (stub, id) ->
+            beside(stub).changeAccess(request.setId(id).setActor(context.actor(reason)).build()));
+  }
+
+  final ExitCode tell(ChangeAccessResponse reply, String text) {
+    context.print(reply, () -> text);
+    return ExitCode.OK;
+  }
+
+  @Command(name = "revoke", description = "Remove an account, with its token. Its streams end.")
+  public static final class Revoke extends AccessChangeCommand {
+    @Parameters(paramLabel = "NAME", description = "The account.")
+    String name = "";
+
+    public Revoke(CliContext context) {
+      super(context);
+    }
+
+    @Override
+    public ExitCode run(ClusterClient cluster) {
+      return tell(
+          change(cluster, ChangeAccessRequest.newBuilder().setRevoke(name)),
+          "The account " + name + " was removed.");
+    }
+  }
+
+  @Command(
+      name = "enable",
+      description = "Refuse whatever no account allows. Give all agents their roles first.")
+  public static final class Enable extends AccessChangeCommand {
+    public Enable(CliContext context) {
+      super(context);
+    }
+
+    @Override
+    public ExitCode run(ClusterClient cluster) {
+      return tell(
+          change(cluster, ChangeAccessRequest.newBuilder().setEnforce(true)),
+          "Access control is on.");
+    }
+  }
+
+  @Command(
+      name = "disable",
+      description = "Let everybody do everything who proves a name. Accounts are kept.")
+  public static final class Disable extends AccessChangeCommand {
+    public Disable(CliContext context) {
+      super(context);
+    }
+
+    @Override
+    public ExitCode run(ClusterClient cluster) {
+      return tell(
+          change(cluster, ChangeAccessRequest.newBuilder().setEnforce(false)),
+          "Access control is off.");
+    }
+  }
+}

@@ -1,0 +1,29 @@
+package io.baton.cli.command.access;
+
+import io.baton.cli.command.CliContext;
+import io.baton.cli.command.ClusterSubcommand;
+import io.baton.cli.text.AccessText;
+import io.baton.operator.ExitCode;
+import io.baton.operator.internal.ClusterClient;
+import io.baton.proto.v1.GetAccessRequest;
+import io.baton.proto.v1.GetAccessResponse;
+import picocli.CommandLine.Command;
+
+/** Shows who may do what. */
+@Command(name = "list", description = "List the accounts, and say whether they count.")
+public final class AccessListCommand extends ClusterSubcommand {
+  public AccessListCommand(CliContext context) {
+    super(context);
+  }
+
+  @Override
+  public ExitCode run(ClusterClient cluster) {
+    GetAccessResponse reply =
+        cluster.read(
+            false,
+            stub ->
+                AccessChangeCommand.beside(stub).getAccess(GetAccessRequest.getDefaultInstance()));
+    context.print(reply, display -> AccessText.of(reply, display));
+    return ExitCode.OK;
+  }
+}

@@ -1,0 +1,80 @@
+package io.baton.cli.command.cluster;
+
+import com.google.gson.JsonArray;
+import com.google.gson.JsonElement;
+import com.google.gson.JsonObject;
+import com.google.gson.JsonParser;
+import io.baton.cli.command.CliContext;
+import io.baton.cli.command.ClusterSubcommand;
+import io.baton.cli.command.ReadOptions;
+import io.baton.cli.output.OutputFormat;
+import io.baton.cli.output.PlainJson;
+import io.baton.cli.output.ProtoJson;
+import io.baton.cli.text.ListTables;
+import io.baton.operator.ExitCode;
+import io.baton.operator.internal.ClusterClient;
+import io.baton.proto.v1.Coordinator;
+import io.baton.proto.v1.HelloResponse;
+import io.baton.proto.v1.ListCoordinatorsRequest;
+import io.baton.proto.v1.ListCoordinatorsResponse;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+
+/** The coordinators, as the leader sees them. */
+@Command(
+    name = "list",
+    description = "List the coordinators, and the version of each that answers.")
+public final class CoordinatorListCommand extends ClusterSubcommand {
+  @Mixin ReadOptions read = new ReadOptions();
+
+  public CoordinatorListCommand(CliContext context) {
+    super(context);
+  }
+
+  @Override
+  public ExitCode run(ClusterClient cluster) {
+    ListCoordinatorsRequest request =
+        ListCoordinatorsRequest.newBuilder().setLocal(read.local).build();
+    ListCoordinatorsResponse reply =
+        cluster.read(read.local, stub -> stub.listCoordinators(request));
+    List<Coordinator> coordinators = reply.getCoordinatorsList();
+    Map<String, String> versions = versions(cluster, coordinators);
+    if (context.format() == OutputFormat.json) {
+      JsonObject json = JsonParser.parseString(ProtoJson.pretty(reply)).getAsJsonObject();
+      addVersions(json.getAsJsonArray("coordinators"), versions);
+      context.print(PlainJson.pretty(json));
+    } else {
+      JsonArray json = PlainJson.of(coordinators);
+      addVersions(json, versions);
+      context.printPlain(
+          () -> json, display -> ListTables.coordinators(coordinators, versions, display));
+    }
+    return ExitCode.OK;
+  }
+
+  /** By id. Each is asked itself, which works with every version, and without a leader. */
+  private static Map<String, String> versions(
+      ClusterClient cluster, List<Coordinator> coordinators) {
+    Map<String, HelloResponse> greetings =
+        cluster.greetings(coordinators.stream().map(Coordinator::getApiAddress).toList());
+    Map<String, String> versions = new HashMap<>();
+    for (Coordinator each : coordinators) {
+      HelloResponse hello = greetings.get(each.getApiAddress());
+      if (hello != null && hello.getCoordinatorId().equals(each.getId())) {
+        versions.put(each.getId(), hello.getVersion());
+      }
+    }
+    return versions;
+  }
+
+  private static void addVersions(JsonArray coordinators, Map<String, String> versions) {
+    for (JsonElement each : coordinators) {
+      JsonObject coordinator = each.getAsJsonObject();
+      coordinator.addProperty(
+          "version", versions.getOrDefault(coordinator.get("id").getAsString(), ""));
+    }
+  }
+}

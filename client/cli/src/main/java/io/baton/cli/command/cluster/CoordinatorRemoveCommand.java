@@ -1,0 +1,59 @@
+package io.baton.cli.command.cluster;
+
+import io.baton.cli.command.CliContext;
+import io.baton.cli.command.ClusterSubcommand;
+import io.baton.cli.text.ListTables;
+import io.baton.operator.ExitCode;
+import io.baton.operator.internal.ClusterClient;
+import io.baton.proto.v1.RemoveCoordinatorRequest;
+import io.baton.proto.v1.RemoveCoordinatorResponse;
+import java.time.Duration;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Lets a coordinator go; its id is never used again. */
+@Command(
+    name = "remove",
+    footer = {"", "Without --timeout it may take 1m."},
+    description = "Remove a coordinator for good; its id is never used again.")
+public final class CoordinatorRemoveCommand extends ClusterSubcommand {
+  /** Leadership may have to move first. */
+  private static final Duration TIMEOUT = Duration.ofMinutes(1);
+
+  @Parameters(paramLabel = "ID", description = "Its id.")
+  String id = "";
+
+  @Option(
+      names = "--allow-shrink",
+      description = "Needed where fewer than three coordinators would remain.")
+  boolean allowShrink;
+
+  @Option(names = "--reason", paramLabel = "TEXT", description = "Kept in the history.")
+  String reason = "";
+
+  public CoordinatorRemoveCommand(CliContext context) {
+    super(context);
+  }
+
+  @Override
+  public Duration requestTimeout() {
+    return context.timeoutOr(TIMEOUT);
+  }
+
+  @Override
+  public ExitCode run(ClusterClient cluster) {
+    RemoveCoordinatorRequest request =
+        RemoveCoordinatorRequest.newBuilder()
+            .setActor(context.actor(reason))
+            .setId(id)
+            .setAllowShrink(allowShrink)
+            .build();
+    RemoveCoordinatorResponse reply = cluster.once(stub -> stub.removeCoordinator(request));
+    context.print(
+        reply,
+        reply.getCoordinatorsList(),
+        display -> ListTables.coordinators(reply.getCoordinatorsList(), display));
+    return ExitCode.OK;
+  }
+}

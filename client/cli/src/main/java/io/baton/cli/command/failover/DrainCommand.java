@@ -1,0 +1,149 @@
+package io.baton.cli.command.failover;
+
+import io.baton.cli.command.CliContext;
+import io.baton.cli.command.ClusterSubcommand;
+import io.baton.cli.command.InterruptNotice;
+import io.baton.cli.output.PlainJson;
+import io.baton.cli.text.DrainText;
+import io.baton.operator.Drain;
+import io.baton.operator.ExitCode;
+import io.baton.operator.ForcedStop;
+import io.baton.operator.Operator;
+import io.baton.operator.internal.ClusterClient;
+import io.baton.operator.internal.CommandFailure;
+import io.baton.operator.internal.Deadline;
+import io.baton.operator.internal.DrainProgress;
+import io.baton.operator.internal.ReleaseDescriptions;
+import io.baton.proto.v1.AbortHandoverResponse;
+import io.baton.proto.v1.DrainRequest;
+import io.baton.proto.v1.GetStatusResponse;
+import java.time.Duration;
+import java.util.List;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** Empties a member or a host. */
+@Command(
+    name = "drain",
+    description = {
+      "Empty a member, or every member of a host, and wait until it is empty.",
+      "%n  baton drain GROUP MEMBER%n  baton drain --host HOST%n",
+      "A drained member hands its leases over and gets none until it is undrained; a host's members"
+          + " do so one after the other. No group gets fewer actives by it than its min-active."
+    },
+    footer = {
+      "",
+      "--timeout limits the whole wait. By default the command waits as long as a holder is "
+          + "finishing its work (up to its group's demote-deadline), and gives up after 1m without "
+          + "progress. After a timeout (exit code 7) or Ctrl-C the drain continues. An aborted "
+          + "handover exits with 1, a host that cannot be verified with 5, a forced stop with 0."
+    })
+public final class DrainCommand extends ClusterSubcommand {
+  private static final Duration PATIENCE = Duration.ofMinutes(1);
+  private static final String LATER_NOT_FORCED =
+      "handovers that begin after this command exits are not forced";
+
+  @Mixin DrainTarget target = new DrainTarget();
+
+  @Option(
+      names = "--force",
+      description = "Revoke each lease without waiting for its holder to finish its work.")
+  boolean force;
+
+  @Option(names = "--abort", description = "Abort the pending handovers, and undrain.")
+  boolean abort;
+
+  @Option(
+      names = "--skip-host-check",
+      description =
+          "Drain the host even if no member reports it, or if a lease holder reports no host.")
+  boolean skipHostCheck;
+
+  @Option(
+      names = "--no-wait",
+      negatable = true,
+      description = "Whether to wait until the leases have left; it does by default.")
+  boolean wait = true;
+
+  public DrainCommand(CliContext context) {
+    super(context);
+  }
+
+  @Override
+  public ExitCode run(ClusterClient cluster) {
+    DrainRequest.Builder request = target.request(context);
+    validateOptions();
+    Duration timeout = context.timeoutOr(Duration.ZERO);
+    if (!timeout.isZero()) {
+      cluster.endBy(Deadline.in(timeout));
+    }
+    Operator operator = context.operator(cluster);
+    if (abort) {
+      abort(operator, request);
+      return ExitCode.OK;
+    }
+    HostDrainCheck check = new HostDrainCheck(context, cluster, skipHostCheck);
+    if (target.isHost()) {
+      target.useHost(check.before(target.host), request, context);
+    }
+    DrainRequest order = request.build();
+    Drain drain = force ? operator.forceDrain(order) : operator.drain(order);
+    if (!wait) {
+      context.print(
+          drain.begun(),
+          () -> target.name() + " is being drained. What it still holds: baton leases");
+      if (force) {
+        context.notice(LATER_NOT_FORCED);
+      }
+      return ExitCode.OK;
+    }
+    List<ForcedStop> stops =
+        InterruptNotice.during(context, interrupted(order), () -> await(drain, timeout));
+    if (target.isHost()) {
+      check.after(target.host);
+    }
+    report(drain, stops);
+    return ExitCode.OK;
+  }
+
+  private void validateOptions() {
+    if (force && abort) {
+      throw new CommandFailure(ExitCode.USAGE, "--abort cannot be combined with --force");
+    }
+    if (skipHostCheck && !target.isHost()) {
+      throw new CommandFailure(ExitCode.USAGE, "--skip-host-check requires --host");
+    }
+  }
+
+  private List<String> interrupted(DrainRequest order) {
+    return List.of(
+        "interrupted; the drain continues. What it still holds: baton leases",
+        force ? LATER_NOT_FORCED : ReleaseDescriptions.options(DrainProgress.command(order)));
+  }
+
+  private List<ForcedStop> await(Drain drain, Duration timeout) {
+    if (timeout.isZero()) {
+      drain.awaitWhileLeasesLeave(PATIENCE, context::notice);
+    } else {
+      drain.await(timeout, context::notice);
+    }
+    return drain.forcedStops();
+  }
+
+  private void report(Drain drain, List<ForcedStop> stops) {
+    if (context.json()) {
+      ForcedStopJson.print(context, drain.begun(), PlainJson.of(drain.begun()), stops);
+    } else {
+      context.tell(DrainText.drained(target.name(), stops));
+    }
+  }
+
+  private void abort(Operator operator, DrainRequest.Builder request) {
+    GetStatusResponse before = operator.status();
+    target.useDrainedHost(before, request, context);
+    AbortHandoverResponse reply = operator.abortDrain(request.build());
+    String state = target.stillDrained(before).orElse(target.name() + " is no longer drained.");
+    context.print(reply, () -> DrainText.aborted(reply.getAborted()) + " " + state);
+  }
+}

@@ -1,0 +1,79 @@
+package io.baton.cli.command.failover;
+
+import io.baton.cli.command.CliContext;
+import io.baton.cli.text.RemainingDrains;
+import io.baton.operator.ExitCode;
+import io.baton.operator.internal.CommandFailure;
+import io.baton.operator.internal.HostCheck;
+import io.baton.proto.v1.DrainRequest;
+import io.baton.proto.v1.GetStatusResponse;
+import io.baton.proto.v1.MemberName;
+import java.util.Optional;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** What is drained, or is no more: a member, or a host with all that runs there. */
+final class DrainTarget {
+  @Parameters(index = "0", arity = "0..1", paramLabel = "GROUP", description = "The group.")
+  String group = "";
+
+  @Parameters(index = "1", arity = "0..1", paramLabel = "MEMBER", description = "The member.")
+  String member = "";
+
+  @Option(
+      names = "--host",
+      paramLabel = "HOST",
+      description =
+          "Every member that reports this host, in all groups. Case is ignored, "
+              + "and a short name matches a fully qualified one.")
+  String host = "";
+
+  @Option(names = "--reason", paramLabel = "TEXT", description = "Kept in the history.")
+  String reason = "";
+
+  boolean isHost() {
+    return !host.isEmpty();
+  }
+
+  /** For people, at the beginning of a sentence. */
+  String name() {
+    return isHost() ? "Host " + host : member + " of " + group;
+  }
+
+  /** Replaces the host as it was typed with the name that the cluster knows. */
+  void useHost(String known, DrainRequest.Builder request, CliContext context) {
+    if (!known.equals(host)) {
+      context.notice("the cluster knows host " + host + " as " + known);
+      host = known;
+      request.setHost(known);
+    }
+  }
+
+  /** If the target is a host, matches it against the hosts that are drained. */
+  void useDrainedHost(GetStatusResponse status, DrainRequest.Builder request, CliContext context) {
+    if (isHost()) {
+      useHost(HostCheck.resolve(host, status.getDrainedHostsList()), request, context);
+    }
+  }
+
+  /** Explains why undraining the target does not let it become active; empty if it does. */
+  Optional<String> stillDrained(GetStatusResponse before) {
+    return isHost()
+        ? RemainingDrains.host(before, host)
+        : RemainingDrains.member(before, group, member);
+  }
+
+  /** Throws {@link CommandFailure} where nothing is named, or two things. */
+  DrainRequest.Builder request(CliContext context) {
+    boolean oneMember = !group.isEmpty() && !member.isEmpty() && host.isEmpty();
+    boolean allOfAHost = group.isEmpty() && !host.isEmpty();
+    if (!oneMember && !allOfAHost) {
+      throw new CommandFailure(
+          ExitCode.USAGE, "name a group and a member, or a --host, which is of all groups");
+    }
+    DrainRequest.Builder request = DrainRequest.newBuilder().setActor(context.actor(reason));
+    return isHost()
+        ? request.setHost(host)
+        : request.setMember(MemberName.newBuilder().setGroup(group).setMember(member));
+  }
+}

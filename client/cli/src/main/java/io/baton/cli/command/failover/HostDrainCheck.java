@@ -1,0 +1,58 @@
+package io.baton.cli.command.failover;
+
+import io.baton.cli.command.CliContext;
+import io.baton.operator.internal.ClusterClient;
+import io.baton.operator.internal.CommandFailure;
+import io.baton.operator.internal.HostCheck;
+import io.baton.operator.internal.PagedLister;
+import io.baton.proto.v1.Member;
+import java.util.List;
+
+/**
+ * Verifies a host before and after {@code baton drain --host}. With {@code --skip-host-check} a
+ * failed check is only a warning.
+ */
+final class HostDrainCheck {
+  private static final String OVERRIDE = "to override this check, add --skip-host-check";
+
+  private final CliContext context;
+  private final ClusterClient cluster;
+  private final boolean skip;
+
+  HostDrainCheck(CliContext context, ClusterClient cluster, boolean skip) {
+    this.context = context;
+    this.cluster = cluster;
+    this.skip = skip;
+  }
+
+  /** Returns the host name to drain. */
+  String before(String host) {
+    List<Member> members = members();
+    try {
+      return HostCheck.verify(host, members);
+    } catch (CommandFailure failure) {
+      if (!skip) {
+        throw failure.adding("nothing was drained; " + OVERRIDE);
+      }
+      context.notice("warning: " + failure.getMessage());
+      return HostCheck.resolve(host, HostCheck.reportedHosts(members));
+    }
+  }
+
+  /** The drain may have moved a lease to a member that reports no host, on the same machine. */
+  void after(String host) {
+    if (skip) {
+      return;
+    }
+    List<Member> members = members();
+    try {
+      HostCheck.requireHoldersReportHosts(host, members);
+    } catch (CommandFailure failure) {
+      throw failure.adding("the members that report the host are drained; " + OVERRIDE);
+    }
+  }
+
+  private List<Member> members() {
+    return new PagedLister(cluster, false).members("");
+  }
+}

@@ -1,0 +1,74 @@
+package io.baton.cli.command.failover;
+
+import io.baton.cli.command.CliContext;
+import io.baton.cli.command.ClusterSubcommand;
+import io.baton.operator.ExitCode;
+import io.baton.operator.internal.ClusterClient;
+import io.baton.operator.internal.PagedLister;
+import io.baton.proto.v1.GetStatusResponse;
+import io.baton.proto.v1.Group;
+import io.baton.proto.v1.PauseRequest;
+import io.baton.proto.v1.PauseResponse;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Ends a pause. */
+@Command(name = "resume", description = "End a pause: what waits for it is decided at once.")
+public final class ResumeCommand extends ClusterSubcommand {
+  @Parameters(arity = "0..1", paramLabel = "GROUP", description = "The group.")
+  String group = "";
+
+  @Option(names = "--cluster", description = "The pause of the whole cluster.")
+  boolean cluster;
+
+  @Option(names = "--reason", paramLabel = "TEXT", description = "Kept in the history.")
+  String reason = "";
+
+  public ResumeCommand(CliContext context) {
+    super(context);
+  }
+
+  @Override
+  public ExitCode run(ClusterClient client) {
+    PauseCommand.requireOne(group, cluster);
+    PauseRequest request =
+        PauseRequest.newBuilder()
+            .setActor(context.actor(reason))
+            .setGroup(group)
+            .setResume(true)
+            .build();
+    GetStatusResponse before = new PagedLister(client, false).status();
+    PauseResponse reply =
+        client.command((stub, id) -> stub.pause(request.toBuilder().setId(id).build()));
+    Optional<String> left = group.isEmpty() ? groupsPaused(before) : clusterPaused(before);
+    context.print(
+        reply,
+        () ->
+            PauseCommand.what(group)
+                + " is paused no more"
+                + left.map(", but "::concat).orElse("")
+                + ".");
+    if (context.json()) {
+      left.ifPresent(context::notice);
+    }
+    return ExitCode.OK;
+  }
+
+  private static Optional<String> clusterPaused(GetStatusResponse status) {
+    return status.hasPaused()
+        ? Optional.of("the whole cluster is: baton resume --cluster")
+        : Optional.empty();
+  }
+
+  private static Optional<String> groupsPaused(GetStatusResponse status) {
+    String groups =
+        status.getGroupsList().stream()
+            .filter(Group::hasPaused)
+            .map(Group::getName)
+            .collect(Collectors.joining(", "));
+    return groups.isEmpty() ? Optional.empty() : Optional.of("by themselves are still: " + groups);
+  }
+}

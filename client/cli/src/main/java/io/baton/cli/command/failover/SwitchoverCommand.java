@@ -1,0 +1,204 @@
+package io.baton.cli.command.failover;
+
+import com.google.gson.JsonObject;
+import io.baton.cli.command.CliContext;
+import io.baton.cli.command.ClusterSubcommand;
+import io.baton.cli.command.InterruptNotice;
+import io.baton.cli.text.ExplanationText;
+import io.baton.operator.ExitCode;
+import io.baton.operator.Switchover;
+import io.baton.operator.internal.ClusterClient;
+import io.baton.operator.internal.CommandFailure;
+import io.baton.operator.internal.Deadline;
+import io.baton.operator.internal.HandoverTracker;
+import io.baton.operator.internal.ReleaseDescriptions;
+import io.baton.operator.internal.TimeFormats;
+import io.baton.proto.v1.ExplainRequest;
+import io.baton.proto.v1.SwitchoverRequest;
+import io.baton.proto.v1.SwitchoverResponse;
+import java.time.Duration;
+import java.util.List;
+import java.util.function.Consumer;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** A planned handover from the active to another healthy member. */
+@Command(
+    name = "switchover",
+    description = {
+      "Hand the active role over to another member.",
+      "The holder first finishes its work, for up to the group's demote-deadline. Then the group's "
+          + "on-demote-deadline setting forces the stop or aborts the handover."
+    },
+    footer = {
+      "",
+      "--timeout limits the whole wait. By default the command waits for 1m, plus --deadline, plus "
+          + "the time that the group allows the holder to stop. After a timeout (exit code 7) or "
+          + "Ctrl-C the handover continues. An aborted handover exits with 1, a forced one with 0."
+    })
+public final class SwitchoverCommand extends ClusterSubcommand {
+  private static final Duration HANDOVER = Duration.ofMinutes(1);
+
+  @Parameters(paramLabel = "GROUP", description = "The group.")
+  String group = "";
+
+  @Option(
+      names = "--to",
+      paramLabel = "MEMBER",
+      description = "Who is to be active; otherwise the best candidate.")
+  String to = "";
+
+  @Option(
+      names = "--from",
+      paramLabel = "MEMBER",
+      description = "Refuse unless this member is the active.")
+  String from = "";
+
+  @Option(names = "--slot", paramLabel = "N", description = "Of a group with several. Default: 0.")
+  int slot;
+
+  @Option(
+      names = "--deadline",
+      paramLabel = "DURATION",
+      description =
+          "Wait so long until that member, or anybody, is a candidate; then the order is dropped."
+              + " Default: not at all.")
+  Duration deadline = Duration.ZERO;
+
+  @Option(
+      names = "--force",
+      description =
+          "Revoke the lease without waiting for the holder to finish its work. If a handover is"
+              + " pending, force that one.")
+  boolean force;
+
+  @Option(names = "--abort", description = "Abort the pending handover; the holder keeps the role.")
+  boolean abort;
+
+  @Option(names = "--reason", paramLabel = "TEXT", description = "Kept in the history.")
+  String reason = "";
+
+  @Option(
+      names = "--no-wait",
+      negatable = true,
+      description = "Whether to wait until the new active has started; it does by default.")
+  boolean wait = true;
+
+  public SwitchoverCommand(CliContext context) {
+    super(context);
+  }
+
+  @Override
+  public ExitCode run(ClusterClient cluster) {
+    validateOptions();
+    Duration timeout = context.timeoutOr(Duration.ZERO);
+    if (!timeout.isZero()) {
+      cluster.endBy(Deadline.in(timeout));
+    }
+    SwitchoverRequest order =
+        SwitchoverRequest.newBuilder()
+            .setActor(context.actor(reason))
+            .setGroup(group)
+            .setSlot(slot)
+            .setFrom(from)
+            .setTo(to)
+            .setWaitMillis(deadline.toMillis())
+            .setForce(force)
+            .build();
+    if (abort) {
+      SwitchoverAbort.run(context, cluster, order);
+      return ExitCode.OK;
+    }
+    Switchover switchover = context.operator(cluster).switchover(order);
+    SwitchoverResponse begun = switchover.begun();
+    if (!wait) {
+      context.print(begun, () -> announcement(order, begun));
+      return ExitCode.OK;
+    }
+    Consumer<Switchover.Step> steps = step -> tell(cluster, step);
+    Switchover.Result result =
+        InterruptNotice.during(
+            context,
+            interrupted(order, begun),
+            () ->
+                timeout.isZero()
+                    ? switchover.awaitWhileHolderFinishes(patienceByDefault(deadline), steps)
+                    : switchover.await(timeout, steps));
+    if (context.json()) {
+      ForcedStopJson.print(
+          context, begun, done(begun, result), result.forcedStop().stream().toList());
+    } else {
+      context.tell(HandoverTracker.summary(order, result));
+    }
+    return ExitCode.OK;
+  }
+
+  private static List<String> interrupted(SwitchoverRequest order, SwitchoverResponse begun) {
+    return List.of(
+        "interrupted; the handover of "
+            + HandoverTracker.where(order)
+            + " continues: "
+            + HandoverTracker.watch(order, begun),
+        ReleaseDescriptions.options(HandoverTracker.command(order, begun)));
+  }
+
+  /** What programs ask for once it is over. */
+  private JsonObject done(SwitchoverResponse begun, Switchover.Result result) {
+    JsonObject json = new JsonObject();
+    json.addProperty("group", group);
+    json.addProperty("slot", slot);
+    json.addProperty("from", begun.getFrom());
+    json.addProperty("to", result.active());
+    json.addProperty("epoch", result.epoch());
+    json.addProperty("tookMillis", result.took().toMillis());
+    json.addProperty("withoutActiveMillis", result.withoutActive().toMillis());
+    return json;
+  }
+
+  private void validateOptions() {
+    if (abort && (force || !to.isEmpty() || !deadline.isZero())) {
+      throw new CommandFailure(
+          ExitCode.USAGE, "--abort cannot be combined with --force, --to or --deadline");
+    }
+    if (slot < 0) {
+      throw new CommandFailure(ExitCode.USAGE, "--slot: " + slot + " is less than 0");
+    }
+  }
+
+  /** Once its target is there a handover needs as long as any. */
+  static Duration patienceByDefault(Duration deadline) {
+    return deadline.plus(HANDOVER);
+  }
+
+  /** Whether the order waits is not known yet: what is said fits either. */
+  private String announcement(SwitchoverRequest order, SwitchoverResponse begun) {
+    String what =
+        deadline.isZero()
+            ? " was told to step down" + (slot == 0 ? "" : " from " + HandoverTracker.where(order))
+            : " is to hand over "
+                + HandoverTracker.where(order)
+                + " once "
+                + (to.isEmpty() ? "somebody" : to)
+                + " is a candidate, within "
+                + TimeFormats.setting(deadline.toMillis());
+    return begun.getFrom() + what + ". Follow the handover: " + HandoverTracker.watch(order, begun);
+  }
+
+  private void tell(ClusterClient cluster, Switchover.Step step) {
+    if (!context.json()) {
+      context.tell(step.waits() ? step.text() + whyItWaits(cluster) : step.text());
+    }
+  }
+
+  /** Good to know, and no reason to fail where nobody can say. */
+  private String whyItWaits(ClusterClient cluster) {
+    ExplainRequest request = ExplainRequest.newBuilder().setGroup(group).setSlot(slot).build();
+    try {
+      String why = ExplanationText.whyNot(to, cluster.read(false, stub -> stub.explain(request)));
+      return why.isEmpty() ? "" : ": " + why;
+    } catch (CommandFailure unknown) {
+      return "";
+    }
+  }
+}

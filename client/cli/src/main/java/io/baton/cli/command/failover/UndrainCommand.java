@@ -1,0 +1,43 @@
+package io.baton.cli.command.failover;
+
+import io.baton.cli.command.CliContext;
+import io.baton.cli.command.ClusterSubcommand;
+import io.baton.operator.ExitCode;
+import io.baton.operator.Operator;
+import io.baton.operator.internal.ClusterClient;
+import io.baton.proto.v1.DrainRequest;
+import io.baton.proto.v1.DrainResponse;
+import io.baton.proto.v1.GetStatusResponse;
+import java.util.Optional;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+
+/** Ends a drain. */
+@Command(
+    name = "undrain",
+    description = {
+      "End the drain of a member or of a host: who was drained may be active again.",
+      "%n  baton undrain GROUP MEMBER%n  baton undrain --host HOST"
+    })
+public final class UndrainCommand extends ClusterSubcommand {
+  @Mixin DrainTarget target = new DrainTarget();
+
+  public UndrainCommand(CliContext context) {
+    super(context);
+  }
+
+  @Override
+  public ExitCode run(ClusterClient cluster) {
+    DrainRequest.Builder request = target.request(context);
+    Operator operator = context.operator(cluster);
+    GetStatusResponse before = operator.status();
+    target.useDrainedHost(before, request, context);
+    DrainResponse reply = operator.undrain(request.build());
+    Optional<String> left = target.stillDrained(before);
+    context.print(reply, () -> left.orElse(target.name() + " may be active again."));
+    if (context.json()) {
+      left.ifPresent(context::notice);
+    }
+    return ExitCode.OK;
+  }
+}

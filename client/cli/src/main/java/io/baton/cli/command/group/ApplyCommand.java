@@ -1,0 +1,122 @@
+package io.baton.cli.command.group;
+
+import io.baton.cli.command.CliContext;
+import io.baton.cli.command.ClusterSubcommand;
+import io.baton.cli.output.ProgressLine;
+import io.baton.cli.spec.GroupFile;
+import io.baton.operator.ExitCode;
+import io.baton.operator.internal.ClusterClient;
+import io.baton.operator.internal.CommandFailure;
+import io.baton.operator.internal.GroupStore;
+import io.baton.proto.v1.ErrorDetail;
+import io.baton.proto.v1.GroupToApply;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/** Makes groups what a file says. */
+@Command(
+    name = "apply",
+    description = {
+      "Create and change groups as a file says.",
+      "A file has one YAML document a group. What it leaves out takes its default. Nothing is"
+          + " applied from a file with a mistake."
+    })
+public final class ApplyCommand extends ClusterSubcommand {
+  /** More names than these say nothing. */
+  private static final int NAMED = 10;
+
+  @Option(
+      names = {"-f", "--file"},
+      paramLabel = "FILE",
+      required = true,
+      description = "The file; - is standard input.")
+  String file = "";
+
+  @Option(names = "--dry-run", description = "Say what would change, and change nothing.")
+  boolean dryRun;
+
+  @Option(names = "--reason", paramLabel = "TEXT", description = "Kept in the history.")
+  String reason = "";
+
+  public ApplyCommand(CliContext context) {
+    super(context);
+  }
+
+  @Override
+  public ExitCode run(ClusterClient cluster) {
+    List<GroupFile> files = SpecFiles.read(file, context.shell());
+    GroupStore store = new GroupStore(cluster, context.actor(reason));
+    List<GroupChange> planned;
+    try (ProgressLine progress =
+        new ProgressLine(context.shell(), "groups checked", files.size())) {
+      planned = GroupChange.plan(files, store, progress);
+    }
+    ApplyReport report = new ApplyReport(context, store, dryRun, files.size());
+    if (dryRun) {
+      planned.forEach(report::add);
+      report.print();
+    } else {
+      store(planned, store, report);
+    }
+    return ExitCode.OK;
+  }
+
+  private void store(List<GroupChange> planned, GroupStore store, ApplyReport report) {
+    List<GroupChange> changes = planned.stream().filter(change -> !change.isEmpty()).toList();
+    Map<String, GroupChange> done = new HashMap<>();
+    planned.stream().filter(GroupChange::isEmpty).forEach(same -> done.put(same.name(), same));
+    List<GroupToApply> wanted =
+        changes.stream().map(c -> c.wanted(c.result().getSpecRevision())).toList();
+    List<ErrorDetail> details = new ArrayList<>();
+    List<String> refused = new ArrayList<>();
+    int[] known = {0};
+    try (ProgressLine progress =
+        new ProgressLine(context.shell(), "groups stored", changes.size())) {
+      store.apply(
+          wanted,
+          GroupStore.Mode.STORE,
+          (group, result) -> {
+            GroupChange change = changes.get(known[0]++);
+            progress.step();
+            if (result.hasRefusal()) {
+              details.add(result.getRefusal());
+              refused.add(change.file().refused(result.getRefusal()) + "; it was not applied");
+            } else {
+              done.put(change.name(), change.stored(result));
+            }
+          });
+    } catch (CommandFailure failure) {
+      addInOrder(planned, done, report);
+      report.printUnanswered();
+      throw failure.adding("not applied, as far as is known: " + names(changes, known[0]));
+    }
+    addInOrder(planned, done, report);
+    report.print();
+    if (!refused.isEmpty()) {
+      throw new CommandFailure(GroupStore.code(details.get(0)), refused);
+    }
+  }
+
+  /** In that of the file. */
+  private static void addInOrder(
+      List<GroupChange> planned, Map<String, GroupChange> done, ApplyReport report) {
+    for (GroupChange change : planned) {
+      GroupChange known = done.get(change.name());
+      if (known != null) {
+        report.add(known);
+      }
+    }
+  }
+
+  private static String names(List<GroupChange> changes, int from) {
+    List<GroupChange> left = changes.subList(from, changes.size());
+    String names =
+        left.stream().limit(NAMED).map(GroupChange::name).collect(Collectors.joining(", "));
+    return left.size() > NAMED ? names + " and " + (left.size() - NAMED) + " more" : names;
+  }
+}

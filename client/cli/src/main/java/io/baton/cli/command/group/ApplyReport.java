@@ -1,0 +1,171 @@
+package io.baton.cli.command.group;
+
+import com.google.gson.JsonArray;
+import com.google.gson.JsonElement;
+import com.google.gson.JsonObject;
+import io.baton.cli.command.CliContext;
+import io.baton.cli.output.OutputFormat;
+import io.baton.cli.output.PlainJson;
+import io.baton.cli.output.PlainYaml;
+import io.baton.cli.output.ProtoJson;
+import io.baton.cli.spec.FailoverTime;
+import io.baton.cli.text.Display;
+import io.baton.operator.internal.CommandFailure;
+import io.baton.operator.internal.GroupStore;
+import io.baton.proto.v1.Group;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+
+/** What became of the groups of a file, for people and for programs. */
+final class ApplyReport {
+  /** Of more groups only what changed is told, in a word. */
+  private static final int FEW = 10;
+
+  private final CliContext context;
+  private final GroupStore store;
+  private final boolean dryRun;
+  private final boolean few;
+  private final boolean single;
+  private final List<GroupChange> changes = new ArrayList<>();
+
+  /**
+   * Of a file.
+   *
+   * @param groups how many it has
+   */
+  ApplyReport(CliContext context, GroupStore store, boolean dryRun, int groups) {
+    this.context = context;
+    this.store = store;
+    this.dryRun = dryRun;
+    this.few = groups <= FEW;
+    this.single = groups == 1;
+  }
+
+  void add(GroupChange change) {
+    changes.add(change);
+  }
+
+  /** For programs, whatever they read. */
+  void printPlain() {
+    context.print(
+        context.format() == OutputFormat.yaml ? PlainYaml.of(plain()) : PlainJson.pretty(plain()));
+  }
+
+  /** Where the cluster answers no more, so that nothing else can be asked. */
+  void printUnanswered() {
+    print(Map.of());
+  }
+
+  void print() {
+    boolean asks = context.format() == OutputFormat.json && !dryRun && !changes.isEmpty();
+    print(asks ? stored() : Map.of());
+  }
+
+  /** What was done is told, even where the cluster answers no more. */
+  private Map<String, Group> stored() {
+    Map<String, Group> found = new HashMap<>();
+    try {
+      if (!few) {
+        return store.all();
+      }
+      for (GroupChange change : changes) {
+        store.find(change.name()).ifPresent(group -> found.put(change.name(), group));
+      }
+    } catch (CommandFailure unanswered) {
+      context.notice("warning: the groups could not be read again: " + unanswered.getMessage());
+    }
+    return found;
+  }
+
+  private void print(Map<String, Group> present) {
+    if (context.format() == OutputFormat.json) {
+      changes.forEach(change -> context.print(ProtoJson.pretty(asReleased(change, present))));
+    } else if (context.json()) {
+      printPlain();
+    } else {
+      context.print(Group.getDefaultInstance(), this::text);
+    }
+    warnings();
+  }
+
+  /** The first release printed each group as it was stored. */
+  private static Group asReleased(GroupChange change, Map<String, Group> present) {
+    return present.getOrDefault(
+        change.name(),
+        Group.newBuilder().setName(change.name()).setSpec(change.result().getAfter()).build());
+  }
+
+  private JsonElement plain() {
+    JsonArray all = new JsonArray();
+    for (GroupChange change : changes) {
+      JsonObject group = new JsonObject();
+      group.addProperty("name", change.name());
+      group.addProperty("result", change.word());
+      group.addProperty("stored", !dryRun && !change.isEmpty());
+      JsonArray diff = new JsonArray();
+      change.diff().forEach(diff::add);
+      group.add("diff", diff);
+      group.add("spec", PlainJson.of(change.result().getAfter()));
+      group.addProperty("specRevision", change.result().getSpecRevision());
+      JsonArray warnings = new JsonArray();
+      change.result().getWarningsList().forEach(warnings::add);
+      group.add("warnings", warnings);
+      all.add(group);
+    }
+    return all;
+  }
+
+  private String text(Display display) {
+    List<String> lines = new ArrayList<>();
+    for (GroupChange change : changes) {
+      if (few || !change.isEmpty()) {
+        String would = dryRun && !change.isEmpty() ? "would be " : "";
+        lines.add("group " + change.name() + ": " + would + change.word());
+      }
+      if (few) {
+        change.diff().forEach(line -> lines.add("  " + line));
+      }
+      if (single && !change.isEmpty()) {
+        FailoverTime.lines(change.result().getAfter()).forEach(line -> lines.add("  " + line));
+      }
+    }
+    if (!single) {
+      lines.add(sum());
+    }
+    return String.join("\n", lines);
+  }
+
+  private String sum() {
+    long created = changes.stream().filter(GroupChange::creates).count();
+    long unchanged = changes.stream().filter(GroupChange::isEmpty).count();
+    return String.format(
+        Locale.ROOT,
+        "%,d groups: %,d %screated, %,d changed, %,d unchanged.",
+        changes.size(),
+        created,
+        dryRun ? "would be " : "",
+        changes.size() - created - unchanged,
+        unchanged);
+  }
+
+  /** What the cluster thinks of specs that it takes all the same. */
+  private void warnings() {
+    List<GroupChange> warned =
+        changes.stream().filter(change -> change.result().getWarningsCount() > 0).toList();
+    if (!few && !warned.isEmpty()) {
+      context.notice(
+          "warning: " + warned.size() + " of the groups have warnings; see which: baton groups");
+      return;
+    }
+    for (GroupChange change : warned) {
+      String of = single ? "" : change.name() + " ";
+      change
+          .result()
+          .getWarningsList()
+          .forEach(warning -> context.notice("warning: " + of + warning));
+    }
+  }
+}

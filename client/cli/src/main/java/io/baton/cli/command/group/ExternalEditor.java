@@ -1,0 +1,72 @@
+package io.baton.cli.command.group;
+
+import io.baton.files.SavedText;
+import io.baton.operator.ExitCode;
+import io.baton.operator.internal.CommandFailure;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+
+/** The user's editor, and the file that it edits. */
+final class ExternalEditor implements AutoCloseable {
+  private final String command;
+  private final Path file;
+  private boolean kept;
+
+  private ExternalEditor(String command, Path file) {
+    this.command = command;
+    this.file = file;
+  }
+
+  static ExternalEditor open(Map<String, String> environment) {
+    String editor = environment.getOrDefault("EDITOR", "vi");
+    try {
+      return new ExternalEditor(
+          environment.getOrDefault("VISUAL", editor), Files.createTempFile("baton-group", ".yaml"));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  /** Blocks until the editor has ended; returns what it left. */
+  String edit(String text) {
+    try {
+      Files.writeString(file, text);
+      int code =
+          new ProcessBuilder("/bin/sh", "-c", command + " \"$1\"", "baton", file.toString())
+              .inheritIO()
+              .start()
+              .waitFor();
+      if (code != 0) {
+        throw new CommandFailure(
+            ExitCode.FAILED, "the editor (" + command + ") ended with " + code + "; nothing done");
+      }
+      return SavedText.decode(Files.readAllBytes(file));
+    } catch (IOException e) {
+      throw new CommandFailure(ExitCode.FAILED, "the editor (" + command + ") can't be run: " + e);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new CommandFailure(ExitCode.INTERRUPTED, "interrupted");
+    }
+  }
+
+  /** Leaves the file where it is, and says where. */
+  Path keep() {
+    kept = true;
+    return file;
+  }
+
+  @Override
+  public void close() {
+    if (kept) {
+      return;
+    }
+    try {
+      Files.deleteIfExists(file);
+    } catch (IOException left) {
+      // What is left in the temporary directory does no harm.
+    }
+  }
+}

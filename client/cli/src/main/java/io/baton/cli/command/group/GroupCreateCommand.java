@@ -1,0 +1,51 @@
+package io.baton.cli.command.group;
+
+import io.baton.cli.command.CliContext;
+import io.baton.cli.command.ClusterSubcommand;
+import io.baton.cli.text.GroupText;
+import io.baton.operator.ExitCode;
+import io.baton.operator.internal.ClusterClient;
+import io.baton.operator.internal.FeatureLevels;
+import io.baton.proto.v1.CreateGroupRequest;
+import io.baton.proto.v1.CreateGroupResponse;
+import io.baton.proto.v1.GroupSpec;
+import java.util.List;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Makes a group; until then nobody can join it. */
+@Command(name = "create", description = "Create a group. What is not given takes its default.")
+public final class GroupCreateCommand extends ClusterSubcommand {
+  @Parameters(paramLabel = "NAME", description = "Its name: a-z, 0-9, '.', '_' and '-'.")
+  String name = "";
+
+  @Mixin ModeOptions mode = new ModeOptions();
+
+  @Mixin SpecOptions spec = new SpecOptions();
+
+  @Option(names = "--reason", paramLabel = "TEXT", description = "Kept in the history.")
+  String reason = "";
+
+  public GroupCreateCommand(CliContext context) {
+    super(context);
+  }
+
+  @Override
+  public ExitCode run(ClusterClient cluster) {
+    GroupSpec wanted = mode.applyTo(spec.spec());
+    FeatureLevels.requireSupportFor(List.of(wanted), cluster);
+    CreateGroupRequest request =
+        CreateGroupRequest.newBuilder()
+            .setActor(context.actor(reason))
+            .setName(name)
+            .setSpec(wanted)
+            .build();
+    CreateGroupResponse reply =
+        cluster.command((stub, id) -> stub.createGroup(request.toBuilder().setId(id).build()));
+    context.print(reply, () -> GroupText.describe(reply.getGroup()));
+    context.warnings(reply.getGroup());
+    return ExitCode.OK;
+  }
+}

@@ -1,0 +1,43 @@
+package io.baton.cli.command.group;
+
+import io.baton.cli.command.CliContext;
+import io.baton.cli.command.ClusterSubcommand;
+import io.baton.cli.command.ReadOptions;
+import io.baton.cli.text.GroupText;
+import io.baton.operator.ExitCode;
+import io.baton.operator.internal.ClusterClient;
+import io.baton.proto.v1.GetGroupRequest;
+import io.baton.proto.v1.GetGroupResponse;
+import io.baton.proto.v1.Group;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Parameters;
+
+/** One group in full, with the revision that a careful change names. */
+@Command(
+    name = "describe",
+    description = {
+      "Show a group's spec, revision and active.",
+      "With -o yaml: as a file that baton apply takes."
+    })
+public final class GroupDescribeCommand extends ClusterSubcommand {
+  @Parameters(paramLabel = "NAME", description = "The group.")
+  String name = "";
+
+  @Mixin ReadOptions read = new ReadOptions();
+
+  public GroupDescribeCommand(CliContext context) {
+    super(context);
+  }
+
+  @Override
+  public ExitCode run(ClusterClient cluster) {
+    GetGroupRequest request =
+        GetGroupRequest.newBuilder().setLocal(read.local).setName(name).build();
+    GetGroupResponse reply = cluster.read(read.local, stub -> stub.getGroup(request));
+    Group group = reply.getGroup();
+    context.printGroup(reply, group, display -> GroupText.describe(group));
+    context.warnOfOldNews(cluster, read);
+    return ExitCode.OK;
+  }
+}

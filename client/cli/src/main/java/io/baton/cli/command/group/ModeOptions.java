@@ -1,0 +1,61 @@
+package io.baton.cli.command.group;
+
+import io.baton.files.Quantities;
+import io.baton.operator.ExitCode;
+import io.baton.operator.internal.CommandFailure;
+import io.baton.proto.v1.GroupSpec;
+import io.baton.proto.v1.Mode;
+import java.util.Map;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.ITypeConverter;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.TypeConversionException;
+
+/** The options that set a new group's mode. */
+final class ModeOptions {
+  @Option(
+      names = "--mode",
+      paramLabel = "MODE",
+      converter = ModeConverter.class,
+      description =
+          "active-passive (the default), n-active, sharded or all-active. Cannot be changed later.")
+  Mode mode = Mode.MODE_UNSPECIFIED;
+
+  @Option(
+      names = "--slots",
+      paramLabel = "N",
+      description = "The number of active members (n-active) or of shards (sharded).")
+  @Nullable Integer slots;
+
+  /** Accepts the same words as a group file. */
+  static final class ModeConverter implements ITypeConverter<Mode> {
+    @Override
+    public Mode convert(String text) {
+      try {
+        return Quantities.choice(
+            text,
+            new TreeMap<>(
+                Map.of(
+                    "active-passive", Mode.MODE_ACTIVE_PASSIVE,
+                    "n-active", Mode.MODE_N_ACTIVE,
+                    "sharded", Mode.MODE_SHARDED,
+                    "all-active", Mode.MODE_ALL_ACTIVE)));
+      } catch (IllegalArgumentException wrong) {
+        throw new TypeConversionException(String.valueOf(wrong.getMessage()));
+      }
+    }
+  }
+
+  /** Returns the spec with the mode and the slots. Throws a usage error if they do not match. */
+  GroupSpec applyTo(GroupSpec spec) {
+    boolean needsSlots = mode == Mode.MODE_N_ACTIVE || mode == Mode.MODE_SHARDED;
+    if (needsSlots && (slots == null || slots < 1)) {
+      throw new CommandFailure(ExitCode.USAGE, "this mode needs --slots N, a whole number above 0");
+    }
+    if (!needsSlots && slots != null) {
+      throw new CommandFailure(ExitCode.USAGE, "--slots needs --mode n-active or --mode sharded");
+    }
+    return spec.toBuilder().setMode(mode).setSlots(slots == null ? 0 : slots).build();
+  }
+}

@@ -1,0 +1,58 @@
+package io.baton.cli.command.group;
+
+import io.baton.cli.output.ProcessStreams;
+import io.baton.cli.spec.GroupFile;
+import io.baton.cli.spec.SpecFile;
+import io.baton.files.InvalidSettingsException;
+import io.baton.files.SavedText;
+import io.baton.operator.ExitCode;
+import io.baton.operator.internal.CommandFailure;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+
+/** Files of groups, from the disk or from what is piped in. */
+final class SpecFiles {
+  private static final int MAX_BYTES = 16 << 20;
+
+  private SpecFiles() {}
+
+  /**
+   * Throws {@link CommandFailure} with every mistake, one line each; {@code -} is standard input.
+   */
+  static List<GroupFile> read(String path, ProcessStreams shell) {
+    boolean piped = path.equals("-");
+    String name = piped ? "stdin" : path;
+    try (InputStream in = piped ? shell.in() : Files.newInputStream(Path.of(path))) {
+      byte[] bytes = in.readNBytes(MAX_BYTES + 1);
+      if (bytes.length > MAX_BYTES) {
+        throw new CommandFailure(ExitCode.USAGE, name + ": is larger than " + MAX_BYTES + " bytes");
+      }
+      return parse(name, SavedText.decode(bytes), shell.environment());
+    } catch (IOException unreadable) {
+      throw new CommandFailure(ExitCode.USAGE, name + ": " + why(unreadable));
+    }
+  }
+
+  private static String why(IOException unreadable) {
+    if (unreadable instanceof NoSuchFileException) {
+      return "there is no such file";
+    }
+    return unreadable instanceof AccessDeniedException
+        ? "you are not allowed to read it"
+        : "can't be read: " + unreadable.getMessage();
+  }
+
+  static List<GroupFile> parse(String name, String text, Map<String, String> environment) {
+    try {
+      return SpecFile.read(name, text, environment);
+    } catch (InvalidSettingsException wrong) {
+      throw new CommandFailure(ExitCode.USAGE, wrong.mistakes());
+    }
+  }
+}

@@ -1,0 +1,5 @@
+/** Subcommands that create, change and delete groups. */
+@NullMarked
+package io.baton.cli.command.group;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,105 @@
+package io.baton.cli.command.inspect;
+
+import com.google.gson.JsonArray;
+import com.google.gson.JsonObject;
+import io.baton.cli.cluster.CertificateReader;
+import io.baton.cli.cluster.FactCollector;
+import io.baton.cli.command.CliContext;
+import io.baton.cli.command.VersionCommand;
+import io.baton.cli.doctor.Assessment;
+import io.baton.cli.doctor.AssessmentText;
+import io.baton.cli.doctor.CheckReport;
+import io.baton.cli.doctor.ClientFacts;
+import io.baton.cli.doctor.Finding;
+import io.baton.operator.internal.ClusterClient;
+import io.baton.operator.internal.CommandFailure;
+import io.baton.operator.internal.Endpoint;
+import io.baton.operator.internal.PagedLister;
+import io.baton.proto.v1.GetStatusResponse;
+import io.baton.tls.Credentials;
+import java.util.List;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+
+/** Measures what a cluster depends on, and says what to do about it. */
+@Command(
+    name = "doctor",
+    description = "Measure what the cluster depends on, and say what to do about what is wrong.",
+    footer = {
+      "",
+      "Looks at endpoints, credentials, certificates, ports, the quorum, versions, settings,"
+          + " clocks, disks, round trips and groups. It changes nothing, and needs no leader. Round"
+          + " trips count from this machine: run it where the services are. --timeout is for each"
+          + " call.",
+      "",
+      "Exit codes: 0 OK, or only notes; 10 WARNING; 11 DOWN (a group has no active); 4 no leader "
+          + "or quorum, 3 no coordinator reachable, 8 this command is refused."
+    })
+public final class DoctorCommand implements Callable<Integer> {
+  private final CliContext context;
+
+  public DoctorCommand(CliContext context) {
+    this.context = context;
+  }
+
+  @Override
+  public Integer call() {
+    List<String> endpoints =
+        context.parsedEndpoints().stream().map(Endpoint::toString).distinct().toList();
+    Credentials credentials = context.credentials();
+    ClientFacts asker =
+        new ClientFacts(
+            VersionCommand.version(),
+            endpoints,
+            context.hasStandingEndpoints(),
+            CertificateReader.of(credentials));
+    try (FactCollector survey = new FactCollector(credentials, context.timeout())) {
+      Assessment assessment = Assessment.of(survey.facts(asker, this::completed));
+      context.printPlain(
+          () -> json(assessment), display -> AssessmentText.render(assessment, display));
+      return assessment.code().number();
+    }
+  }
+
+  private GetStatusResponse completed(Endpoint leader, GetStatusResponse status) {
+    try (ClusterClient cluster =
+        new ClusterClient(
+            List.of(leader), context.credentials(), context.timeout(), context::notice)) {
+      return new PagedLister(cluster, true).completed(status);
+    } catch (CommandFailure failure) {
+      context.notice("warning: only the first groups are looked at: " + failure.lines().get(0));
+      return status;
+    }
+  }
+
+  private static JsonObject json(Assessment assessment) {
+    JsonArray subjects = new JsonArray();
+    JsonArray findings = new JsonArray();
+    for (CheckReport subject : assessment.subjects()) {
+      JsonObject looked = new JsonObject();
+      looked.addProperty("name", subject.name());
+      looked.addProperty("result", subject.result());
+      looked.addProperty("measured", subject.measured());
+      subjects.add(looked);
+      subject.findings().forEach(finding -> findings.add(json(subject, finding)));
+    }
+    JsonObject json = new JsonObject();
+    json.addProperty("health", assessment.health().name());
+    json.addProperty("clusterName", assessment.cluster());
+    json.addProperty("atMillis", assessment.at().toEpochMilli());
+    json.add("subjects", subjects);
+    json.add("findings", findings);
+    return json;
+  }
+
+  private static JsonObject json(CheckReport subject, Finding finding) {
+    JsonObject json = new JsonObject();
+    json.addProperty("id", finding.id());
+    json.addProperty("severity", finding.severity().name());
+    json.addProperty("subject", subject.name());
+    json.addProperty("about", finding.about());
+    json.addProperty("text", finding.text());
+    json.addProperty("advice", finding.advice());
+    return json;
+  }
+}

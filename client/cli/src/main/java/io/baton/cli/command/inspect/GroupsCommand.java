@@ -1,0 +1,43 @@
+package io.baton.cli.command.inspect;
+
+import io.baton.cli.command.CliContext;
+import io.baton.cli.command.ClusterSubcommand;
+import io.baton.cli.command.ReadOptions;
+import io.baton.cli.text.ListTables;
+import io.baton.operator.ExitCode;
+import io.baton.operator.internal.ClusterClient;
+import io.baton.operator.internal.Pagination;
+import io.baton.proto.v1.ListGroupsRequest;
+import io.baton.proto.v1.ListGroupsResponse;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+
+/** The groups. */
+@Command(
+    name = "groups",
+    description = {"List the groups.", "With -o yaml: as a file that baton apply takes."})
+public final class GroupsCommand extends ClusterSubcommand {
+  @Mixin ReadOptions read = new ReadOptions();
+
+  public GroupsCommand(CliContext context) {
+    super(context);
+  }
+
+  @Override
+  public ExitCode run(ClusterClient cluster) {
+    ListGroupsResponse.Builder all = ListGroupsResponse.newBuilder();
+    Pagination.all(
+        page -> {
+          ListGroupsRequest request =
+              ListGroupsRequest.newBuilder().setLocal(read.local).setPage(page).build();
+          ListGroupsResponse reply = cluster.read(read.local, stub -> stub.listGroups(request));
+          all.mergeFrom(reply);
+          return reply.getNext();
+        });
+    ListGroupsResponse reply = all.clearNext().build();
+    context.printGroups(
+        reply, reply.getGroupsList(), display -> ListTables.groups(reply.getGroupsList(), display));
+    context.warnOfOldNews(cluster, read);
+    return ExitCode.OK;
+  }
+}

@@ -1,0 +1,49 @@
+package io.baton.cli.command.inspect;
+
+import io.baton.cli.command.CliContext;
+import io.baton.cli.command.ClusterSubcommand;
+import io.baton.cli.command.ReadOptions;
+import io.baton.cli.text.ListTables;
+import io.baton.operator.ExitCode;
+import io.baton.operator.internal.ClusterClient;
+import io.baton.operator.internal.Pagination;
+import io.baton.proto.v1.ListLeasesRequest;
+import io.baton.proto.v1.ListLeasesResponse;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Parameters;
+
+/** Who holds what, under which epoch. */
+@Command(name = "leases", description = "List who is active, under which epoch.")
+public final class LeasesCommand extends ClusterSubcommand {
+  @Parameters(arity = "0..1", paramLabel = "GROUP", description = "Only of this group.")
+  String group = "";
+
+  @Mixin ReadOptions read = new ReadOptions();
+
+  public LeasesCommand(CliContext context) {
+    super(context);
+  }
+
+  @Override
+  public ExitCode run(ClusterClient cluster) {
+    ListLeasesResponse.Builder all = ListLeasesResponse.newBuilder();
+    Pagination.all(
+        page -> {
+          ListLeasesRequest request =
+              ListLeasesRequest.newBuilder()
+                  .setLocal(read.local)
+                  .setGroup(group)
+                  .setPage(page)
+                  .build();
+          ListLeasesResponse reply = cluster.read(read.local, stub -> stub.listLeases(request));
+          all.mergeFrom(reply);
+          return reply.getNext();
+        });
+    ListLeasesResponse reply = all.clearNext().build();
+    context.print(
+        reply, reply.getLeasesList(), display -> ListTables.leases(reply.getLeasesList(), display));
+    context.warnOfOldNews(cluster, read);
+    return ExitCode.OK;
+  }
+}

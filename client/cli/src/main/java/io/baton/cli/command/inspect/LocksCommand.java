@@ -1,0 +1,35 @@
+package io.baton.cli.command.inspect;
+
+import io.baton.cli.command.CliContext;
+import io.baton.cli.command.ClusterSubcommand;
+import io.baton.cli.command.ReadOptions;
+import io.baton.cli.text.ListTables;
+import io.baton.operator.ExitCode;
+import io.baton.operator.internal.ClusterClient;
+import io.baton.operator.internal.PagedLister;
+import io.baton.proto.v1.ListLocksResponse;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Parameters;
+
+/** The queue of each lock that is in use. */
+@Command(name = "locks", description = "List who holds which lock, and who waits for it.")
+public final class LocksCommand extends ClusterSubcommand {
+  @Parameters(arity = "0..1", paramLabel = "GROUP", description = "Only of this group.")
+  String group = "";
+
+  @Mixin ReadOptions read = new ReadOptions();
+
+  public LocksCommand(CliContext context) {
+    super(context);
+  }
+
+  @Override
+  public ExitCode run(ClusterClient cluster) {
+    ListLocksResponse reply = new PagedLister(cluster, read.local).locks(group);
+    context.print(
+        reply, reply.getClaimsList(), display -> ListTables.locks(reply.getClaimsList(), display));
+    context.warnOfOldNews(cluster, read);
+    return ExitCode.OK;
+  }
+}

@@ -1,0 +1,127 @@
+package io.baton.cli.command.inspect;
+
+import io.baton.cli.command.CliContext;
+import io.baton.cli.command.ClusterSubcommand;
+import io.baton.cli.command.ReadOptions;
+import io.baton.cli.output.OutputFormat;
+import io.baton.cli.text.HealthStatus;
+import io.baton.cli.text.StatusDiagnosis;
+import io.baton.cli.text.StatusText;
+import io.baton.operator.ExitCode;
+import io.baton.operator.Operator;
+import io.baton.operator.internal.ClusterClient;
+import io.baton.operator.internal.CommandFailure;
+import io.baton.proto.v1.Coordinator;
+import io.baton.proto.v1.GetStatusRequest;
+import io.baton.proto.v1.GetStatusResponse;
+import io.baton.proto.v1.Group;
+import io.baton.proto.v1.Member;
+import io.baton.proto.v1.RaiseLevelRequest;
+import java.util.List;
+import java.util.Set;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Everything on one screen. */
+@Command(
+    name = "status",
+    description = "Show the whole cluster and its problems on one screen.",
+    footer = {
+      "",
+      "Exit codes of --check: 0 OK, 10 WARNING (somebody is active, and something is to be "
+          + "looked at), 11 DOWN (a group has no active); 4 no quorum, 3 no coordinator reachable, "
+          + "6 no such group."
+    })
+public final class StatusCommand extends ClusterSubcommand {
+  @Parameters(arity = "0..1", paramLabel = "GROUP", description = "Only this group.")
+  String group = "";
+
+  @Option(
+      names = "--check",
+      description = "For scripts: print the health and its reasons, and end with an exit code.")
+  boolean check;
+
+  @Mixin ReadOptions read = new ReadOptions();
+
+  public StatusCommand(CliContext context) {
+    super(context);
+  }
+
+  @Override
+  public ExitCode run(ClusterClient cluster) {
+    Operator operator = context.operator(cluster);
+    GetStatusResponse whole = read.local ? operator.localStatus() : operator.status();
+    GetStatusResponse status = group.isEmpty() ? whole : only(whole);
+    Set<String> answering = answering(cluster, whole);
+    StatusDiagnosis diagnosis =
+        group.isEmpty()
+            ? StatusDiagnosis.ofCluster(status, answering)
+            : StatusDiagnosis.ofGroup(status, status.getGroups(0));
+    int possibleLevel = check ? 0 : possibleLevel(cluster, whole);
+    if (context.format() == OutputFormat.json) {
+      context.print(StatusJson.of(status, diagnosis, possibleLevel));
+    } else {
+      context.print(
+          status,
+          () -> StatusJson.plain(status, diagnosis, possibleLevel),
+          display ->
+              check
+                  ? diagnosis.text()
+                  : StatusText.render(status, answering, possibleLevel, display));
+    }
+    return check ? code(diagnosis.health()) : ExitCode.OK;
+  }
+
+  /** The feature level that the cluster could be raised to; 0: none, or nobody knows now. */
+  private int possibleLevel(ClusterClient cluster, GetStatusResponse status) {
+    if (read.local || status.getLatestLevel() <= status.getFeatureLevel()) {
+      return 0;
+    }
+    RaiseLevelRequest request = RaiseLevelRequest.newBuilder().setValidateOnly(true).build();
+    try {
+      int possible = cluster.once(stub -> stub.raiseLevel(request)).getPossible();
+      return possible > status.getFeatureLevel() ? possible : 0;
+    } catch (CommandFailure unknown) {
+      return 0;
+    }
+  }
+
+  private static ExitCode code(HealthStatus health) {
+    return switch (health) {
+      case OK -> ExitCode.OK;
+      case WARNING -> ExitCode.WARNING;
+      case DOWN, DELETING -> ExitCode.DOWN;
+      case UNKNOWN -> ExitCode.NO_LEADER;
+    };
+  }
+
+  private GetStatusResponse only(GetStatusResponse status) {
+    List<Group> named =
+        status.getGroupsList().stream().filter(g -> g.getName().equals(group)).toList();
+    if (named.isEmpty()) {
+      throw new CommandFailure(
+          ExitCode.NOT_FOUND, "there is no group " + group + "; see what there is: baton groups");
+    }
+    List<Member> members =
+        status.getMembersList().stream().filter(m -> m.getGroup().equals(group)).toList();
+    return status.toBuilder()
+        .clearGroups()
+        .addAllGroups(named)
+        .clearMembers()
+        .addAllMembers(members)
+        .build();
+  }
+
+  static GetStatusResponse ask(ClusterClient cluster, boolean local) {
+    GetStatusRequest request = GetStatusRequest.newBuilder().setLocal(local).build();
+    return cluster.read(local, stub -> stub.getStatus(request));
+  }
+
+  static Set<String> answering(ClusterClient cluster, GetStatusResponse status) {
+    List<String> addresses =
+        status.getCoordinatorsList().stream().map(Coordinator::getApiAddress).toList();
+    return Set.copyOf(cluster.answering(addresses));
+  }
+}

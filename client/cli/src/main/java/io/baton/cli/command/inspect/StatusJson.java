@@ -1,0 +1,54 @@
+package io.baton.cli.command.inspect;
+
+import com.google.gson.Gson;
+import com.google.gson.GsonBuilder;
+import com.google.gson.JsonArray;
+import com.google.gson.JsonObject;
+import com.google.gson.JsonParser;
+import io.baton.cli.output.PlainJson;
+import io.baton.cli.output.ProtoJson;
+import io.baton.cli.text.HealthStatus;
+import io.baton.cli.text.StatusDiagnosis;
+import io.baton.proto.v1.GetStatusResponse;
+
+/** The status as JSON: the coordinator's answer, and what this command makes of it. */
+final class StatusJson {
+  private static final Gson PRETTY = new GsonBuilder().setPrettyPrinting().create();
+
+  private StatusJson() {}
+
+  /**
+   * The answer with a {@code health} of its own and of each group, with {@code problems}, and with
+   * the feature level that it can be raised to, if there is one.
+   */
+  static String of(GetStatusResponse status, StatusDiagnosis diagnosis, int possibleLevel) {
+    JsonObject json = JsonParser.parseString(ProtoJson.pretty(status)).getAsJsonObject();
+    if (possibleLevel > 0) {
+      json.addProperty("possible_level", possibleLevel);
+    }
+    return PRETTY.toJson(judged(json, status, diagnosis));
+  }
+
+  /** The same in plain numbers and words. */
+  static JsonObject plain(GetStatusResponse status, StatusDiagnosis diagnosis, int possibleLevel) {
+    JsonObject json = PlainJson.of(status);
+    json.addProperty("possibleLevel", possibleLevel > 0 ? possibleLevel : status.getFeatureLevel());
+    return judged(json, status, diagnosis);
+  }
+
+  private static JsonObject judged(
+      JsonObject json, GetStatusResponse status, StatusDiagnosis diagnosis) {
+    json.addProperty("health", diagnosis.health().name());
+    JsonArray problems = new JsonArray();
+    diagnosis.problems().forEach(problems::add);
+    json.add("problems", problems);
+    JsonArray groups = json.getAsJsonArray("groups");
+    for (int i = 0; i < groups.size(); i++) {
+      groups
+          .get(i)
+          .getAsJsonObject()
+          .addProperty("health", HealthStatus.of(status, status.getGroups(i)).name());
+    }
+    return json;
+  }
+}

@@ -1,0 +1,166 @@
+package io.baton.cli.command.inspect;
+
+import io.baton.cli.command.CliContext;
+import io.baton.cli.command.ClusterSubcommand;
+import io.baton.cli.command.ReadOptions;
+import io.baton.cli.output.Terminal;
+import io.baton.cli.text.Display;
+import io.baton.cli.timeline.Timeline;
+import io.baton.cli.timeline.Timeline.History;
+import io.baton.cli.timeline.TimelineText;
+import io.baton.operator.ExitCode;
+import io.baton.operator.internal.ClusterClient;
+import io.baton.operator.internal.CommandFailure;
+import io.baton.operator.internal.Pagination;
+import io.baton.proto.v1.Event;
+import io.baton.proto.v1.GetGroupRequest;
+import io.baton.proto.v1.GetStatusRequest;
+import io.baton.proto.v1.ListEventsResponse;
+import io.baton.proto.v1.ListMembersRequest;
+import io.baton.proto.v1.ListMembersResponse;
+import io.baton.proto.v1.Member;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** A picture of who was what, and when. */
+@Command(
+    name = "timeline",
+    description = {
+      "Show the roles of a group's members over time.",
+      "A line a member, a column a step of time, and each change of the active beneath; made from"
+          + " history."
+    },
+    footer = {
+      "",
+      "Exit codes: 0 shown, 2 usage, 3 no coordinator reachable, 4 no leader or quorum, "
+          + "6 no such group, now or in what is left of history."
+    })
+public final class TimelineCommand extends ClusterSubcommand {
+  private static final int LEAST_WIDTH = 40;
+  private static final int MOST_WIDTH = 1_000;
+
+  /** Taken before the command line is read: a duration in there is never longer than it says. */
+  private final Instant now = Instant.now();
+
+  @Parameters(paramLabel = "GROUP", description = "The group; a deleted one too.")
+  String group = "";
+
+  @Option(
+      names = "--since",
+      paramLabel = "TIME",
+      description =
+          "Where it begins: 30m, 1d, yesterday, 08:15 or '2026-11-21 08:15'. Default: 1h.")
+  Instant since = now.minus(Duration.ofHours(1));
+
+  @Option(
+      names = "--width",
+      paramLabel = "N",
+      description = "How many characters wide, 40 to 1000. Default: the terminal's width, or 80.")
+  int width;
+
+  @Mixin ReadOptions read = new ReadOptions();
+
+  public TimelineCommand(CliContext context) {
+    super(context);
+  }
+
+  @Override
+  public ExitCode run(ClusterClient cluster) {
+    check();
+    ListEventsResponse all = HistoryPages.around(cluster, read.local, group);
+    List<Event> events = withDrains(cluster, all);
+    History history =
+        new History(group, events, all.getCompactedRevision(), hosts(cluster, events));
+    if (!history.knowsGroup()) {
+      GetGroupRequest request =
+          GetGroupRequest.newBuilder().setLocal(read.local).setName(group).build();
+      cluster.read(read.local, stub -> stub.getGroup(request));
+    }
+    context.printPicture(ofGroup(all, history), () -> picture(history));
+    return ExitCode.OK;
+  }
+
+  /** A host may have been drained before all that is kept of the cluster's own history. */
+  private List<Event> withDrains(ClusterClient cluster, ListEventsResponse all) {
+    List<Event> events = new ArrayList<>(all.getEventsList());
+    long compacted = all.getCompactedRevision();
+    int whole = (int) events.stream().filter(e -> e.getRevision() <= compacted).count();
+    if (compacted == 0 || whole == events.size()) {
+      return events;
+    }
+    GetStatusRequest request = GetStatusRequest.newBuilder().setLocal(read.local).build();
+    for (String host :
+        cluster.read(read.local, stub -> stub.getStatus(request)).getDrainedHostsList()) {
+      if (events.stream().noneMatch(event -> isDrainOf(event, host))) {
+        events.add(
+            whole,
+            Event.newBuilder()
+                .setType("HOST_DRAINED")
+                .putDetails("host", host)
+                .setAtMillis(events.get(whole).getAtMillis())
+                .build());
+      }
+    }
+    return events;
+  }
+
+  private static boolean isDrainOf(Event event, String host) {
+    return event.getType().equals("HOST_DRAINED")
+        && event.getDetailsOrDefault("host", "").equals(host);
+  }
+
+  private void check() {
+    if (width != 0 && (width < LEAST_WIDTH || width > MOST_WIDTH)) {
+      throw new CommandFailure(
+          ExitCode.USAGE,
+          "--width: " + width + " is not between " + LEAST_WIDTH + " and " + MOST_WIDTH);
+    }
+  }
+
+  private String picture(History history) {
+    Terminal terminal = context.shell().terminal();
+    int shown = context.display().columns();
+    int usual = shown == 0 ? Terminal.Size.USUAL.columns() : shown;
+    int columns = Math.max(LEAST_WIDTH, width == 0 ? usual : width);
+    Timeline timeline = Timeline.of(history, now.toEpochMilli());
+    boolean blocks = terminal.shows(TimelineText.BLOCKS);
+    Display list = width == 0 ? context.display() : new Display(width, false);
+    return TimelineText.render(timeline, since.toEpochMilli(), columns, blocks, list);
+  }
+
+  /** For programs: the events of the time that the picture would show. */
+  private ListEventsResponse ofGroup(ListEventsResponse all, History history) {
+    List<Event> events =
+        history.ofGroup().filter(event -> event.getAtMillis() >= since.toEpochMilli()).toList();
+    return all.toBuilder().clearEvents().addAllEvents(events).build();
+  }
+
+  /** Where the members run; asked for only where a host was drained. */
+  private Map<String, String> hosts(ClusterClient cluster, List<Event> events) {
+    Map<String, String> hosts = new HashMap<>();
+    if (events.stream().noneMatch(event -> event.getType().equals("HOST_DRAINED"))) {
+      return hosts;
+    }
+    Pagination.all(
+        page -> {
+          ListMembersRequest request =
+              ListMembersRequest.newBuilder().setLocal(read.local).setPage(page).build();
+          ListMembersResponse reply = cluster.read(read.local, stub -> stub.listMembers(request));
+          for (Member member : reply.getMembersList()) {
+            if (member.getGroup().equals(group)) {
+              hosts.put(member.getId(), member.getSite().getHost());
+            }
+          }
+          return reply.getNext();
+        });
+    return hosts;
+  }
+}

@@ -1,0 +1,207 @@
+package io.baton.cli.command.sidecar;
+
+import io.baton.cli.command.CliContext;
+import io.baton.operator.ExitCode;
+import io.baton.operator.internal.CommandFailure;
+import io.baton.run.RunSettings;
+import io.baton.run.Supervisor;
+import io.baton.run.guard.Containment;
+import io.baton.run.os.Signal;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.List;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Runs a supervisor in this process until the command has finished or a signal shuts it down. */
+@Command(
+    name = "run",
+    description = {
+      "Run a command only while this member of the group is active.",
+      "baton run GROUP -- COMMAND...",
+      "The command runs on one machine at a time. If it or its machine fails, another member takes"
+          + " over. SIGHUP, SIGQUIT, SIGUSR1, SIGUSR2 and SIGWINCH are forwarded to it."
+    })
+public final class RunCommand implements Callable<Integer> {
+  private final CliContext context;
+
+  @Parameters(index = "0", paramLabel = "GROUP", description = "The group, which must exist.")
+  String group = "";
+
+  @Parameters(
+      index = "1..*",
+      arity = "1..*",
+      paramLabel = "COMMAND",
+      description = "The program and its arguments, after --. No shell is involved.")
+  List<String> command = List.of();
+
+  @Mixin RunMemberOptions member = new RunMemberOptions();
+
+  @Option(
+      names = "--forking",
+      description =
+          "The command daemonizes: it counts as running for as long as the daemon does, although"
+              + " its first process exits with status 0.")
+  boolean forking;
+
+  @Option(
+      names = "--containment",
+      paramLabel = "LEVEL",
+      description =
+          "subreaper, or pid-namespace, in which the kernel kills the command even if all of"
+              + " Baton's processes are dead or frozen, but the command sees different PIDs."
+              + " Default: subreaper.")
+  String containment = Containment.SUBREAPER.optionValue();
+
+  @Option(
+      names = "--warm",
+      description =
+          "Keep the command running in both roles, and switch it with --on-active and --on-passive."
+              + " It is killed and restarted if it does not become passive in time.")
+  boolean warm;
+
+  @Option(
+      names = "--on-active",
+      paramLabel = "SIGNAL|URL|LINE",
+      description =
+          "How to make a warm command active: a signal such as SIGUSR1, a URL that responds to a"
+              + " POST with 2xx, or a shell command line that exits with status 0.")
+  String onActive = "";
+
+  @Option(
+      names = "--on-passive",
+      paramLabel = "SIGNAL|URL|LINE",
+      description =
+          "How to make it passive. This also runs after each start, so it must succeed if the"
+              + " command is already passive. A signal is not acknowledged, so the next member"
+              + " waits for all of --stop-grace, or for up to one TTL without that option.")
+  String onPassive = "";
+
+  @Option(
+      names = "--start-timeout",
+      paramLabel = "DURATION",
+      description =
+          "How long --on-passive or --on-active is retried if it fails after the command has"
+              + " started. Default: 30s.")
+  Duration startTimeout = Duration.ofSeconds(30);
+
+  @Option(
+      names = "--linger",
+      paramLabel = "DURATION",
+      description =
+          "How long the command keeps running at the start of a handover, so that load balancers"
+              + " can route away from it; 50ms by default.")
+  Duration linger = Duration.ofMillis(50);
+
+  @Option(
+      names = "--stop-signal",
+      paramLabel = "SIGNAL",
+      description = "The signal that stops the command gracefully. Default: TERM.")
+  String stopSignal = "TERM";
+
+  @Option(
+      names = "--stop-grace",
+      paramLabel = "DURATION",
+      description =
+          "How long the command may take to stop, or to become passive, before it is killed. A"
+              + " planned handover is also limited by the group's demote-deadline. Default: that"
+              + " deadline, whose own default is 10s.")
+  @Nullable Duration stopGrace;
+
+  @Option(
+      names = "--restarts",
+      paramLabel = "N",
+      description =
+          "How often a failed command is restarted within --restart-window before the group fails"
+              + " over. If the command exits with status 0, so does baton run. Default:"
+              + " ${DEFAULT-VALUE}.")
+  int restarts = 3;
+
+  @Option(
+      names = "--restart-window",
+      paramLabel = "DURATION",
+      description = "The period in which --restarts are counted; 1m by default.")
+  Duration restartWindow = Duration.ofMinutes(1);
+
+  @Option(
+      names = "--epoch-file",
+      paramLabel = "FILE",
+      description = "Where to write BATON_GROUP, BATON_MEMBER and BATON_EPOCH while active.")
+  @Nullable Path epochFile;
+
+  public RunCommand(CliContext context) {
+    this.context = context;
+  }
+
+  @Override
+  public Integer call() throws InterruptedException {
+    try (Supervisor supervisor =
+        Supervisor.start(
+            settings(), member.agent(context, group), member.stateDirectory, context::notice)) {
+      // Only a JVM that the launcher script did not start runs this hook for SIGTERM.
+      Thread hook = new Thread(() -> shutDown(supervisor), "baton-shutdown");
+      Runtime.getRuntime().addShutdownHook(hook);
+      supervisor.await();
+      Runtime.getRuntime().removeShutdownHook(hook);
+    } catch (IOException
+        | UncheckedIOException
+        | IllegalArgumentException
+        | IllegalStateException e) {
+      throw new CommandFailure(ExitCode.USAGE, String.valueOf(e.getMessage()));
+    }
+    return ExitCode.OK.number();
+  }
+
+  private static void shutDown(Supervisor supervisor) {
+    supervisor.close();
+    Runtime.getRuntime().halt(ExitCode.OK.number());
+  }
+
+  private RunSettings settings() {
+    if (restarts < 0) {
+      throw new CommandFailure(ExitCode.USAGE, "--restarts: must not be negative");
+    }
+    if (warm ? onActive.isEmpty() || onPassive.isEmpty() : !(onActive + onPassive).isEmpty()) {
+      throw new CommandFailure(
+          ExitCode.USAGE, "--warm, --on-active and --on-passive: give all of them, or none");
+    }
+    return new RunSettings(
+        group,
+        member.id(context),
+        command,
+        forking,
+        containment(),
+        warm ? new RunSettings.Warm(onActive, onPassive, startTimeout) : null,
+        new RunSettings.Stop(stopSignal(), linger, stopGrace),
+        restarts,
+        restartWindow,
+        epochFile);
+  }
+
+  private Containment containment() {
+    return Arrays.stream(Containment.values())
+        .filter(level -> level.optionValue().equals(containment))
+        .findFirst()
+        .orElseThrow(
+            () ->
+                new CommandFailure(
+                    ExitCode.USAGE,
+                    "--containment: '" + containment + "' is not subreaper or pid-namespace"));
+  }
+
+  private Signal stopSignal() {
+    return Signal.parse(stopSignal)
+        .orElseThrow(
+            () ->
+                new CommandFailure(
+                    ExitCode.USAGE,
+                    "--stop-signal: '" + stopSignal + "' is not a signal, such as TERM or INT"));
+  }
+}

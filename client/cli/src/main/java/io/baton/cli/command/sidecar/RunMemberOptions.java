@@ -1,0 +1,136 @@
+package io.baton.cli.command.sidecar;
+
+import io.baton.agent.Agent;
+import io.baton.agent.AgentBuilder;
+import io.baton.cli.command.CliContext;
+import io.baton.operator.ExitCode;
+import io.baton.operator.internal.CommandFailure;
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.Locale;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/** The options of {@code baton run} that describe the member, as an embedded agent would. */
+final class RunMemberOptions {
+  private static final int MAX_WEIGHT = 1_000;
+
+  @Option(
+      names = "--member",
+      paramLabel = "ID",
+      description = "This member's id within the group. Default: the host name.")
+  String member = "";
+
+  @Option(
+      names = "--address",
+      paramLabel = "HOST:PORT",
+      description = "Where clients reach the service; published to watchers of the group.")
+  String address = "";
+
+  @Option(
+      names = "--http",
+      paramLabel = "HOST:PORT",
+      description = "Where to serve /active, /passive, /ready, /live, /role and /metrics.")
+  String http = "";
+
+  @Option(
+      names = "--host",
+      paramLabel = "NAME",
+      description = "The machine, for `drain --host` and `spread: host`. Default: the host name.")
+  @Nullable String host;
+
+  @Option(
+      names = "--zone",
+      paramLabel = "NAME",
+      description = "The zone, for the group's `zones` and `spread: zone`.")
+  String zone = "";
+
+  @Option(
+      names = "--weight",
+      paramLabel = "N",
+      description = "This member's weight, from 1 to 1000. Default: 1.")
+  int weight = 1;
+
+  @Option(
+      names = "--metadata",
+      paramLabel = "KEY=VALUE",
+      description = "Published to members and watchers of the group. May be repeated.")
+  Map<String, String> metadata = new LinkedHashMap<>();
+
+  @Option(
+      names = "--state-directory",
+      paramLabel = "DIRECTORY",
+      description =
+          "A local directory for this member alone. With it, a restarted supervisor need not wait"
+              + " for its old lease to expire.")
+  @Nullable Path stateDirectory;
+
+  @Option(
+      names = "--peers",
+      paramLabel = "HOST:PORT",
+      description =
+          "Where to listen for the other members, for `on-coordinator-loss: hold-if-peers-agree`."
+              + " Needs --state-directory.")
+  String peers = "";
+
+  @Option(
+      names = "--peers-advertise",
+      paramLabel = "HOST:PORT",
+      description = "The address that the other members connect to. Default: that of --peers.")
+  String peersAdvertise = "";
+
+  @Option(
+      names = "--insecure-peers",
+      description = "Allow --peers on an address other than loopback without a certificate.")
+  boolean insecurePeers;
+
+  @Option(
+      names = "--spec-commands",
+      description = "Allow the group's `command` checks to run on this machine.")
+  boolean specCommands;
+
+  String id(CliContext context) {
+    return member.isEmpty() ? context.shell().host().toLowerCase(Locale.ROOT) : member;
+  }
+
+  /** Returns an agent builder with these options. The supervisor adds the state directory. */
+  AgentBuilder agent(CliContext context, String group) {
+    validate();
+    AgentBuilder builder =
+        Agent.builder()
+            .endpoints(context.endpoints())
+            .http(http)
+            .zone(zone)
+            .insecurePeers(insecurePeers)
+            .group(group)
+            .member(id(context))
+            .address(address)
+            .weight(weight)
+            .allowSpecCommands(specCommands);
+    metadata.forEach(builder::metadata);
+    if (host != null) {
+      builder.host(host);
+    }
+    if (!peers.isEmpty()) {
+      builder.peers(peers, peersAdvertise.isEmpty() ? peers : peersAdvertise);
+    }
+    return builder;
+  }
+
+  private void validate() {
+    if (!address.matches("|.+:[0-9]{1,5}") || address.contains("/")) {
+      throw new CommandFailure(ExitCode.USAGE, "--address: '" + address + "' is not HOST:PORT");
+    }
+    if (weight < 1 || weight > MAX_WEIGHT) {
+      throw new CommandFailure(
+          ExitCode.USAGE, "--weight: " + weight + " is not between 1 and 1000");
+    }
+    if (peers.isEmpty() && !peersAdvertise.isEmpty()) {
+      throw new CommandFailure(ExitCode.USAGE, "--peers-advertise needs --peers");
+    }
+    if (!peers.isEmpty() && stateDirectory == null) {
+      throw new CommandFailure(ExitCode.USAGE, "--peers needs --state-directory");
+    }
+  }
+}

@@ -1,0 +1,102 @@
+package io.baton.cli.output;
+
+import com.google.gson.Gson;
+import com.google.gson.GsonBuilder;
+import com.google.gson.JsonArray;
+import com.google.gson.JsonElement;
+import com.google.gson.JsonNull;
+import com.google.gson.JsonObject;
+import com.google.gson.JsonPrimitive;
+import com.google.protobuf.ByteString;
+import com.google.protobuf.Descriptors.EnumValueDescriptor;
+import com.google.protobuf.Descriptors.FieldDescriptor;
+import com.google.protobuf.Message;
+import java.util.Collection;
+import java.util.List;
+import java.util.Locale;
+
+/**
+ * The contract's messages as scripts like them, for {@code -o json=v2}: numbers are numbers, words
+ * have no prefix, and a word that is not said is null.
+ */
+public final class PlainJson {
+  /** From here on a number loses its last digits in many a program. */
+  private static final long MOST = 1L << 53;
+
+  private static final Gson PRETTY =
+      new GsonBuilder().setPrettyPrinting().disableHtmlEscaping().serializeNulls().create();
+  private static final Gson LINE =
+      new GsonBuilder().disableHtmlEscaping().serializeNulls().create();
+
+  private PlainJson() {}
+
+  public static String pretty(JsonElement json) {
+    return PRETTY.toJson(json);
+  }
+
+  /** On one line, for what goes on and on. */
+  public static String line(JsonElement json) {
+    return LINE.toJson(json);
+  }
+
+  public static JsonArray of(Collection<? extends Message> messages) {
+    JsonArray array = new JsonArray();
+    messages.forEach(message -> array.add(of(message)));
+    return array;
+  }
+
+  /** All fields but those that are absent. */
+  public static JsonObject of(Message message) {
+    JsonObject json = new JsonObject();
+    for (FieldDescriptor field : message.getDescriptorForType().getFields()) {
+      if (field.isMapField()) {
+        json.add(field.getJsonName(), map((List<?>) message.getField(field)));
+      } else if (field.isRepeated()) {
+        JsonArray array = new JsonArray();
+        ((List<?>) message.getField(field)).forEach(each -> array.add(value(each)));
+        json.add(field.getJsonName(), array);
+      } else if (!field.hasPresence() || message.hasField(field)) {
+        json.add(field.getJsonName(), value(message.getField(field)));
+      }
+    }
+    return json;
+  }
+
+  private static JsonObject map(List<?> entries) {
+    JsonObject json = new JsonObject();
+    for (Object entry : entries) {
+      Message pair = (Message) entry;
+      List<FieldDescriptor> fields = pair.getDescriptorForType().getFields();
+      json.add(pair.getField(fields.get(0)).toString(), value(pair.getField(fields.get(1))));
+    }
+    return json;
+  }
+
+  private static JsonElement value(Object value) {
+    if (value instanceof Message message) {
+      return of(message);
+    }
+    if (value instanceof EnumValueDescriptor word) {
+      return word.getNumber() == 0 ? JsonNull.INSTANCE : new JsonPrimitive(word(word));
+    }
+    if (value instanceof Boolean truth) {
+      return new JsonPrimitive(truth);
+    }
+    if (value instanceof Number number) {
+      return Math.abs(number.doubleValue()) < MOST
+          ? new JsonPrimitive(number)
+          : new JsonPrimitive(number.toString());
+    }
+    return new JsonPrimitive(
+        value instanceof ByteString bytes ? bytes.toStringUtf8() : value.toString());
+  }
+
+  /** {@code CAUSE_DRAINED} of {@code Cause} is {@code DRAINED}. */
+  private static String word(EnumValueDescriptor value) {
+    String type = value.getType().getName().replaceAll("(?<=[a-z])(?=[A-Z])", "_");
+    String prefix = type.toUpperCase(Locale.ROOT) + "_";
+    return value.getName().startsWith(prefix)
+        ? value.getName().substring(prefix.length())
+        : value.getName();
+  }
+}

@@ -1,0 +1,34 @@
+package io.baton.cli.output;
+
+import com.google.protobuf.InvalidProtocolBufferException;
+import com.google.protobuf.MessageOrBuilder;
+import com.google.protobuf.util.JsonFormat;
+import java.io.UncheckedIOException;
+
+/**
+ * The contract's messages as JSON, by proto3's mapping: 64-bit numbers are strings, and fields
+ * without a value are there too, so that a script finds what it looks for.
+ */
+public final class ProtoJson {
+  private static final JsonFormat.Printer PRETTY =
+      JsonFormat.printer().alwaysPrintFieldsWithNoPresence();
+  private static final JsonFormat.Printer LINE = PRETTY.omittingInsignificantWhitespace();
+
+  private ProtoJson() {}
+
+  public static String pretty(MessageOrBuilder message) {
+    return print(PRETTY, message);
+  }
+
+  public static String line(MessageOrBuilder message) {
+    return print(LINE, message);
+  }
+
+  private static String print(JsonFormat.Printer printer, MessageOrBuilder message) {
+    try {
+      return printer.print(message);
+    } catch (InvalidProtocolBufferException impossible) {
+      throw new UncheckedIOException(impossible);
+    }
+  }
+}

@@ -1,0 +1,217 @@
+package io.baton.cli.text;
+
+import io.baton.operator.internal.EnumNames;
+import io.baton.operator.internal.TimeFormats;
+import io.baton.proto.v1.Coordinator;
+import io.baton.proto.v1.Event;
+import io.baton.proto.v1.Group;
+import io.baton.proto.v1.Lease;
+import io.baton.proto.v1.LockClaim;
+import io.baton.proto.v1.Member;
+import io.baton.proto.v1.Presence;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+
+/** The tables of the listing verbs. */
+public final class ListTables {
+  private ListTables() {}
+
+  /** One row a group. */
+  public static String groups(List<Group> groups, Display display) {
+    return new Table<Group>()
+        .text("GROUP", Group::getName)
+        .text("MODE", g -> EnumNames.of(g.getSpec().getMode()))
+        .text("ACTIVE", ListTables::actives)
+        .number("EPOCH", ListTables::epochs)
+        .number("PRESENT", Group::getMembersPresent)
+        .number("READY", Group::getMembersReady)
+        .number("TTL", g -> TimeFormats.setting(g.getSpec().getTtlMillis()))
+        .optional()
+        .number("REVISION", Group::getSpecRevision)
+        .optional()
+        .message("NOTE", ListTables::note)
+        .render(groups, display);
+  }
+
+  private static String actives(Group group) {
+    return actives(ActiveSummary.started(group));
+  }
+
+  /** Who holds them: some names, or their number. */
+  public static String actives(List<Lease> leases) {
+    return ActiveSummary.names(leases.stream().map(Lease::getMember).distinct().toList());
+  }
+
+  private static String epochs(Group group) {
+    return group.getLeasesCount() > ActiveSummary.NAMED
+        ? ""
+        : ActiveSummary.started(group).stream()
+            .map(lease -> Long.toString(lease.getEpoch()))
+            .collect(Collectors.joining(", "));
+  }
+
+  private static String note(Group group) {
+    if (group.getDeleting()) {
+      return "being deleted";
+    }
+    return group.getWarningsCount() == 0
+        ? ""
+        : "has warnings: baton group describe " + group.getName();
+  }
+
+  /** One row a member. */
+  public static String members(List<Member> members, Display display) {
+    return ofMembers(new Table<Member>().text("GROUP", Member::getGroup), "ROLE")
+        .render(members, display);
+  }
+
+  /** What there is to say of members, behind what tells them apart. */
+  static Table<Member> ofMembers(Table<Member> table, String role) {
+    return table
+        .text("MEMBER", Member::getId)
+        .text(role, ListTables::role)
+        .text("READINESS", m -> isGone(m) ? "" : EnumNames.of(m.getReadiness()))
+        .text("PRESENCE", m -> EnumNames.of(m.getPresence()))
+        .optional()
+        .number("EPOCH", m -> EnumNames.orEmpty(m.getEpoch()))
+        .text("HOST", m -> m.getSite().getHost())
+        .ifAny()
+        .optional()
+        .text("ADDRESS", Member::getAddress)
+        .ifAny()
+        .optional()
+        .number("LAST RENEWAL", ListTables::renewal)
+        .optional()
+        .message("NOTE", MemberText::note);
+  }
+
+  static String role(Member member) {
+    if (isGone(member)) {
+      return "";
+    }
+    if (member.getStopping()) {
+      return "STOPPING";
+    }
+    return member.getStarting() ? "STARTING" : EnumNames.of(member.getRole());
+  }
+
+  /** Whether it has left, or was lost. */
+  public static boolean isGone(Member member) {
+    return member.getPresence() == Presence.PRESENCE_GONE;
+  }
+
+  static String renewal(Member member) {
+    return isGone(member) ? "" : TimeFormats.span(member.getRenewedMillisAgo()) + " ago";
+  }
+
+  static String farewell(Member member) {
+    return isGone(member)
+        ? "gone since "
+            + TimeFormats.instant(member.getGoneAtMillis())
+            + ": "
+            + EnumNames.of(member.getGoneCause())
+        : "";
+  }
+
+  /** One row a lease. */
+  public static String leases(List<Lease> leases, Display display) {
+    return new Table<Lease>()
+        .text("GROUP", Lease::getGroup)
+        .number("SLOT", Lease::getSlot)
+        .text("MEMBER", Lease::getMember)
+        .number("EPOCH", Lease::getEpoch)
+        .text("STATE", LeaseText::state)
+        .text("GRANTED", l -> TimeFormats.instant(l.getGrantedAtMillis()))
+        .optional()
+        .text("ADDRESS", Lease::getAddress)
+        .ifAny()
+        .optional()
+        .number("TTL", l -> TimeFormats.setting(l.getTtlMillis()))
+        .optional()
+        .number("LAST RENEWAL", l -> TimeFormats.span(l.getRenewedMillisAgo()) + " ago")
+        .optional()
+        .message("NOTE", LeaseText::note)
+        .render(leases, display);
+  }
+
+  /** One row a claim. */
+  public static String locks(List<LockClaim> claims, Display display) {
+    return new Table<LockClaim>()
+        .text("GROUP", LockClaim::getGroup)
+        .text("LOCK", LockClaim::getName)
+        .text("MEMBER", LockClaim::getMember)
+        .text("STATE", LockClaim::getPhase)
+        .number("EPOCH", LockClaim::getEpoch)
+        .optional()
+        .number("PERMITS", ListTables::permits)
+        .ifAny()
+        .render(claims, display);
+  }
+
+  private static String permits(LockClaim claim) {
+    if (claim.getPermits() == Integer.MAX_VALUE) {
+      return "shared";
+    }
+    return claim.getPermits() == 1 ? "" : Integer.toString(claim.getPermits());
+  }
+
+  /** One row a coordinator. */
+  public static String coordinators(List<Coordinator> coordinators, Display display) {
+    return coordinators(coordinators, Map.of(), display);
+  }
+
+  /** The same with their versions, by id; the column is left out where none is known. */
+  public static String coordinators(
+      List<Coordinator> coordinators, Map<String, String> versions, Display display) {
+    return new Table<Coordinator>()
+        .text("ID", Coordinator::getId)
+        .text("RAFT", Coordinator::getRaftRole)
+        .text("VOTER", c -> c.getVoter() ? "yes" : "no")
+        .text("API", Coordinator::getApiAddress)
+        .text("RAFT ADDRESS", Coordinator::getRaftAddress)
+        .optional()
+        .text("HTTP", Coordinator::getHttpAddress)
+        .optional()
+        .number("MATCHED", Coordinator::getMatchIndex)
+        .number("LAST CONTACT", ListTables::contact)
+        .text("VERSION", c -> versions.getOrDefault(c.getId(), ""))
+        .ifAny()
+        .render(coordinators, display);
+  }
+
+  static String contact(Coordinator coordinator) {
+    return coordinator.getLastContactMillis() == 0
+        ? ""
+        : TimeFormats.span(coordinator.getLastContactMillis()) + " ago";
+  }
+
+  /** One row an event, in the order given. */
+  public static String events(List<Event> events, Display display) {
+    return why(when().text("GROUP", Event::getGroup)).render(events, display);
+  }
+
+  /** One row an event of one group, whose name the reader knows. */
+  public static String eventsOfGroup(List<Event> events, Display display) {
+    return why(when()).render(events, display);
+  }
+
+  private static Table<Event> when() {
+    return new Table<Event>()
+        .number("REVISION", Event::getRevision)
+        .text("AT", e -> TimeFormats.instant(e.getAtMillis()))
+        .text("TYPE", Event::getType)
+        .optional();
+  }
+
+  private static Table<Event> why(Table<Event> table) {
+    return table
+        .text("MEMBER", Event::getMember)
+        .optional()
+        .number("EPOCH", e -> EnumNames.orEmpty(e.getEpoch()))
+        .optional()
+        .text("CAUSE", e -> EnumNames.of(e.getCause()))
+        .optional()
+        .message("WHAT HAPPENED", EventLine::shortSentence);
+  }
+}

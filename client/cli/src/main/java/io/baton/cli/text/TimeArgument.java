@@ -1,0 +1,78 @@
+package io.baton.cli.text;
+
+import io.baton.files.Quantities;
+import java.time.DateTimeException;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.LocalTime;
+import java.time.OffsetDateTime;
+import java.time.ZoneOffset;
+import java.time.temporal.ChronoUnit;
+import java.util.Locale;
+
+/** A moment as people name one. All of them UTC. */
+public final class TimeArgument {
+  private TimeArgument() {}
+
+  /**
+   * Reads {@code 30m} and {@code 1d}, which count back from now; {@code today}, {@code yesterday}
+   * and {@code 08:15}, the last one that there was; {@code 2026-11-21}, {@code 2026-11-21 08:15}
+   * and {@code 2026-11-21T08:06:57.980Z}.
+   *
+   * @throws IllegalArgumentException with a line for people
+   */
+  public static Instant parse(String text, Instant now) {
+    String words = text.strip();
+    LocalDate today = now.atOffset(ZoneOffset.UTC).toLocalDate();
+    try {
+      switch (words.toLowerCase(Locale.ROOT)) {
+        case "now" -> {
+          return now;
+        }
+        case "today" -> {
+          return start(today);
+        }
+        case "yesterday" -> {
+          return start(today.minusDays(1));
+        }
+        default -> {}
+      }
+      if (words.matches("[0-9]{1,2}:[0-9]{2}(:.*)?")) {
+        Instant moment = start(today, LocalTime.parse(padded(words)));
+        return moment.isAfter(now) ? moment.minus(Duration.ofDays(1)) : moment;
+      }
+      if (words.matches("[0-9]{4}-[0-9]{2}-[0-9]{2}")) {
+        return start(LocalDate.parse(words));
+      }
+      if (words.matches("[0-9]{4}-[0-9]{2}-[0-9]{2}[Tt ].*")) {
+        return dateAndTime(words);
+      }
+      return now.minus(Quantities.duration(words));
+    } catch (DateTimeException | IllegalArgumentException wrong) {
+      throw new IllegalArgumentException(
+          "'" + text + "' is no time: write 30m, 1d, yesterday, 08:15 or '2026-11-21 08:15'",
+          wrong);
+    }
+  }
+
+  private static Instant dateAndTime(String words) {
+    LocalDate date = LocalDate.parse(words.substring(0, 10));
+    String time = words.substring(11).strip();
+    return time.matches(".*([Zz]|[-+][0-9:]+)")
+        ? OffsetDateTime.parse(date + "T" + padded(time)).toInstant()
+        : start(date, LocalTime.parse(padded(time)));
+  }
+
+  private static String padded(String time) {
+    return time.matches("[0-9]:.*") ? "0" + time : time;
+  }
+
+  private static Instant start(LocalDate date) {
+    return start(date, LocalTime.MIDNIGHT);
+  }
+
+  private static Instant start(LocalDate date, LocalTime time) {
+    return date.atTime(time).toInstant(ZoneOffset.UTC).truncatedTo(ChronoUnit.MILLIS);
+  }
+}

@@ -1,0 +1,112 @@
+package io.baton.cli.text;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/** Text that fits into lines of a given width. */
+public final class WrappedText {
+  static final String GREEN = "\u001b[32m";
+  static final String YELLOW = "\u001b[33m";
+  static final String RED = "\u001b[31m";
+  static final String FAINT = "\u001b[2m";
+  static final String PLAIN = "\u001b[0m";
+
+  private static final Pattern COLOUR = Pattern.compile("\u001b\\[[0-9]+m");
+  private static final Pattern BREAK = Pattern.compile(" +");
+  private static final int HANGING = 2;
+
+  private WrappedText() {}
+
+  /** Characters that it takes on a screen. */
+  static int width(String text) {
+    String seen = text.indexOf('\u001b') < 0 ? text : COLOUR.matcher(text).replaceAll("");
+    return seen.codePoints().map(WrappedText::width).sum();
+  }
+
+  /** Han, Kana and Hangul take two columns, and what changes the letter before it none. */
+  private static int width(int codePoint) {
+    if (codePoint < 0x300) {
+      return 1;
+    }
+    int type = Character.getType(codePoint);
+    if (type == Character.NON_SPACING_MARK || type == Character.ENCLOSING_MARK) {
+      return 0;
+    }
+    return Character.isIdeographic(codePoint)
+            || (codePoint >= 0x1100 && codePoint <= 0x115f)
+            || (codePoint >= 0x3000 && codePoint <= 0x30ff)
+            || (codePoint >= 0xac00 && codePoint <= 0xd7a3)
+            || (codePoint >= 0xff00 && codePoint <= 0xff60)
+            || (codePoint >= 0x1f300 && codePoint <= 0x1faff)
+        ? 2
+        : 1;
+  }
+
+  /**
+   * Breaks lines that are too long: where they have a wide gap, or else between words. What follows
+   * stands a little further in. A word that is too long by itself stays whole.
+   *
+   * @param columns 0: all stays as it is
+   */
+  public static String fit(String text, int columns) {
+    return columns <= 0 || (text.length() <= columns && text.indexOf('\n') < 0)
+        ? text
+        : text.lines()
+                .map(line -> String.join("\n", broken(line, columns)))
+                .collect(Collectors.joining("\n"))
+            + (text.endsWith("\n") ? "\n" : "");
+  }
+
+  private static List<String> broken(String line, int columns) {
+    int indent = line.length() - line.stripLeading().length();
+    List<String> lines = new ArrayList<>();
+    String left = line;
+    while (width(left) > columns) {
+      int at = lastBreak(left, columns, lines.isEmpty() ? indent : indent + HANGING);
+      if (at < 0) {
+        break;
+      }
+      lines.add(left.substring(0, at).stripTrailing());
+      left = " ".repeat(indent + HANGING) + left.substring(at).strip();
+    }
+    lines.add(left);
+    return lines;
+  }
+
+  /** Before it the line fits; below 0: there is none. */
+  private static int lastBreak(String line, int columns, int after) {
+    int words = -1;
+    int gap = -1;
+    Matcher blanks = BREAK.matcher(line);
+    while (blanks.find()) {
+      if (blanks.start() <= after || blanks.end() == line.length()) {
+        continue;
+      }
+      if (width(line.substring(0, blanks.start())) > columns) {
+        // Better too long than never broken: the word is longer than a line.
+        return gap >= 0 ? gap : words >= 0 ? words : blanks.start();
+      }
+      words = blanks.start();
+      gap = blanks.end() - blanks.start() > 1 ? blanks.start() : gap;
+    }
+    return gap >= 0 ? gap : words;
+  }
+
+  /** The words of a text in lines of that width. */
+  static List<String> words(String text, int columns) {
+    return fit(text, columns).lines().map(String::strip).toList();
+  }
+
+  /** The beginning and the end of a text that is too long. */
+  static String shortened(String text, int columns) {
+    if (width(text) <= columns) {
+      return text;
+    }
+    int kept = Math.max(2, columns - 2);
+    int end = kept / 2;
+    return text.substring(0, kept - end) + ".." + text.substring(text.length() - end);
+  }
+}

@@ -1,0 +1,61 @@
+package io.baton.cli.command;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.baton.cli.output.ProcessStreams;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import picocli.CommandLine;
+import picocli.CommandLine.Model.UsageMessageSpec;
+
+class BatonCommandTest {
+  @Test
+  void theVerbsThatArgumentsNameAreThereWhateverElseIsCalledSo() {
+    assertThat(verbs("--endpoints", "status", "members")).containsExactly("status", "members");
+  }
+
+  @Test
+  void whoNamesNoVerbOrAsksForHelpIsOfferedAll() {
+    assertThat(verbs("stauts")).contains("status", "members", "group", "server").hasSize(33);
+    assertThat(verbs("--help", "status")).hasSize(33);
+  }
+
+  @Test
+  void helpIsWrittenInWholeSentences() {
+    List<CommandLine> all =
+        new ArrayList<>(List.of(BatonCommand.commandLine(ProcessStreams.ofThisProcess())));
+    for (int i = 0; i < all.size(); i++) {
+      UsageMessageSpec usage = all.get(i).getCommandSpec().usageMessage();
+      String name = all.get(i).getCommandSpec().qualifiedName();
+      assertThat(usage.description()[0]).as(name).matches("[A-Z].*\\.");
+      Stream.of(usage.description(), usage.footer())
+          .flatMap(Stream::of)
+          .forEach(line -> assertThat(line).as(name).matches("(?s).*[.:]|.*baton .*|"));
+      all.addAll(all.get(i).getSubcommands().values());
+    }
+    assertThat(all).hasSizeGreaterThan(35);
+  }
+
+  @Test
+  void whatOthersCallAVerbLeadsToOurs() {
+    assertThat(ArgumentAliases.translated("help", "drain")).containsExactly("drain", "--help");
+    assertThat(ArgumentAliases.translated("--version")).containsExactly("version");
+    assertThat(BatonCommand.noVerb("stauts")).endsWith("'stauts' (did you mean 'baton status'?)");
+    assertThat(BatonCommand.noVerb("ls")).endsWith("(did you mean 'baton status'?)");
+    assertThat(BatonCommand.noVerb("uncordon")).endsWith("(did you mean 'baton undrain'?)");
+    assertThat(BatonCommand.noVerb("sing")).isEqualTo("there is no verb 'sing'");
+    assertThat(ArgumentAliases.joinedHyphens("status", "\u2013check"))
+        .contains("'\u2013check' has a dash where two hyphens belong: --check");
+    assertThat(ArgumentAliases.joinedHyphens("ack", "g", "--reason", "\u2013x")).isEmpty();
+    assertThat(ArgumentAliases.joinedHyphens("run", "g", "--", "x", "\u2013y")).isEmpty();
+  }
+
+  private static Set<String> verbs(String... arguments) {
+    return BatonCommand.commandLine(ProcessStreams.ofThisProcess(), arguments)
+        .getSubcommands()
+        .keySet();
+  }
+}

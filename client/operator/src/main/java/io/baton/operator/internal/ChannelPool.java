@@ -1,0 +1,52 @@
+package io.baton.operator.internal;
+
+import io.baton.operator.ExitCode;
+import io.baton.tls.Credentials;
+import io.baton.tls.Dialer;
+import io.grpc.ManagedChannel;
+import io.grpc.netty.shaded.io.grpc.netty.NettyChannelBuilder;
+import java.util.HashMap;
+import java.util.Map;
+
+/**
+ * The connections of this process, one a coordinator, opened when first used. A proxy that the
+ * machine has for the web is not asked: it knows no way to coordinators. Thread-safe.
+ */
+public final class ChannelPool implements AutoCloseable {
+  /** A status may carry a thousand members with 4 KB of metadata each. */
+  private static final int MAX_REPLY_BYTES = 64 << 20;
+
+  private final Map<Endpoint, ManagedChannel> channels = new HashMap<>();
+  private final Credentials credentials;
+  private final Dialer dialer;
+  private boolean closed;
+
+  public ChannelPool(Credentials credentials) {
+    this.credentials = credentials;
+    dialer = new Dialer(credentials);
+  }
+
+  /** Never blocks; a connection that failed a moment ago is tried again at once. */
+  public synchronized ManagedChannel to(Endpoint endpoint) {
+    if (closed) {
+      throw new CommandFailure(ExitCode.INTERRUPTED, "the client is closed");
+    }
+    ManagedChannel channel = channels.computeIfAbsent(endpoint, this::open);
+    channel.resetConnectBackoff();
+    return channel;
+  }
+
+  private ManagedChannel open(Endpoint endpoint) {
+    return dialer.open(
+        NettyChannelBuilder.forAddress(endpoint.host(), endpoint.port())
+            .proxyDetector(target -> null)
+            .maxInboundMessageSize(MAX_REPLY_BYTES));
+  }
+
+  @Override
+  public synchronized void close() {
+    closed = true;
+    channels.values().forEach(ManagedChannel::shutdownNow);
+    credentials.close();
+  }
+}

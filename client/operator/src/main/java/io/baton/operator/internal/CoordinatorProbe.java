@@ -1,0 +1,59 @@
+package io.baton.operator.internal;
+
+import io.baton.proto.v1.AdminServiceGrpc;
+import io.baton.proto.v1.HelloRequest;
+import io.baton.proto.v1.HelloResponse;
+import io.grpc.StatusRuntimeException;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+
+/** Greets coordinators where they are said to be, and gives each a second. Thread-safe. */
+record CoordinatorProbe(ChannelPool channels) {
+  static final Duration PATIENCE = Duration.ofSeconds(1);
+
+  /** Of those that answer, by address. All are asked at once. */
+  SortedMap<String, HelloResponse> at(Collection<String> addresses) {
+    Map<String, HelloResponse> answers = new ConcurrentHashMap<>();
+    List<Thread> threads =
+        addresses.stream()
+            .filter(address -> !address.isEmpty())
+            .map(
+                address ->
+                    new Thread(
+                        () -> at(address).ifPresent(said -> answers.put(address, said)), "hello"))
+            .toList();
+    threads.forEach(thread -> thread.setDaemon(true));
+    threads.forEach(Thread::start);
+    Deadline deadline = Deadline.in(PATIENCE.plusMillis(200));
+    for (Thread thread : threads) {
+      join(thread, deadline);
+    }
+    return new TreeMap<>(answers);
+  }
+
+  Optional<HelloResponse> at(String address) {
+    try {
+      return Optional.of(
+          AdminServiceGrpc.newBlockingStub(channels.to(Endpoint.parse(address)))
+              .withDeadlineAfter(PATIENCE.toMillis(), TimeUnit.MILLISECONDS)
+              .hello(HelloRequest.getDefaultInstance()));
+    } catch (StatusRuntimeException | CommandFailure silent) {
+      return Optional.empty();
+    }
+  }
+
+  private static void join(Thread thread, Deadline deadline) {
+    try {
+      thread.join(Math.max(1, deadline.left().toMillis()));
+    } catch (InterruptedException interrupted) {
+      throw ClusterClient.interrupted();
+    }
+  }
+}

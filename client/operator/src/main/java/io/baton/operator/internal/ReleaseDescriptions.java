@@ -1,0 +1,68 @@
+package io.baton.operator.internal;
+
+import io.baton.proto.v1.Cause;
+import io.baton.proto.v1.Lease;
+import io.baton.proto.v1.OnDemoteDeadline;
+import io.baton.proto.v1.PendingRelease;
+
+/** Describes leases whose holders are finishing their work for a planned handover. Pure. */
+public final class ReleaseDescriptions {
+  private ReleaseDescriptions() {}
+
+  /** Whether the handover is still waiting for the holder, and has not been forced. */
+  public static boolean isPending(Lease lease) {
+    return lease.hasRelease() && lease.getRevokedAtRevision() == 0;
+  }
+
+  /** Whether an operator can abort the release: the holder did not start it itself. */
+  public static boolean canAbort(PendingRelease release) {
+    return switch (release.getCause()) {
+      case CAUSE_LEFT, CAUSE_RESIGNED, CAUSE_HANDOVER_ABORTED -> false;
+      default -> true;
+    };
+  }
+
+  /**
+   * For example, {@code 12s so far; the stop is forced in 4m 48s}.
+   *
+   * @param nowMillis the wall clock
+   */
+  public static String progress(PendingRelease release, long nowMillis) {
+    return seconds(nowMillis - release.getRequestedAtMillis()) + " so far; " + deadline(release);
+  }
+
+  /** Says when the deadline applies, and what happens then. */
+  public static String deadline(PendingRelease release) {
+    if (!release.hasRemainingMillis()) {
+      return "the member enforces its own deadline";
+    }
+    boolean aborts =
+        release.getOnDeadline() == OnDemoteDeadline.ON_DEMOTE_DEADLINE_ABORT
+            && release.getCause() != Cause.CAUSE_HANDOVER_ABORTED;
+    return (aborts ? "the handover is aborted in " : "the stop is forced in ")
+        + seconds(release.getRemainingMillis());
+  }
+
+  /** For example, {@code SWITCHOVER to b, by alice@desk}. */
+  public static String origin(PendingRelease release) {
+    String actor = release.getActor().getName();
+    return EnumNames.printable(
+        EnumNames.of(release.getCause())
+            + (release.getTarget().isEmpty() ? "" : " to " + release.getTarget())
+            + (actor.isEmpty() ? "" : ", by " + actor));
+  }
+
+  /**
+   * Says how to end the wait.
+   *
+   * @param command the command line without {@code --force} or {@code --abort}
+   */
+  public static String options(String command) {
+    return "to force: " + command + " --force; to abort: " + command + " --abort";
+  }
+
+  private static String seconds(long millis) {
+    long rounded = Math.round(Math.max(0, millis) / 1_000.0);
+    return rounded < 60 ? rounded + "s" : TimeFormats.span(rounded * 1_000);
+  }
+}

@@ -1,0 +1,67 @@
+package io.baton.operator.internal;
+
+import io.baton.files.Quantities;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.util.Locale;
+
+/** Times as people read and write them. All of them UTC. */
+public final class TimeFormats {
+  private static final DateTimeFormatter INSTANT = utc("yyyy-MM-dd'T'HH:mm:ss.SSS'Z'");
+  private static final DateTimeFormatter CLOCK = utc("HH:mm:ss.SSS");
+  private static final DateTimeFormatter SECOND = utc("HH:mm:ss");
+  private static final DateTimeFormatter DAY = utc("MM-dd HH:mm");
+
+  private TimeFormats() {}
+
+  private static DateTimeFormatter utc(String pattern) {
+    return DateTimeFormatter.ofPattern(pattern, Locale.ROOT).withZone(ZoneOffset.UTC);
+  }
+
+  /** {@code 2026-11-21T08:06:57.980Z}. */
+  public static String instant(long epochMillis) {
+    return INSTANT.format(Instant.ofEpochMilli(epochMillis));
+  }
+
+  /** {@code 08:10:01.310}. */
+  public static String clock(long epochMillis) {
+    return CLOCK.format(Instant.ofEpochMilli(epochMillis));
+  }
+
+  /** {@code 08:10:01}. */
+  public static String second(long epochMillis) {
+    return SECOND.format(Instant.ofEpochMilli(epochMillis));
+  }
+
+  /** {@code 11-21 08:10}. */
+  public static String day(long epochMillis) {
+    return DAY.format(Instant.ofEpochMilli(epochMillis));
+  }
+
+  /**
+   * What was measured: {@code 306 ms}, {@code 2.23 s}, {@code 4m 5s}, {@code 3h 11m}, {@code 12d
+   * 4h}.
+   */
+  public static String span(long millis) {
+    if (millis < 1_000) {
+      return Math.max(0, millis) + " ms";
+    }
+    if (millis < 60_000) {
+      return String.format(Locale.ROOT, "%.2f s", millis / 1_000.0);
+    }
+    long seconds = millis / 1_000;
+    if (seconds < 3_600) {
+      return seconds / 60 + "m " + seconds % 60 + "s";
+    }
+    return seconds < 86_400
+        ? seconds / 3_600 + "h " + seconds / 60 % 60 + "m"
+        : seconds / 86_400 + "d " + seconds / 3_600 % 24 + "h";
+  }
+
+  /** What was configured: {@code 500ms}, {@code 3.5s}, {@code 1h}. */
+  public static String setting(long millis) {
+    return Quantities.text(Duration.ofMillis(millis));
+  }
+}

@@ -1,0 +1,190 @@
+package io.baton.kubernetes;
+
+import io.baton.agent.ActiveMember;
+import io.fabric8.kubernetes.api.model.Service;
+import io.fabric8.kubernetes.api.model.ServicePort;
+import io.fabric8.kubernetes.api.model.discovery.v1.Endpoint;
+import io.fabric8.kubernetes.api.model.discovery.v1.EndpointBuilder;
+import io.fabric8.kubernetes.api.model.discovery.v1.EndpointPort;
+import io.fabric8.kubernetes.api.model.discovery.v1.EndpointPortBuilder;
+import io.fabric8.kubernetes.api.model.discovery.v1.EndpointSlice;
+import io.fabric8.kubernetes.api.model.discovery.v1.EndpointSliceBuilder;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import java.net.HttpURLConnection;
+import java.net.InetSocketAddress;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The EndpointSlices of a Service without a selector, one for each kind of address: one of them
+ * holds what the active member advertises, and none anything while nobody is active.
+ */
+final class EndpointSliceRoute implements ActiveRoute {
+  private static final String SERVICE = "kubernetes.io/service-name";
+  private static final String MANAGER = "endpointslice.kubernetes.io/managed-by";
+  private static final int ATTEMPTS = 10;
+
+  private final KubernetesClient client;
+  private final String namespace;
+  private final String service;
+
+  EndpointSliceRoute(KubernetesClient client, String namespace, String service) {
+    this.client = client;
+    this.namespace = namespace;
+    this.service = service;
+  }
+
+  @Override
+  public void leadTo(Optional<ActiveMember> active, long revision) {
+    for (int attempt = 1; ; attempt++) {
+      try {
+        write(active, revision);
+        return;
+      } catch (KubernetesClientException e) {
+        // Somebody else has written it between our look and our word: look again.
+        boolean overtaken =
+            e.getCode() == HttpURLConnection.HTTP_CONFLICT
+                || e.getCode() == HttpURLConnection.HTTP_NOT_FOUND;
+        if (!overtaken || attempt == ATTEMPTS) {
+          throw e;
+        }
+      }
+    }
+  }
+
+  private void write(Optional<ActiveMember> active, long revision) {
+    List<EndpointSlice> slices =
+        client
+            .discovery()
+            .v1()
+            .endpointSlices()
+            .inNamespace(namespace)
+            .withLabels(Map.of(SERVICE, service, MANAGER, "baton"))
+            .list()
+            .getItems();
+    if (slices.stream().anyMatch(slice -> revisionOf(slice) > revision)) {
+      return;
+    }
+    InetSocketAddress address = active.map(EndpointSliceRoute::addressOf).orElse(null);
+    String type = address == null ? "" : typeOf(address);
+    EndpointSlice own = null;
+    for (EndpointSlice slice : slices) {
+      if (slice.getAddressType().equals(type)) {
+        own = slice;
+      } else if (!slice.getEndpoints().isEmpty()) {
+        update(new EndpointSliceBuilder(slice).withEndpoints(List.of()), revision);
+      }
+    }
+    if (address != null) {
+      lead(own, address, type, revision);
+    }
+  }
+
+  private void lead(
+      @Nullable EndpointSlice own, InetSocketAddress address, String type, long revision) {
+    EndpointSlice wanted = slice(own, address, type);
+    if (own == null) {
+      EndpointSlice unused = client.resource(stamped(wanted, revision)).create();
+    } else if (!wanted.equals(own)) {
+      update(new EndpointSliceBuilder(wanted), revision);
+    }
+  }
+
+  private void update(EndpointSliceBuilder slice, long revision) {
+    EndpointSlice unused = client.resource(stamped(slice.build(), revision)).update();
+  }
+
+  private static EndpointSlice stamped(EndpointSlice slice, long revision) {
+    return new EndpointSliceBuilder(slice)
+        .editMetadata()
+        .addToAnnotations(REVISION, Long.toString(revision))
+        .endMetadata()
+        .build();
+  }
+
+  private static long revisionOf(EndpointSlice slice) {
+    Map<String, String> notes = slice.getMetadata().getAnnotations();
+    return notes == null ? 0 : Long.parseLong(notes.getOrDefault(REVISION, "0"));
+  }
+
+  /** A slice takes addresses only, no names. */
+  private static InetSocketAddress addressOf(ActiveMember active) {
+    return active
+        .socketAddress()
+        .filter(address -> address.getHostString().matches("[0-9.]+|[0-9a-fA-F:.]*:[0-9a-fA-F:.]*"))
+        .orElseThrow(
+            () ->
+                new IllegalStateException(
+                    active.member()
+                        + " is active and advertises '"
+                        + active.address()
+                        + "': it has to be its pod's address and a port"));
+  }
+
+  private static String typeOf(InetSocketAddress address) {
+    return address.getHostString().contains(":") ? "IPv6" : "IPv4";
+  }
+
+  private EndpointSlice slice(
+      @Nullable EndpointSlice present, InetSocketAddress address, String type) {
+    EndpointSliceBuilder slice =
+        present == null ? new EndpointSliceBuilder() : new EndpointSliceBuilder(present);
+    return slice
+        .editOrNewMetadata()
+        .withNamespace(namespace)
+        .withName(service + "-baton-" + type.toLowerCase(Locale.ROOT))
+        .addToLabels(SERVICE, service)
+        .addToLabels(MANAGER, "baton")
+        .endMetadata()
+        .withAddressType(type)
+        .withEndpoints(List.of(endpoint(address)))
+        .withPorts(ports(service(), address))
+        .build();
+  }
+
+  private Service service() {
+    Service found = client.services().inNamespace(namespace).withName(service).get();
+    if (found == null) {
+      throw new IllegalStateException("there is no Service " + namespace + "/" + service);
+    }
+    Map<String, String> selector = found.getSpec().getSelector();
+    if (selector != null && !selector.isEmpty()) {
+      throw new IllegalStateException(
+          "Service " + service + " has a selector, so Kubernetes leads it to all pods: remove it");
+    }
+    return found;
+  }
+
+  private static Endpoint endpoint(InetSocketAddress address) {
+    return new EndpointBuilder()
+        .withAddresses(address.getHostString())
+        .withNewConditions()
+        .withReady(true)
+        .endConditions()
+        .build();
+  }
+
+  /** The first port is where the member says that it listens, others where the Service says so. */
+  private static List<EndpointPort> ports(Service target, InetSocketAddress address) {
+    List<EndpointPort> ports = new ArrayList<>();
+    for (ServicePort port : target.getSpec().getPorts()) {
+      ports.add(
+          new EndpointPortBuilder()
+              .withName(port.getName() == null ? "" : port.getName())
+              .withProtocol(port.getProtocol() == null ? "TCP" : port.getProtocol())
+              .withPort(ports.isEmpty() ? address.getPort() : numberOf(port))
+              .build());
+    }
+    return ports;
+  }
+
+  private static int numberOf(ServicePort port) {
+    Integer number = port.getTargetPort() == null ? null : port.getTargetPort().getIntVal();
+    return number == null ? port.getPort() : number;
+  }
+}

@@ -1,0 +1,90 @@
+package io.baton.kubernetes;
+
+import io.baton.agent.ActiveMember;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.fabric8.kubernetes.client.dsl.base.PatchContext;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
+import java.net.HttpURLConnection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * A label on the active member's pod, for a Service that selects by it. Members are named like
+ * their pods. A pod keeps its label when its machine is cut off; so that goes to {@code passive}
+ * before the next one gets it.
+ */
+final class PodLabelRoute implements ActiveRoute {
+  private static final String PASSIVE = "passive";
+
+  private final KubernetesClient client;
+  private final String namespace;
+  private final String key;
+  private final String value;
+
+  PodLabelRoute(KubernetesClient client, String namespace, String key, String value) {
+    if (!key.matches("[A-Za-z0-9][A-Za-z0-9._/-]*")
+        || !value.matches("[A-Za-z0-9][A-Za-z0-9._-]*")
+        || value.equals(PASSIVE)) {
+      throw new IllegalArgumentException("'" + key + "=" + value + "' is no label for the active");
+    }
+    this.client = client;
+    this.namespace = namespace;
+    this.key = key;
+    this.value = value;
+  }
+
+  @Override
+  public void leadTo(Optional<ActiveMember> active, long revision) {
+    String name = active.map(ActiveMember::member).orElse("");
+    List<Pod> pods = client.pods().inNamespace(namespace).withLabel(key).list().getItems();
+    if (pods.stream().anyMatch(pod -> revisionOf(pod) > revision)) {
+      return;
+    }
+    boolean there = false;
+    for (Pod pod : pods) {
+      boolean led = value.equals(pod.getMetadata().getLabels().get(key));
+      if (!pod.getMetadata().getName().equals(name)) {
+        if (led) {
+          withdraw(pod, revision);
+        }
+      } else {
+        there = led;
+      }
+    }
+    if (!name.isEmpty() && !there) {
+      label(name, value, revision);
+    }
+  }
+
+  private static long revisionOf(Pod pod) {
+    Map<String, String> notes = pod.getMetadata().getAnnotations();
+    return notes == null ? 0 : Long.parseLong(notes.getOrDefault(REVISION, "0"));
+  }
+
+  private void withdraw(Pod pod, long revision) {
+    try {
+      label(pod.getMetadata().getName(), PASSIVE, revision);
+    } catch (KubernetesClientException e) {
+      // A pod that has gone meanwhile leads nobody anywhere.
+      if (e.getCode() != HttpURLConnection.HTTP_NOT_FOUND) {
+        throw e;
+      }
+    }
+  }
+
+  /** A merge changes nothing else, so nobody else's change is in its way. */
+  private void label(String pod, String to, long revision) {
+    String change =
+        "{\"metadata\":{\"labels\":{\"%s\":\"%s\"},\"annotations\":{\"%s\":\"%d\"}}}"
+            .formatted(key, to, REVISION, revision);
+    Pod unused =
+        client
+            .pods()
+            .inNamespace(namespace)
+            .withName(pod)
+            .patch(PatchContext.of(PatchType.JSON_MERGE), change);
+  }
+}

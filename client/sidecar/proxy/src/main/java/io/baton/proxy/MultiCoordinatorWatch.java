@@ -1,0 +1,107 @@
+package io.baton.proxy;
+
+import io.baton.agent.internal.watch.KnownCluster;
+import io.baton.agent.internal.watch.RunningGroupWatch;
+import io.baton.agent.internal.watch.WatchSettings;
+import io.baton.agent.runtime.AgentRuntime;
+import io.baton.agent.watch.GroupListener;
+import io.baton.agent.watch.GroupSnapshot;
+import io.baton.agent.watch.GroupWatch;
+import io.baton.tls.CoordinatorAddresses;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BiFunction;
+
+/**
+ * Watches a group at every coordinator, and goes by whichever tells a revision first. The active is
+ * told to stop by the leader: a follower with a slow disk, or one that stands still, would say so
+ * when it has stopped already. Pictures are passed on under its lock, so in order.
+ */
+final class MultiCoordinatorWatch implements GroupWatch {
+  private final List<GroupWatch> watches = new ArrayList<>();
+  private final CountDownLatch first = new CountDownLatch(1);
+  private final GroupListener listener;
+  private final Runnable afterClose;
+  private volatile GroupSnapshot latest;
+
+  /**
+   * Opens a watch for each address.
+   *
+   * @param endpoints a string may hold several, with commas in between
+   */
+  MultiCoordinatorWatch(
+      List<String> endpoints,
+      String group,
+      BiFunction<String, GroupListener, GroupWatch> opening,
+      GroupListener listener,
+      Runnable afterClose) {
+    this.listener = listener;
+    this.afterClose = afterClose;
+    this.latest = GroupSnapshot.unknown(group);
+    try {
+      CoordinatorAddresses.parse(endpoints)
+          .forEach(address -> watches.add(opening.apply(address, this::heard)));
+    } catch (RuntimeException e) {
+      close();
+      throw e;
+    }
+  }
+
+  /** Connects in the background. */
+  static GroupWatch open(List<String> endpoints, String group, GroupListener listener) {
+    AgentRuntime shared = new AgentRuntime();
+    KnownCluster cluster = new KnownCluster();
+    return new MultiCoordinatorWatch(
+        endpoints,
+        group,
+        (address, told) ->
+            RunningGroupWatch.open(
+                new WatchSettings(List.of(address), group, told, shared), cluster),
+        listener,
+        shared::close);
+  }
+
+  private synchronized void heard(GroupSnapshot picture) {
+    if (picture.revision() > latest.revision()) {
+      latest = picture;
+      listener.changed(picture);
+      first.countDown();
+    }
+  }
+
+  @Override
+  public GroupSnapshot latest() {
+    return latest;
+  }
+
+  @Override
+  public Optional<GroupSnapshot> await(Duration timeout) throws InterruptedException {
+    boolean unused = first.await(timeout.toNanos(), TimeUnit.NANOSECONDS);
+    return Optional.of(latest).filter(picture -> picture.revision() > 0);
+  }
+
+  @Override
+  public boolean isConnected() {
+    return watches.stream().anyMatch(GroupWatch::isConnected);
+  }
+
+  /** One coordinator that answers is enough. */
+  @Override
+  public Optional<String> problem() {
+    List<GroupWatch> connected = watches.stream().filter(GroupWatch::isConnected).toList();
+    List<GroupWatch> asked = connected.isEmpty() ? watches : connected;
+    List<String> problems = asked.stream().flatMap(watch -> watch.problem().stream()).toList();
+    return problems.size() == asked.size() ? Optional.of(problems.get(0)) : Optional.empty();
+  }
+
+  @Override
+  public void close() {
+    watches.forEach(GroupWatch::close);
+    first.countDown();
+    afterClose.run();
+  }
+}

@@ -1,0 +1,78 @@
+package io.baton.proxy;
+
+import io.grpc.netty.shaded.io.netty.bootstrap.ServerBootstrap;
+import io.grpc.netty.shaded.io.netty.channel.Channel;
+import io.grpc.netty.shaded.io.netty.channel.ChannelFuture;
+import io.grpc.netty.shaded.io.netty.channel.ChannelInitializer;
+import io.grpc.netty.shaded.io.netty.channel.ChannelOption;
+import io.grpc.netty.shaded.io.netty.channel.EventLoopGroup;
+import io.grpc.netty.shaded.io.netty.channel.group.ChannelGroup;
+import io.grpc.netty.shaded.io.netty.channel.group.DefaultChannelGroup;
+import io.grpc.netty.shaded.io.netty.channel.socket.nio.NioServerSocketChannel;
+import io.grpc.netty.shaded.io.netty.util.concurrent.GlobalEventExecutor;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.time.Duration;
+
+/** A listening socket whose connections all go to one destination. Any thread may use it. */
+final class ProxyListener implements AutoCloseable {
+  private static final int BACKLOG = 1_024;
+
+  private final ChannelGroup open = new DefaultChannelGroup(GlobalEventExecutor.INSTANCE);
+  private final Channel listener;
+
+  /**
+   * Listens at once.
+   *
+   * @param patience how long a connection waits for somebody to be active
+   */
+  ProxyListener(
+      EventLoopGroup threads,
+      InetSocketAddress bind,
+      ConnectionRouter destination,
+      Duration patience)
+      throws IOException {
+    ChannelFuture bound =
+        new ServerBootstrap()
+            .group(threads)
+            .channel(NioServerSocketChannel.class)
+            .option(ChannelOption.SO_BACKLOG, BACKLOG)
+            .childOption(ChannelOption.AUTO_READ, false)
+            .childOption(ChannelOption.ALLOW_HALF_CLOSURE, true)
+            .childOption(ChannelOption.TCP_NODELAY, true)
+            .childHandler(passages(destination, patience.toNanos()))
+            .bind(bind)
+            .awaitUninterruptibly();
+    if (!bound.isSuccess()) {
+      throw new IOException("can't listen on " + bind, bound.cause());
+    }
+    listener = bound.channel();
+  }
+
+  private ChannelInitializer<Channel> passages(ConnectionRouter destination, long patienceNanos) {
+    return new ChannelInitializer<>() {
+      @Override
+      protected void initChannel(Channel client) {
+        ProxyConnection passage = new ProxyConnection(client, destination, patienceNanos, open);
+        client.pipeline().addLast(passage);
+        destination.arrive(passage);
+      }
+    };
+  }
+
+  InetSocketAddress address() {
+    return (InetSocketAddress) listener.localAddress();
+  }
+
+  /** Connections that are open, to clients and to members. */
+  int connections() {
+    return open.size();
+  }
+
+  /** Ends all connections. */
+  @Override
+  public void close() {
+    var unusedListener = listener.close().awaitUninterruptibly();
+    var unusedConnections = open.close().awaitUninterruptibly();
+  }
+}

@@ -1,0 +1,168 @@
+package io.baton.proxy;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.grpc.netty.shaded.io.netty.channel.Channel;
+import io.grpc.netty.shaded.io.netty.channel.EventLoopGroup;
+import io.grpc.netty.shaded.io.netty.channel.MultiThreadIoEventLoopGroup;
+import io.grpc.netty.shaded.io.netty.channel.group.DefaultChannelGroup;
+import io.grpc.netty.shaded.io.netty.channel.nio.NioIoHandler;
+import io.grpc.netty.shaded.io.netty.channel.socket.nio.NioSocketChannel;
+import java.io.IOException;
+import java.lang.ref.WeakReference;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.nio.ByteBuffer;
+import java.nio.channels.SocketChannel;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** A client that has sent its request, and handovers at the worst moments. */
+@Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+final class ProxyConnectionTest {
+  private static final Duration PATIENCE = Duration.ofSeconds(30);
+  private static final Duration FOR_EVER = Duration.ofDays(1);
+  private static final InetAddress LOOPBACK = InetAddress.getLoopbackAddress();
+  private static final int REQUEST = '?';
+
+  private final EventLoopGroup loop = new MultiThreadIoEventLoopGroup(1, NioIoHandler.newFactory());
+  private final ConnectionRouter destination = new ConnectionRouter();
+  private ProxyListener port;
+  private Socket client;
+  private ServerSocket former;
+  private ServerSocket next;
+
+  @BeforeEach
+  void open() throws IOException {
+    former = new ServerSocket(0, 5, LOOPBACK);
+    next = new ServerSocket(0, 5, LOOPBACK);
+    port = new ProxyListener(loop, new InetSocketAddress(LOOPBACK, 0), destination, FOR_EVER);
+    client = new Socket(LOOPBACK, port.address().getPort());
+    client.getOutputStream().write(REQUEST);
+    await().atMost(PATIENCE).until(() -> loop.submit(port::connections).get() == 1);
+  }
+
+  @AfterEach
+  void close() throws IOException {
+    client.close();
+    former.close();
+    next.close();
+    port.close();
+    var unused = loop.shutdownGracefully(0, 1, TimeUnit.SECONDS);
+  }
+
+  private void active(ServerSocket member, long epoch) {
+    destination.changed(
+        Optional.of(
+            new ActiveBackend(new InetSocketAddress(LOOPBACK, member.getLocalPort()), epoch)));
+  }
+
+  @Test
+  void nothingGoesToAMemberThatWasToldToStopWhileItWasDialled() throws IOException {
+    loop.execute(
+        () -> {
+          active(former, 7);
+          destination.changed(Optional.empty());
+        });
+    try (Socket led = former.accept()) {
+      assertThat(led.getInputStream().read()).isEqualTo(-1);
+    }
+
+    active(next, 9);
+
+    try (Socket led = next.accept()) {
+      assertThat(led.getInputStream().read()).isEqualTo(REQUEST);
+    }
+  }
+
+  @Test
+  void whoIsRefusedAtTheMomentOfAHandoverIsLedToTheNextOnce() throws Exception {
+    Thread thread = loop.submit(Thread::currentThread).get();
+    former.close();
+    synchronized (destination) {
+      active(former, 7);
+      await().atMost(PATIENCE).until(() -> thread.getState() == Thread.State.BLOCKED);
+      active(next, 9);
+    }
+
+    try (Socket led = next.accept()) {
+      assertThat(led.getInputStream().read()).isEqualTo(REQUEST);
+      // The loop runs its timers in order, so the retry has had its turn.
+      int connections = loop.schedule(port::connections, 200, TimeUnit.MILLISECONDS).get();
+      assertThat(connections).isEqualTo(2);
+    }
+  }
+
+  @Test
+  void theNextActiveEndsBothConnectionsOfTheFormer() throws IOException {
+    active(former, 7);
+    try (Socket led = former.accept()) {
+      assertThat(led.getInputStream().read()).isEqualTo(REQUEST);
+
+      active(next, 9);
+
+      assertThat(client.getInputStream().read()).isEqualTo(-1);
+      assertThat(led.getInputStream().read()).isEqualTo(-1);
+    }
+  }
+
+  @Test
+  void aMemberThatTakesNothingMoreIsCutAllTheSame() throws IOException {
+    client.close();
+    active(former, 7);
+    former.accept().close();
+    try (SocketChannel upload = SocketChannel.open(port.address());
+        Socket frozen = former.accept()) {
+      // Until something has come through, a handover leads it to the next member instead.
+      upload.write(ByteBuffer.wrap(new byte[] {REQUEST}));
+      assertThat(frozen.getInputStream().read()).isEqualTo(REQUEST);
+      frozen.setReceiveBufferSize(1 << 16);
+      upload.configureBlocking(false);
+      await().atMost(PATIENCE).until(() -> upload.write(ByteBuffer.allocate(1 << 22)) == 0);
+
+      active(next, 9);
+
+      await().atMost(PATIENCE).until(() -> port.connections() == 0);
+    }
+  }
+
+  @Test
+  void whoHasWaitedInVainIsSentAway() throws IOException {
+    try (ProxyListener impatient =
+            new ProxyListener(
+                loop, new InetSocketAddress(LOOPBACK, 0), destination, Duration.ofMillis(1));
+        Socket waiting = new Socket(LOOPBACK, impatient.address().getPort())) {
+      assertThat(waiting.getInputStream().read()).isEqualTo(-1);
+    }
+  }
+
+  @Test
+  void whatHasEndedDoesNotStayInMemory() throws InterruptedException {
+    WeakReference<ProxyConnection> passage = endedPassage();
+
+    await()
+        .atMost(PATIENCE)
+        .until(
+            () -> {
+              System.gc();
+              return passage.refersTo(null);
+            });
+  }
+
+  private WeakReference<ProxyConnection> endedPassage() throws InterruptedException {
+    Channel channel = loop.register(new NioSocketChannel()).sync().channel();
+    ProxyConnection passage =
+        new ProxyConnection(
+            channel, destination, FOR_EVER.toNanos(), new DefaultChannelGroup(loop.next()));
+    var unused = channel.close().sync();
+    return new WeakReference<>(passage);
+  }
+}

@@ -1,0 +1,31 @@
+package io.baton.proxy;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.grpc.netty.shaded.io.netty.channel.EventLoopGroup;
+import io.grpc.netty.shaded.io.netty.channel.MultiThreadIoEventLoopGroup;
+import io.grpc.netty.shaded.io.netty.channel.nio.NioIoHandler;
+import java.time.Duration;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+final class ProxyWarmUpTest {
+  private final EventLoopGroup threads =
+      new MultiThreadIoEventLoopGroup(2, NioIoHandler.newFactory());
+
+  @AfterEach
+  void stop() {
+    var unused = threads.shutdownGracefully(0, 1, TimeUnit.SECONDS);
+  }
+
+  @Test
+  void everyClientHasItsAnswer() {
+    assertThat(ProxyWarmUp.hold(threads, Duration.ofMinutes(2))).isEqualTo(500);
+  }
+
+  @Test
+  void itEndsWhenItsTimeIsUp() {
+    assertThat(ProxyWarmUp.hold(threads, Duration.ZERO)).isZero();
+  }
+}

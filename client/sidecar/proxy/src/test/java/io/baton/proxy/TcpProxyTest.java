@@ -1,0 +1,204 @@
+package io.baton.proxy;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import io.baton.agent.ActiveMember;
+import io.baton.agent.watch.GroupListener;
+import io.baton.agent.watch.GroupSnapshot;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicReference;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** Connections through a real port, to services that say who they are. */
+@Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+final class TcpProxyTest {
+  private static final Duration PATIENCE = Duration.ofSeconds(30);
+
+  private final AtomicReference<@Nullable GroupListener> group = new AtomicReference<>();
+  private final StandInWatch watch = new StandInWatch();
+  private TcpProxy proxy;
+
+  @BeforeEach
+  void open() throws IOException {
+    proxy =
+        new TcpProxy(
+            listener -> {
+              group.set(listener);
+              return watch;
+            },
+            0,
+            new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
+            PATIENCE);
+  }
+
+  @AfterEach
+  void close() {
+    proxy.close();
+  }
+
+  private void active(long epoch, String address) {
+    TreeMap<Integer, ActiveMember> actives = new TreeMap<>();
+    if (!address.isEmpty()) {
+      actives.put(0, new ActiveMember(0, epoch, "m" + epoch, address, Map.of(), true));
+    }
+    watch.latest = new GroupSnapshot("jobs", epoch, true, 1, actives, new TreeMap<>());
+    Objects.requireNonNull(group.get()).changed(watch.latest);
+  }
+
+  /** Answers each connection, once it has heard all, with its name and what it heard. */
+  private record Service(ServerSocket socket, String name) implements AutoCloseable {
+    static Service start(String name) throws IOException {
+      Service service =
+          new Service(new ServerSocket(0, 50, InetAddress.getLoopbackAddress()), name);
+      Thread thread = new Thread(service::serve, name);
+      thread.setDaemon(true);
+      thread.start();
+      return service;
+    }
+
+    private void serve() {
+      while (true) {
+        try (Socket client = socket.accept()) {
+          byte[] heard = client.getInputStream().readAllBytes();
+          client.getOutputStream().write((name + " ").getBytes(StandardCharsets.UTF_8));
+          client.getOutputStream().write(heard);
+        } catch (IOException closed) {
+          return;
+        }
+      }
+    }
+
+    String address() {
+      return "127.0.0.1:" + socket.getLocalPort();
+    }
+
+    @Override
+    public void close() throws IOException {
+      socket.close();
+    }
+  }
+
+  private String ask(String words) {
+    try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), proxy.port())) {
+      socket.getOutputStream().write(words.getBytes(StandardCharsets.UTF_8));
+      socket.shutdownOutput();
+      return new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+    } catch (IOException e) {
+      return "broken: " + e.getMessage();
+    }
+  }
+
+  @Test
+  void connectionsGoWhereTheActiveListensAndLeaveNothingBehind() throws IOException {
+    try (Service one = Service.start("one");
+        Service two = Service.start("two")) {
+      active(7, one.address());
+      for (int i = 0; i < 20; i++) {
+        assertThat(ask("hello")).isEqualTo("one hello");
+      }
+      active(9, two.address());
+      assertThat(ask("hello")).isEqualTo("two hello");
+    }
+    await().atMost(PATIENCE).until(() -> proxy.connections() == 0);
+  }
+
+  @Test
+  void whoComesDuringAHandoverWaitsForItsEnd() throws Exception {
+    CompletableFuture<String> early = CompletableFuture.supplyAsync(() -> ask("hello"));
+    await().atMost(PATIENCE).until(() -> proxy.connections() == 1);
+    active(7, "");
+    try (Service one = Service.start("one")) {
+      active(9, one.address());
+      assertThat(early.get()).isEqualTo("one hello");
+    }
+  }
+
+  @Test
+  void aReleaseHoldsNewConnectionsAndAnAbortResumesWithoutCuttingAny() throws Exception {
+    try (Service one = Service.start("one");
+        Socket open = new Socket(InetAddress.getLoopbackAddress(), proxy.port())) {
+      active(7, one.address());
+      open.getOutputStream().write("before".getBytes(StandardCharsets.UTF_8));
+      await().atMost(PATIENCE).until(() -> proxy.connections() == 2);
+
+      active(7, "");
+      CompletableFuture<String> held = CompletableFuture.supplyAsync(() -> ask("hello"));
+      await().atMost(PATIENCE).until(() -> proxy.connections() == 3);
+      open.getOutputStream().write(" during".getBytes(StandardCharsets.UTF_8));
+
+      active(7, one.address());
+      open.getOutputStream().write(" after".getBytes(StandardCharsets.UTF_8));
+      open.shutdownOutput();
+      assertThat(open.getInputStream()).hasContent("one before during after");
+      assertThat(held.get()).isEqualTo("one hello");
+    }
+  }
+
+  @Test
+  void whoWasOnTheWayToADeadOneIsLedToTheNext() throws Exception {
+    String nobody;
+    try (Service dead = Service.start("dead")) {
+      nobody = dead.address();
+    }
+    active(7, nobody);
+    CompletableFuture<String> early = CompletableFuture.supplyAsync(() -> ask("hello"));
+    await().atMost(PATIENCE).until(() -> proxy.connections() > 0);
+    try (Service one = Service.start("one")) {
+      active(9, one.address());
+      assertThat(early.get()).isEqualTo("one hello");
+    }
+  }
+
+  @Test
+  void whatIsNoAddressIsNamed() {
+    active(7, "http://somewhere/x");
+    assertThat(proxy.problem()).hasValueSatisfying(why -> assertThat(why).contains("m7", "/x"));
+  }
+
+  @Test
+  void thePortIsClosedUntilTheGroupIsKnown() throws IOException {
+    try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+      StandInWatch freesThePort =
+          new StandInWatch() {
+            @Override
+            public Optional<GroupSnapshot> await(Duration timeout) {
+              assertThatCode(taken::close).doesNotThrowAnyException();
+              return Optional.of(latest);
+            }
+          };
+      InetSocketAddress address = (InetSocketAddress) taken.getLocalSocketAddress();
+      try (TcpProxy late = new TcpProxy(listener -> freesThePort, 0, address, PATIENCE)) {
+        assertThat(late.port()).isEqualTo(address.getPort());
+      }
+    }
+  }
+
+  @Test
+  void aPortThatIsTakenIsNamedAndLeavesNoWatchBehind() {
+    StandInWatch own = new StandInWatch();
+    InetSocketAddress taken = new InetSocketAddress(InetAddress.getLoopbackAddress(), proxy.port());
+
+    assertThatThrownBy(() -> new TcpProxy(listener -> own, 0, taken, PATIENCE).close())
+        .isInstanceOf(IOException.class)
+        .hasMessageContaining(":" + proxy.port());
+    assertThat(own.closed).isTrue();
+  }
+}

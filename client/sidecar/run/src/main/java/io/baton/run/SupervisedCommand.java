@@ -1,0 +1,125 @@
+package io.baton.run;
+
+import io.baton.agent.ForcedStopException;
+import io.baton.run.guard.GuardClient;
+import io.baton.run.guard.Program;
+import io.baton.run.guard.ProgramExit;
+import java.io.IOException;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The supervised command, of which at most one instance runs. It counts as running until all of its
+ * processes are gone. One thread at a time may start, stop or await it.
+ */
+final class SupervisedCommand {
+  private final RunSettings settings;
+  private final GuardClient guard;
+  private final CommandMetrics metrics;
+
+  /** The exit of the latest instance; null before the first start. */
+  private volatile @Nullable CompletableFuture<ProgramExit> exit;
+
+  SupervisedCommand(RunSettings settings, GuardClient guard, CommandMetrics metrics) {
+    this.settings = settings;
+    this.guard = guard;
+    this.metrics = metrics;
+  }
+
+  boolean isRunning() {
+    CompletableFuture<ProgramExit> latest = exit;
+    return latest != null && !latest.isDone();
+  }
+
+  /** Starts a new instance, after killing one that is still running. */
+  void start(LeaseEnvironment environment) throws IOException, InterruptedException {
+    if (isRunning()) {
+      kill();
+    }
+    try {
+      exit =
+          guard.startCommand(
+              new Program(settings.command(), environment.variables()), settings.forking());
+    } catch (InterruptedException e) {
+      kill();
+      throw e;
+    }
+    metrics.starts.incrementAndGet();
+  }
+
+  /** Waits until the latest instance has exited. */
+  ProgramExit awaitExit() throws InterruptedException {
+    return awaitExit(Deadline.NONE).orElseThrow();
+  }
+
+  /** Waits until the latest instance has exited, and returns empty after the deadline. */
+  Optional<ProgramExit> awaitExit(Deadline deadline) throws InterruptedException {
+    CompletableFuture<ProgramExit> latest = exit;
+    if (latest == null) {
+      throw new IllegalStateException("the command was never started");
+    }
+    try {
+      return Optional.of(latest.get(deadline.remaining().toNanos(), TimeUnit.NANOSECONDS));
+    } catch (TimeoutException e) {
+      return Optional.empty();
+    } catch (ExecutionException e) {
+      throw new IllegalStateException("the guard sent no exit status", e);
+    }
+  }
+
+  /**
+   * Sends the stop signal, and returns when all processes are gone.
+   *
+   * @throws ForcedStopException if they had to be killed: at the deadline, at the lease's expiry,
+   *     or because this thread was interrupted; or if the command failed while it stopped
+   */
+  void stop(Deadline deadline) {
+    if (!isRunning()) {
+      return;
+    }
+    sendStopSignal();
+    Optional<ProgramExit> stopped;
+    String reason = "it had not stopped in time after " + settings.stop().signal();
+    try {
+      stopped = awaitExit(deadline);
+    } catch (InterruptedException handoverWasForced) {
+      stopped = Optional.empty();
+      reason = "its graceful stop was interrupted";
+    }
+    if (stopped.isEmpty()) {
+      kill();
+      throw new ForcedStopException("the command was killed because " + reason);
+    }
+    requireNotKilled();
+    ProgramExit last = stopped.get();
+    if (!last.isSuccess() && !last.status().isCausedBy(settings.stop().signal())) {
+      throw new ForcedStopException("during its stop, " + last.describe("the command"));
+    }
+  }
+
+  /** Throws a {@link ForcedStopException} if the lease's expiry or the guard's death killed it. */
+  void requireNotKilled() {
+    CompletableFuture<ProgramExit> latest = exit;
+    if (latest != null && latest.isDone() && latest.join().wasKilledByBaton()) {
+      throw new ForcedStopException(latest.join().describe("the command"));
+    }
+  }
+
+  /** Begins a graceful stop, and does not wait for it. */
+  void sendStopSignal() {
+    guard.stopCommand(settings.stop().signal());
+  }
+
+  /** Kills all processes, and returns when they are gone, even if interrupted. */
+  void kill() {
+    guard.killCommand();
+    CompletableFuture<ProgramExit> latest = exit;
+    if (latest != null) {
+      var unused = latest.join();
+    }
+  }
+}

@@ -1,0 +1,138 @@
+package io.baton.run;
+
+import io.baton.agent.Cause;
+import io.baton.agent.Lease;
+import io.baton.run.guard.Containment;
+import io.baton.run.guard.GuardClient;
+import io.baton.run.guard.ScriptDirectory;
+import io.baton.run.os.Signal;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.jspecify.annotations.Nullable;
+
+/** A command under a real guard, whose lease the test controls and whose status it records. */
+final class SupervisorFixture implements MemberStatus, AutoCloseable {
+  static final long EPOCH = 7;
+
+  final CommandRoleListener listener;
+  final CommandMetrics metrics = new CommandMetrics();
+  final List<String> failures = new CopyOnWriteArrayList<>();
+  volatile Duration leaseRemaining = Duration.ofHours(1);
+  volatile Duration demoteDeadline = Duration.ofMinutes(1);
+  volatile boolean ready;
+  volatile boolean finished;
+
+  SupervisorFixture(
+      GuardClient guard,
+      String line,
+      RunSettings.@Nullable Warm warm,
+      @Nullable Duration stopGrace,
+      int restarts) {
+    RunSettings settings =
+        new RunSettings(
+            "jobs",
+            "a",
+            List.of("/bin/sh", "-c", line),
+            false,
+            Containment.SUBREAPER,
+            warm,
+            new RunSettings.Stop(Signal.TERM, Duration.ZERO, stopGrace),
+            restarts,
+            Duration.ofMinutes(10),
+            null);
+    listener = new CommandRoleListener(settings, guard, this, metrics);
+    listener.start();
+  }
+
+  void awaitReady() {
+    ScriptDirectory.until(() -> ready);
+  }
+
+  void promote() throws IOException, InterruptedException {
+    awaitReady();
+    listener.onActive(new TestLease());
+  }
+
+  void demote() {
+    listener.onPassive(Cause.SWITCHOVER);
+  }
+
+  @Override
+  public void ready() {
+    ready = true;
+  }
+
+  @Override
+  public void syncing(String reason) {
+    ready = false;
+  }
+
+  @Override
+  public void failed(String reason, Duration retryAfter) {
+    ready = false;
+    failures.add(reason);
+  }
+
+  @Override
+  public void leaseExpired(String reason) {
+    failures.add(reason);
+  }
+
+  @Override
+  public void finished() {
+    finished = true;
+  }
+
+  @Override
+  public void log(String line) {}
+
+  @Override
+  public void close() {
+    listener.close();
+  }
+
+  private final class TestLease implements Lease {
+    @Override
+    public String group() {
+      return "jobs";
+    }
+
+    @Override
+    public int slot() {
+      return 0;
+    }
+
+    @Override
+    public long epoch() {
+      return EPOCH;
+    }
+
+    @Override
+    public void assertActive() {}
+
+    @Override
+    public void assertHeld() {}
+
+    @Override
+    public boolean isActive() {
+      return !leaseRemaining.isZero();
+    }
+
+    @Override
+    public boolean isHeld() {
+      return isActive();
+    }
+
+    @Override
+    public Duration remaining() {
+      return leaseRemaining;
+    }
+
+    @Override
+    public Duration demoteDeadline() {
+      return demoteDeadline;
+    }
+  }
+}

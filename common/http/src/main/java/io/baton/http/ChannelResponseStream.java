@@ -1,0 +1,48 @@
+package io.baton.http;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.grpc.netty.shaded.io.netty.buffer.Unpooled;
+import io.grpc.netty.shaded.io.netty.channel.Channel;
+import io.grpc.netty.shaded.io.netty.handler.codec.http.DefaultHttpContent;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Future;
+
+/**
+ * The outlet of a connection.
+ *
+ * @param kept false: it found no place, has been told so, and takes nothing
+ */
+record ChannelResponseStream(Channel connection, HttpConnections connections, boolean kept)
+    implements ResponseStream {
+  @Override
+  public CompletionStage<Boolean> write(String text) {
+    if (!kept || !connection.isActive()) {
+      return CompletableFuture.completedFuture(false);
+    }
+    CompletableFuture<Boolean> sent = new CompletableFuture<>();
+    Future<?> stuck = connections.endInTime(connection);
+    var unused =
+        connection
+            .writeAndFlush(new DefaultHttpContent(Unpooled.wrappedBuffer(text.getBytes(UTF_8))))
+            .addListener(
+                written -> {
+                  stuck.cancel(false);
+                  sent.complete(written.isSuccess());
+                });
+    return sent;
+  }
+
+  @Override
+  public void whenEnded(Runnable ended) {
+    var unused = connection.closeFuture().addListener(closed -> ended.run());
+  }
+
+  @Override
+  public void end() {
+    if (kept) {
+      HttpConnections.end(connection);
+    }
+  }
+}

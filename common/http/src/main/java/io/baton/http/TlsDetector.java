@@ -1,0 +1,41 @@
+package io.baton.http;
+
+import io.baton.tls.Credentials;
+import io.baton.tls.TlsOrPlain;
+import io.grpc.netty.shaded.io.netty.buffer.ByteBuf;
+import io.grpc.netty.shaded.io.netty.channel.ChannelHandlerContext;
+import io.grpc.netty.shaded.io.netty.channel.ChannelInboundHandlerAdapter;
+import io.grpc.netty.shaded.io.netty.handler.ssl.SslContext;
+import io.grpc.netty.shaded.io.netty.util.ReferenceCountUtil;
+import java.util.function.Supplier;
+
+/**
+ * Speaks TLS with who begins with it. Without a certificate it answers in plain HTTP, at once:
+ * probes then name the mistake ("server gave HTTP response to HTTPS client") instead of running out
+ * of time.
+ */
+final class TlsDetector extends ChannelInboundHandlerAdapter {
+  private final Credentials credentials;
+  private final Supplier<SslContext> tls;
+
+  TlsDetector(Credentials credentials, Supplier<SslContext> tls) {
+    this.credentials = credentials;
+    this.tls = tls;
+  }
+
+  @Override
+  public void channelRead(ChannelHandlerContext context, Object message) {
+    if (message instanceof ByteBuf bytes
+        && bytes.isReadable()
+        && bytes.getByte(bytes.readerIndex()) == TlsOrPlain.HANDSHAKE) {
+      if (!credentials.canServe()) {
+        ReferenceCountUtil.release(message);
+        RequestHandler.send(context, HttpServerPort.Answer.NO_TLS.reply());
+        return;
+      }
+      context.pipeline().addAfter(context.name(), null, tls.get().newHandler(context.alloc()));
+    }
+    context.pipeline().remove(this);
+    context.fireChannelRead(message);
+  }
+}

@@ -1,0 +1,196 @@
+package io.baton.http;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** Clients that are slow, that speak something else, or that are many. */
+@Timeout(60)
+class HttpServerPortTest {
+  private static final byte[] TLS_HELLO = {0x16, 0x03, 0x01, 0x02, 0x00, 0x01, 0x00, 0x01};
+
+  private static final int PATIENCE_MILLIS = 20_000;
+
+  private final List<Socket> sockets = new ArrayList<>();
+
+  @AfterEach
+  void hangUp() throws IOException {
+    for (Socket socket : sockets) {
+      socket.close();
+    }
+  }
+
+  private static HttpServerPort open(Duration limit) throws IOException {
+    return new HttpServerPort(
+        new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
+        limit,
+        PageAuthorizer.NONE,
+        (method, uri) -> new HttpServerPort.Answer(200, method + " " + uri.getPath()));
+  }
+
+  private Socket send(HttpServerPort port, byte[] bytes) throws IOException {
+    Socket socket = new Socket(InetAddress.getLoopbackAddress(), port.number());
+    sockets.add(socket);
+    socket.setSoTimeout(PATIENCE_MILLIS);
+    socket.getOutputStream().write(bytes);
+    return socket;
+  }
+
+  private Socket send(HttpServerPort port, String text) throws IOException {
+    return send(port, text.getBytes(StandardCharsets.US_ASCII));
+  }
+
+  /** All that comes until the other side closes. */
+  private static String answer(Socket socket) throws IOException {
+    return new String(socket.getInputStream().readAllBytes(), StandardCharsets.US_ASCII);
+  }
+
+  @Test
+  void halfSentRequestsKeepNobodyWaiting() throws IOException {
+    try (HttpServerPort port = open(Duration.ofHours(1))) {
+      for (int i = 0; i < 2 * HttpServerPort.CONNECTIONS; i++) {
+        send(port, i % 2 == 0 ? "GET /health HT" : "");
+      }
+
+      assertThat(answer(send(port, "GET /health HTTP/1.1\r\nHost: n1\r\n\r\n")))
+          .startsWith("HTTP/1.1 200 OK\r\n")
+          .endsWith("\r\n\r\nGET /health");
+      assertThat(answer(sockets.get(0))).as("the oldest made room").isEmpty();
+    }
+  }
+
+  @Test
+  void aHalfSentRequestEndsWithItsTime() throws IOException {
+    try (HttpServerPort port = open(Duration.ofMillis(50))) {
+      assertThat(answer(send(port, "GET /health HTTP/1.1\r\n"))).isEmpty();
+    }
+  }
+
+  @Test
+  void whoSpeaksTlsIsToldInPlainHttp() throws IOException {
+    try (HttpServerPort port = open(Duration.ofHours(1))) {
+      assertThat(answer(send(port, TLS_HELLO)))
+          .startsWith("HTTP/1.1 400 Bad Request\r\n")
+          .contains("this port speaks plain HTTP");
+    }
+  }
+
+  @Test
+  void aRouteAnswersLaterAndKeepsNobodyWaiting() throws Exception {
+    CompletableFuture<RouteRequest> asked = new CompletableFuture<>();
+    CompletableFuture<RouteResponse> later = new CompletableFuture<>();
+    try (HttpServerPort port = open(Duration.ofHours(1))) {
+      port.route(
+          "/slow",
+          request -> {
+            asked.complete(request);
+            return later;
+          });
+      Socket waiting =
+          send(port, "POST /slow/one HTTP/1.1\r\nAccept: a\r\nContent-Length: 2\r\n\r\nhi");
+      assertThat(asked.get().header("ACCEPT")).isEqualTo("a");
+      assertThat(asked.get().body()).isEqualTo("hi");
+      assertThat(answer(send(port, "GET /slower HTTP/1.1\r\n\r\n"))).endsWith("GET /slower");
+
+      later.complete(
+          RouteResponse.of(201, "text/plain", new byte[] {'o', 'k'}).with("X-More", "1"));
+      assertThat(answer(waiting))
+          .startsWith("HTTP/1.1 201 ")
+          .contains("content-type: text/plain\r\n", "x-more: 1\r\n")
+          .endsWith("\r\n\r\nok");
+    }
+  }
+
+  @Test
+  void aRouteThatFailsIsA500AndIsNotAskedWithALargeBody() throws IOException {
+    try (HttpServerPort port = open(Duration.ofHours(1))) {
+      port.route("/broken", request -> CompletableFuture.failedFuture(new IOException()));
+      int size = RequestHandler.LARGEST_BODY + 1;
+      String large = "POST /broken HTTP/1.1\r\nContent-Length: " + size + "\r\n\r\n";
+
+      assertThat(answer(send(port, "GET /broken HTTP/1.1\r\n\r\n"))).startsWith("HTTP/1.1 500 ");
+      assertThat(answer(send(port, large + "x".repeat(size)))).startsWith("HTTP/1.1 413 ");
+    }
+  }
+
+  private static BlockingQueue<ResponseStream> streaming(HttpServerPort port) {
+    BlockingQueue<ResponseStream> opened = new LinkedBlockingQueue<>();
+    port.route(
+        "/stream",
+        request ->
+            CompletableFuture.completedFuture(RouteResponse.stream("text/plain", opened::add)));
+    return opened;
+  }
+
+  private static boolean write(ResponseStream outlet, String text) {
+    return outlet.write(text).toCompletableFuture().join();
+  }
+
+  @Test
+  void streamsAreFewAndNeitherCrowdOutProbesNorAreCrowdedOut() throws Exception {
+    try (HttpServerPort port = open(Duration.ofHours(1))) {
+      BlockingQueue<ResponseStream> opened = streaming(port);
+      List<ResponseStream> outlets = new ArrayList<>();
+      for (int i = 0; i < HttpServerPort.STREAMS; i++) {
+        send(port, "GET /stream HTTP/1.1\r\n\r\n");
+        outlets.add(opened.take());
+      }
+      assertThat(answer(send(port, "GET /stream HTTP/1.1\r\n\r\n"))).startsWith("HTTP/1.1 503 ");
+      assertThat(write(opened.take(), "no place")).isFalse();
+      for (int i = 0; i <= HttpServerPort.CONNECTIONS; i++) {
+        send(port, "");
+      }
+      assertThat(answer(send(port, "GET /health HTTP/1.1\r\n\r\n"))).startsWith("HTTP/1.1 200 ");
+
+      assertThat(write(outlets.get(0), "still there")).isTrue();
+      outlets.get(0).end();
+      assertThat(answer(sockets.get(0))).startsWith("HTTP/1.1 200 ").endsWith("still there");
+      send(port, "GET /stream HTTP/1.1\r\n\r\n");
+      assertThat(write(opened.take(), "in its place")).isTrue();
+    }
+  }
+
+  @Test
+  void aStreamThatIsNotReadEnds() throws Exception {
+    try (HttpServerPort port = open(Duration.ofSeconds(1))) {
+      BlockingQueue<ResponseStream> opened = streaming(port);
+      ResponseStream outlet = null;
+      while (outlet == null) { // a slow machine may let the limit pass before it has answered
+        send(port, "GET /stream HTTP/1.1\r\n\r\n");
+        outlet = opened.poll(1, TimeUnit.SECONDS);
+      }
+      CountDownLatch ended = new CountDownLatch(1);
+      outlet.whenEnded(ended::countDown);
+      int megabytes = 0;
+      while (write(outlet, "x".repeat(1 << 20))) {
+        megabytes++;
+      }
+
+      ended.await();
+      assertThat(megabytes).as("what the system's buffers hold").isLessThan(100);
+    }
+  }
+
+  @Test
+  void whatIsNoHttpIsABadRequest() throws IOException {
+    try (HttpServerPort port = open(Duration.ofHours(1))) {
+      assertThat(answer(send(port, "what is this\r\n\r\n"))).startsWith("HTTP/1.1 400 ");
+      assertThat(answer(send(port, "GET ^ HTTP/1.1\r\n\r\n"))).startsWith("HTTP/1.1 400 ");
+    }
+  }
+}

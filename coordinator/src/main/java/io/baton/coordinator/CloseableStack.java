@@ -1,0 +1,29 @@
+package io.baton.coordinator;
+
+import java.util.ArrayDeque;
+import java.util.Deque;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** What was opened, to be closed in the opposite order, whatever fails on the way. Thread-safe. */
+final class CloseableStack implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(CloseableStack.class);
+
+  private final Deque<AutoCloseable> opened = new ArrayDeque<>();
+
+  synchronized <T extends AutoCloseable> T add(T resource) {
+    opened.push(resource);
+    return resource;
+  }
+
+  @Override
+  public synchronized void close() {
+    while (!opened.isEmpty()) {
+      try {
+        opened.pop().close();
+      } catch (Exception e) {
+        LOG.warn("could not close: {}", e.toString());
+      }
+    }
+  }
+}

@@ -1,0 +1,368 @@
+package io.baton.coordinator;
+
+import io.baton.coordinator.backup.BackupScheduler;
+import io.baton.coordinator.backup.OnlineBackupSource;
+import io.baton.coordinator.codec.StateHash;
+import io.baton.coordinator.config.CoordinatorEntry;
+import io.baton.coordinator.config.HostPort;
+import io.baton.coordinator.config.ServerConfig;
+import io.baton.coordinator.disk.DataDirectory;
+import io.baton.coordinator.disk.DiskSpaceGuard;
+import io.baton.coordinator.disk.FileErrors;
+import io.baton.coordinator.disk.UnusableDirectoryException;
+import io.baton.coordinator.hook.FailoverHooks;
+import io.baton.coordinator.logs.LogLevelController;
+import io.baton.coordinator.ops.OpsServer;
+import io.baton.coordinator.ops.ReadinessMonitor;
+import io.baton.coordinator.raft.BootstrapPolicy;
+import io.baton.coordinator.raft.ClusterBootstrapper;
+import io.baton.coordinator.raft.PeerClients;
+import io.baton.coordinator.raft.PeerPortProbe;
+import io.baton.coordinator.raft.PeerRevisionPoller;
+import io.baton.coordinator.raft.PeerService;
+import io.baton.coordinator.raft.RaftConfig;
+import io.baton.coordinator.raft.RatisLog;
+import io.baton.coordinator.raft.RatisVoterChanges;
+import io.baton.coordinator.rpc.ApiServer;
+import io.baton.coordinator.rpc.CoordinatorIdentity;
+import io.baton.coordinator.rpc.DoctorEndpoint;
+import io.baton.coordinator.rpc.LoggingEndpoint;
+import io.baton.coordinator.rpc.auth.AuthInterceptor;
+import io.baton.coordinator.rpc.codec.EventText;
+import io.baton.coordinator.security.AuditLog;
+import io.baton.coordinator.security.TrustSettings;
+import io.baton.coordinator.service.CoordinatorCore;
+import io.baton.coordinator.service.CoreSettings;
+import io.baton.coordinator.service.FaultHandler;
+import io.baton.coordinator.service.InFlightLimit;
+import io.baton.coordinator.service.LogStatus;
+import io.baton.coordinator.service.Ticker;
+import io.baton.coordinator.state.ClusterState;
+import io.baton.coordinator.state.command.ClusterCommand;
+import io.baton.coordinator.state.command.Command;
+import io.baton.coordinator.state.spec.FeatureLevel;
+import io.baton.coordinator.storage.RocksStore;
+import io.baton.coordinator.ui.StatusPage;
+import io.baton.http.PageAuthorizer;
+import io.baton.metrics.MetricsPage;
+import java.io.IOException;
+import java.net.BindException;
+import java.net.InetSocketAddress;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * One coordinator, put together: the disk, the log, the node on its core thread, and the ports in
+ * front of it.
+ */
+final class CoordinatorServer {
+  private static final Logger LOG = LoggerFactory.getLogger(CoordinatorServer.class);
+  private static final int DRIFT_PERMILLE = 10;
+  private static final long SETTLE_MILLIS = 30;
+  private static final long HANDOVER_NANOS = TimeUnit.SECONDS.toNanos(2);
+
+  private final ServerConfig config;
+  private final ServerMode mode;
+  private final String version;
+  private final FaultHandler faults;
+  private final LogLevelController levels;
+  private final CloseableStack resources = new CloseableStack();
+  private volatile Runnable handover = () -> {};
+  private volatile int foundersLevel = FeatureLevel.FIRST;
+
+  CoordinatorServer(
+      ServerConfig config,
+      ServerMode mode,
+      String version,
+      FaultHandler faults,
+      LogLevelController levels) {
+    this.config = config;
+    this.mode = mode;
+    this.levels = levels;
+    this.version = version;
+    this.faults = faults;
+  }
+
+  /**
+   * Starts everything; blocks until this coordinator serves, which on a first start takes as long
+   * as the others do.
+   *
+   * @throws IOException it can't start; the message says why
+   */
+  void start() throws IOException, InterruptedException {
+    TrustSettings trust = config.readTrust();
+    resources.add(trust.credentials().renewing(LOG::info, LOG::warn));
+    RaftConfig raft = RaftWiring.of(config);
+    Path data = raft.directory();
+    DataDirectory directory =
+        resources.add(
+            in(data, () -> DataDirectory.open(data, config.cluster(), config.node().id())));
+    DiskSpaceGuard disk = resources.add(DiskSpaceGuard.of(data, bounds()));
+    RocksStore store =
+        resources.add(in(data, () -> new RocksStore(data.resolve("store"), disk, faults)));
+    if (!directory.restoredFrom().isEmpty() && store.newest().isEmpty()) {
+      throw new UnusableDirectoryException("the restore into " + data + " broke off: run it again");
+    }
+    Ticker ticker = System::nanoTime;
+    CoreThread core =
+        new CoreThread(
+            config.advanced().coreQueue(),
+            ticker,
+            broken -> {
+              throw faults.fatal("the core thread", broken);
+            });
+    resources.add(core::stop);
+    PeerClients peers = resources.add(new PeerClients(raft, trust));
+    RatisLog log =
+        resources.add(
+            new RatisLog(
+                raft, directory, store, peers, config.limits().connections(), core, faults));
+    CoreSettings settings =
+        new CoreSettings(
+            config.cluster(),
+            config.node().id(),
+            config.timing().electionMax().toMillis(),
+            DRIFT_PERMILLE,
+            InFlightLimit.USUAL,
+            mode.createsGroups());
+    FailoverHooks hooks =
+        resources.add(
+            new FailoverHooks(
+                config.cluster(), config.hooks(), () -> isLeader(log), EventText::of));
+    MetricsWiring metrics = new MetricsWiring(config, log, ticker);
+    CoordinatorCore.Ports ports =
+        new CoordinatorCore.Ports(
+            UUID.randomUUID(),
+            ticker,
+            System::currentTimeMillis,
+            metrics.log(),
+            store,
+            () -> founding(directory),
+            () -> disk.level() != DiskSpaceGuard.Level.OK,
+            new EventLogger(ticker).and(hooks::changed).and(metrics::changed));
+    CoordinatorCore node = on(core, () -> new CoordinatorCore(settings, ports, store.reload()));
+    CoreThreadQueries reads = new CoreThreadQueries(node, core);
+    RatisVoterChanges membership =
+        resources.add(new RatisVoterChanges(raft, directory, log, peers, reads::submit));
+    PeerService peerService = new PeerService(raft, directory, store, trust);
+
+    CoordinatorEntry own = config.own();
+    ReadinessMonitor readiness = resources.add(new ReadinessMonitor(node, core));
+    AuthInterceptor gate =
+        new AuthInterceptor(trust, config.limits(), node::access, AuditLog.open());
+    PageAuthorizer pages =
+        new PageAuthorizer(trust.credentials(), (name, page) -> gate.greets(name), AuditLog.open());
+    OpsServer ops = resources.add(openOps(own.http().bind(), pages, readiness));
+    PageAuthorizer viewers =
+        new PageAuthorizer(
+            trust.credentials(), (name, page) -> gate.mayView(name), AuditLog.open());
+    ops.route(
+        MetricsPage.PATH,
+        viewers.restrict(resources.add(metrics.page(node, core, store, trust.credentials()))));
+    CoordinatorIdentity identity =
+        new CoordinatorIdentity(
+            config.cluster(),
+            config.node().id(),
+            version,
+            settings.safeTtlMillis(),
+            mode.isTemporary());
+
+    DoctorEndpoint doctor =
+        new DoctorEndpoint(
+            identity,
+            node,
+            core,
+            new LocalDiagnostics(config, trust, new PeerPortProbe(raft, peers)));
+    OnlineBackupSource backups = new OnlineBackupSource(config.cluster(), node, core);
+    ApiServer api =
+        resources.add(
+            opened(
+                "API",
+                own.api().bind(),
+                bind ->
+                    ApiServer.start(
+                        bind,
+                        identity,
+                        gate,
+                        node,
+                        core,
+                        membership,
+                        backups,
+                        System::currentTimeMillis,
+                        CoordinatorServer::hash,
+                        List.of(
+                            peerService, doctor, new LoggingEndpoint(own.id(), gate, levels)))));
+
+    ops.route(
+        "/ui",
+        resources.add(
+            new StatusPage(
+                api.inProcess(),
+                peers::channel,
+                trust,
+                List.of(own.http().advertise().host(), own.http().bind().host()))));
+
+    disk.watch(faults);
+    foundersLevel = new ClusterBootstrapper(raft, directory, peerService, peers).await();
+    in(data, () -> log.start(metrics.listener(node), reads::entities, core::served));
+    core.drive(node::tick, node::nextTickNanos);
+    peerService.serve(reads::registryEntry);
+    peerService.testifyBy(log::testify);
+    handover =
+        () -> {
+          readiness.close();
+          handOver(node, core, log);
+        };
+    api.serving();
+    readiness.serving(api::ready);
+    resources.add(new PeerRevisionPoller(log, peers, reads::witnessed));
+    config
+        .backup()
+        .ifPresent(
+            backup ->
+                resources
+                    .add(
+                        new BackupScheduler(
+                            backup, config.cluster() + "-" + own.id() + "-", backups))
+                    .start(metrics::backedUp));
+    resources.add(IdleGarbageCollector.start(() -> isLeader(log)));
+  }
+
+  /**
+   * Stops in good order: refuses new work, hands leadership on, and closes. Blocks for some two
+   * seconds at most, and for what Ratis takes.
+   */
+  void stop() {
+    handover.run();
+    resources.close();
+  }
+
+  // ------------------------------------------------------------------ parts
+
+  private DiskSpaceGuard.Bounds bounds() {
+    return new DiskSpaceGuard.Bounds(
+        config.advanced().disk().watermarkBytes(), config.advanced().disk().floorBytes());
+  }
+
+  private List<Command> founding(DataDirectory directory) {
+    if (!directory.restoredFrom().isEmpty()) {
+      return List.of(
+          new ClusterCommand.Restore(
+              directory.restoredCluster(),
+              Instant.now().getEpochSecond(),
+              BootstrapPolicy.founders(directory.marker(), RaftWiring.coordinators(config))));
+    }
+    return BootstrapPolicy.commands(
+        foundersLevel,
+        System.currentTimeMillis(),
+        directory.marker(),
+        UUID.randomUUID().toString(),
+        config.lease().maxTtl().toMillis(),
+        config.lease().defaultTtl().toMillis(),
+        RaftWiring.coordinators(config));
+  }
+
+  private static String hash(ClusterState state) {
+    return StateHash.of(state.entities());
+  }
+
+  private OpsServer openOps(HostPort bind, PageAuthorizer pages, ReadinessMonitor readiness)
+      throws IOException {
+    return opened(
+        "HTTP",
+        bind,
+        address ->
+            new OpsServer(
+                address,
+                config.cluster(),
+                config.node().id(),
+                version,
+                pages,
+                readiness::obstacle));
+  }
+
+  /** Reads and writes a directory. */
+  private interface Work<T> {
+    T run() throws IOException;
+  }
+
+  /** The same without a result. */
+  private interface StartAction {
+    void run() throws IOException;
+  }
+
+  /** Whoever refuses says where and why; the system often leaves out one of them. */
+  private static <T> T in(Path directory, Work<T> work) throws IOException {
+    try {
+      return work.run();
+    } catch (UnusableDirectoryException | BindException e) {
+      throw e;
+    } catch (IOException e) {
+      throw new IOException(FileErrors.at(directory, e), e);
+    }
+  }
+
+  private static void in(Path directory, StartAction step) throws IOException {
+    in(
+        directory,
+        () -> {
+          step.run();
+          return directory;
+        });
+  }
+
+  /** Opens a port. */
+  private interface Opening<T> {
+    T at(InetSocketAddress address) throws IOException;
+  }
+
+  private static <T> T opened(String name, HostPort bind, Opening<T> opening) throws IOException {
+    try {
+      return opening.at(bind.resolve());
+    } catch (IOException | IllegalArgumentException e) {
+      Throwable cause = e.getCause() == null ? e : e.getCause();
+      throw new IOException(
+          "the " + name + " port " + bind + " can't be opened: " + cause.getMessage(), e);
+    }
+  }
+
+  private static <T> T on(CoreThread core, Supplier<T> work) {
+    return CompletableFuture.supplyAsync(work, core).join();
+  }
+
+  // ------------------------------------------------------------------ the end
+
+  private static void handOver(CoordinatorCore node, CoreThread core, RatisLog log) {
+    core.execute(node::drain);
+    if (log.status().role() != LogStatus.RaftRole.LEADER) {
+      return;
+    }
+    LOG.info("stops, and hands leadership on");
+    try {
+      // What is in flight settles first: a transfer under writes often fails.
+      TimeUnit.MILLISECONDS.sleep(SETTLE_MILLIS);
+      log.transferLeadership("stops");
+      long deadline = System.nanoTime() + HANDOVER_NANOS;
+      while (isLeader(log) && !alone(log) && System.nanoTime() < deadline) {
+        TimeUnit.MILLISECONDS.sleep(10);
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  private static boolean isLeader(RatisLog log) {
+    return log.status().role() == LogStatus.RaftRole.LEADER;
+  }
+
+  private static boolean alone(RatisLog log) {
+    return log.status().peers().isEmpty();
+  }
+}

@@ -1,0 +1,120 @@
+package io.baton.coordinator.backup;
+
+import io.baton.coordinator.state.ClusterState;
+import io.baton.coordinator.state.Group;
+import io.baton.coordinator.state.StateRestorer;
+import io.baton.coordinator.state.spec.FailoverPolicy;
+import io.baton.coordinator.state.spec.FeatureLevel;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+
+/** What a backup holds, and what a restore of it does, for people. Pure. */
+public final class BackupFormatter {
+  private static final int NAMED = 10;
+  private static final int LAST_EVENTS = 3;
+
+  private BackupFormatter() {}
+
+  /** What is in it. */
+  public static List<String> contents(Backup backup) {
+    ClusterState state = backup.state();
+    List<String> lines = new ArrayList<>();
+    lines.add("Cluster:   " + backup.clusterName() + " (" + state.cluster().id() + ")");
+    lines.add(
+        "Revision:  " + state.revision() + ", as of " + Instant.ofEpochMilli(backup.atMillis()));
+    lines.add("Checksum:  " + backup.checksum());
+    lines.add("Groups:    " + some(state.groups().keySet()));
+    lines.add(
+        "Accounts:  "
+            + some(state.access().accounts().keySet())
+            + "; access control is "
+            + (state.access().enforced() ? "on" : "off"));
+    lines.add("History:   " + backup.history().size() + " events");
+    backup.history().stream()
+        .skip(Math.max(0, backup.history().size() - LAST_EVENTS))
+        .forEach(
+            event ->
+                lines.add(
+                    "           %s %s %s %s"
+                        .formatted(
+                            Instant.ofEpochMilli(event.atMillis()),
+                            event.type(),
+                            event.group(),
+                            event.member())
+                        .stripTrailing()));
+    return lines;
+  }
+
+  /** What is lost by a restore, and what happens after it. */
+  public static List<String> consequences(Backup backup, long unixSeconds) {
+    ClusterState state = backup.state();
+    long leases =
+        state.groups().values().stream()
+            .flatMap(group -> group.slots().values().stream())
+            .filter(slot -> slot.lease() != null)
+            .count();
+    List<String> lines = new ArrayList<>();
+    lines.add(
+        "Lost:      every change after revision "
+            + state.revision()
+            + "; of history, the events that do not last");
+    lines.add(
+        "Dropped:   "
+            + state.sessions().size()
+            + " sessions and "
+            + leases
+            + " leases; agents that run join again");
+    lines.add(
+        "Epochs:    go on above " + StateRestorer.firstRevision(state.revision(), unixSeconds));
+    if (StateRestorer.isBehind(unixSeconds, state.revision())) {
+      lines.add(
+          "Clock:     is behind that of an earlier restore: set it right, or epochs may repeat");
+    }
+    lines.add(
+        "Grants:    none for " + StateRestorer.holdMillis(state) / 1000.0 + " s after the start");
+    groups(state, group -> StateRestorer.needsPause(state, group))
+        .ifPresent(
+            names ->
+                lines.add(
+                    "Paused:    "
+                        + names
+                        + ", whose actives may work on; when they have stopped: baton resume"
+                        + " GROUP"));
+    groups(
+            state,
+            group ->
+                !StateRestorer.needsPause(state, group)
+                    && group.info().spec().failover().kind() != FailoverPolicy.Kind.AUTOMATIC)
+        .ifPresent(
+            names ->
+                lines.add(
+                    "Waiting:   "
+                        + names
+                        + ", where failover is not automatic: baton failover GROUP"));
+    if (state.cluster().featureLevel() < FeatureLevel.SECOND) {
+      lines.add("Level:     is raised to " + FeatureLevel.SECOND);
+    }
+    return lines;
+  }
+
+  private static Optional<String> groups(ClusterState state, Predicate<Group> which) {
+    List<String> names =
+        state.groups().values().stream().filter(which).map(group -> group.info().name()).toList();
+    return names.isEmpty() ? Optional.empty() : Optional.of(some(names));
+  }
+
+  private static String some(Collection<String> names) {
+    return names.isEmpty()
+        ? "0"
+        : names.stream()
+            .limit(NAMED)
+            .collect(
+                Collectors.joining(
+                    ", ", names.size() + " (", names.size() > NAMED ? ", ...)" : ")"));
+  }
+}

@@ -1,0 +1,46 @@
+package io.baton.coordinator.backup;
+
+import io.baton.coordinator.disk.DataDirectory;
+import io.baton.coordinator.disk.DiskSpaceGuard;
+import io.baton.coordinator.service.FaultHandler;
+import io.baton.coordinator.service.SnapshotStore;
+import io.baton.coordinator.state.ClusterState;
+import io.baton.coordinator.state.StateRestorer;
+import io.baton.coordinator.state.model.Entity;
+import io.baton.coordinator.storage.RocksStore;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Makes a data directory begin with a backup. The state stands in a snapshot, with the log behind
+ * it, so that a coordinator which is added later is sent that state as it would be any other.
+ */
+public final class BackupRestorer {
+  /** No process is stopped: whoever has asked is told. */
+  static final FaultHandler THROWING =
+      (what, cause) -> new IllegalStateException(cause == null ? what : cause.getMessage(), cause);
+
+  private BackupRestorer() {}
+
+  /** Into a directory without data. */
+  public static void restore(Backup backup, Path path, String coordinator) throws IOException {
+    ClusterState seed = StateRestorer.seed(backup.state());
+    Map<Entity.Key, Optional<Entity>> chronicles = new HashMap<>();
+    seed.chronicles().values().forEach(each -> chronicles.put(each.key(), Optional.of(each)));
+    try (DataDirectory directory = DataDirectory.open(path, backup.clusterName(), coordinator);
+        DiskSpaceGuard disk = DiskSpaceGuard.of(path, DiskSpaceGuard.Bounds.DEFAULT)) {
+      directory.restoring(backup.checksum(), backup.state().cluster().id());
+      try (RocksStore store = new RocksStore(path.resolve("store"), disk, THROWING)) {
+        var unused = store.reload();
+        store.write(1, 1, chronicles, List.of(), backup.history(), seed.revision());
+        if (store.draft(seed.entities()).flatMap(SnapshotStore.Draft::publish).isEmpty()) {
+          throw new IOException(path + " has no room for the state");
+        }
+      }
+    }
+  }
+}

@@ -1,0 +1,81 @@
+package io.baton.coordinator.backup;
+
+import io.baton.coordinator.service.BackupSource;
+import io.baton.coordinator.service.CoordinatorApi;
+import io.baton.coordinator.service.ResponseHandler;
+import io.baton.coordinator.service.StateView;
+import io.baton.coordinator.state.model.Entity;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+
+/**
+ * Backups of a coordinator that runs. History is read page by page, so that nobody waits for it.
+ */
+public final class OnlineBackupSource implements BackupSource {
+  private static final int PAGE = 500;
+  private static final long PATIENCE_SECONDS = 60;
+
+  private final String clusterName;
+  private final CoordinatorApi api;
+  private final Executor core;
+
+  /** Of the coordinator whose core thread that is. */
+  public OnlineBackupSource(String clusterName, CoordinatorApi api, Executor core) {
+    this.clusterName = clusterName;
+    this.api = api;
+    this.core = core;
+  }
+
+  @Override
+  public BackupSource.Frozen freeze(StateView view) {
+    String clusterId = view.state().cluster().id();
+    long revision = clusterId.isEmpty() ? 0 : view.state().revision();
+    long atMillis = view.knownAtMillis();
+    List<Entity> entities = BackupFile.entities(view.state());
+    return new BackupSource.Frozen() {
+      @Override
+      public long revision() {
+        return revision;
+      }
+
+      @Override
+      public void writeTo(OutputStream out) throws IOException {
+        BackupFile.write(
+            out,
+            clusterName,
+            atMillis,
+            entities,
+            from ->
+                read(later -> later.store().lastingFrom("", from, PAGE)).stream()
+                    .filter(event -> event.revision() <= revision)
+                    .toList());
+      }
+    };
+  }
+
+  /** Of what is applied here. Blocks; not on the core thread. */
+  BackupSource.Frozen freezeNow() throws IOException {
+    return read(this::freeze);
+  }
+
+  /** Empty while there is no cluster. Blocks; not on the core thread. */
+  String clusterId() throws IOException {
+    return read(view -> view.state().cluster().id());
+  }
+
+  private <T> T read(Function<StateView, T> query) throws IOException {
+    CompletableFuture<T> answer = new CompletableFuture<>();
+    core.execute(() -> api.read(false, query, ResponseHandler.into(answer)));
+    try {
+      return answer.orTimeout(PATIENCE_SECONDS, TimeUnit.SECONDS).join();
+    } catch (CompletionException e) {
+      throw new IOException("the state can't be read now", e);
+    }
+  }
+}

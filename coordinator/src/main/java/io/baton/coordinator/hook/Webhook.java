@@ -1,0 +1,63 @@
+package io.baton.coordinator.hook;
+
+import io.baton.files.Quantities;
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.time.Duration;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import org.jspecify.annotations.Nullable;
+
+/** A URL that the notice is posted to. Redirects are not followed: they would get the secret. */
+final class Webhook implements HookTarget {
+  private final URI url;
+  private final String authorization;
+  private final Duration timeout;
+  private @Nullable HttpClient client;
+
+  /** Without the header where {@code authorization} is empty. */
+  Webhook(URI url, String authorization, Duration timeout) {
+    this.url = url;
+    this.authorization = authorization;
+    this.timeout = timeout;
+  }
+
+  @Override
+  public void tell(FailoverNotification notice) throws IOException, InterruptedException {
+    HttpRequest.Builder request =
+        HttpRequest.newBuilder(url)
+            .timeout(timeout)
+            .header("Content-Type", "application/json")
+            .POST(HttpRequest.BodyPublishers.ofString(notice.json()));
+    if (!authorization.isEmpty()) {
+      request.header("Authorization", authorization);
+    }
+    Future<HttpResponse<Void>> answer =
+        client().sendAsync(request.build(), HttpResponse.BodyHandlers.discarding());
+    try {
+      int status = answer.get(timeout.toMillis(), TimeUnit.MILLISECONDS).statusCode();
+      if (status / 100 != 2) {
+        throw new IOException(url.getHost() + " answered " + status);
+      }
+    } catch (ExecutionException e) {
+      throw new IOException(url.getHost() + ": " + e.getCause(), e);
+    } catch (TimeoutException e) {
+      throw new IOException(url.getHost() + " did not answer in " + Quantities.text(timeout), e);
+    } finally {
+      answer.cancel(true);
+    }
+  }
+
+  /** Made late, since it takes longer than a start can spare. */
+  private synchronized HttpClient client() {
+    if (client == null) {
+      client = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+    }
+    return client;
+  }
+}

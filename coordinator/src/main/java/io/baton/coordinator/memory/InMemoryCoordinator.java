@@ -1,0 +1,129 @@
+package io.baton.coordinator.memory;
+
+import io.baton.coordinator.backup.OnlineBackupSource;
+import io.baton.coordinator.codec.StateHash;
+import io.baton.coordinator.rpc.ApiServer;
+import io.baton.coordinator.rpc.CoordinatorIdentity;
+import io.baton.coordinator.rpc.CoreQueue;
+import io.baton.coordinator.rpc.auth.AuthInterceptor;
+import io.baton.coordinator.service.CoordinatorApi;
+import io.baton.coordinator.service.CoordinatorCore;
+import io.baton.coordinator.service.CoreSettings;
+import io.baton.coordinator.service.EventJournal;
+import io.baton.coordinator.service.Ticker;
+import io.baton.coordinator.state.ClusterState;
+import io.baton.coordinator.state.command.ClusterCommand;
+import io.baton.coordinator.state.command.Command;
+import io.baton.coordinator.state.model.CoordinatorInfo;
+import io.baton.coordinator.state.spec.FeatureLevel;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.util.List;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
+
+/** A cluster of one on a free port of the loopback interface. Whoever makes it lets it tick. */
+public final class InMemoryCoordinator implements AutoCloseable {
+  private static final String CLUSTER = "test";
+  private static final String ID = "n1";
+  private static final String LOOPBACK = "127.0.0.1";
+  private static final long TERM = 1;
+  private static final long MAX_TTL_MILLIS = 60_000;
+  private static final long DEFAULT_TTL_MILLIS = 5_000;
+
+  private final Executor core;
+  private final int level;
+  private final CoordinatorCore node;
+  private final ApiServer api;
+
+  /**
+   * Founds a cluster, and serves it.
+   *
+   * @param core one thread, which owns the node
+   * @param level the cluster's feature level
+   * @param front what stands between the port and the node
+   */
+  public InMemoryCoordinator(
+      Executor core, Ticker ticker, int level, UnaryOperator<CoordinatorApi> front)
+      throws IOException {
+    this.core = core;
+    this.level = level;
+    InMemoryLog log = new InMemoryLog(ID, TERM, core);
+    CoreSettings settings = new CoreSettings(CLUSTER, ID, 600, 10);
+    node =
+        new CoordinatorCore(
+            settings,
+            new CoordinatorCore.Ports(
+                UUID.randomUUID(),
+                ticker,
+                System::currentTimeMillis,
+                log,
+                new InMemoryStore(),
+                this::founding,
+                () -> false,
+                EventJournal.SILENT),
+            ClusterState.empty());
+    api =
+        ApiServer.start(
+            new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
+            new CoordinatorIdentity(CLUSTER, ID, "test", settings.safeTtlMillis()),
+            AuthInterceptor.open(),
+            front.apply(node),
+            new Unbounded(core),
+            new SingleNodeVoters(),
+            new OnlineBackupSource(CLUSTER, node, core),
+            System::currentTimeMillis,
+            state -> StateHash.of(state.entities()),
+            List.of());
+    CompletableFuture.runAsync(() -> lead(log), core).join();
+    api.serving();
+  }
+
+  private void lead(InMemoryLog log) {
+    log.follow(node);
+    node.leaderChanged(TERM, ID);
+    node.ready(TERM);
+  }
+
+  private List<Command> founding() {
+    CoordinatorInfo self =
+        new CoordinatorInfo(ID, "directory", endpoint(), "n1:7002", "n1:7001", false);
+    Command found =
+        new ClusterCommand.Found("cluster", MAX_TTL_MILLIS, DEFAULT_TTL_MILLIS, List.of(self));
+    return level == FeatureLevel.FIRST
+        ? List.of(found)
+        : List.of(found, new ClusterCommand.RaiseLevel(level, FeatureLevel.version(level)));
+  }
+
+  /** Where it answers. */
+  public String endpoint() {
+    return LOOPBACK + ":" + api.port();
+  }
+
+  /** Does something with the node, on its thread. */
+  public <T> CompletableFuture<T> onNode(Function<CoordinatorCore, T> work) {
+    return CompletableFuture.supplyAsync(() -> work.apply(node), core);
+  }
+
+  @Override
+  public void close() {
+    api.close();
+  }
+
+  private record Unbounded(Executor core) implements CoreQueue {
+    @Override
+    public boolean offer(Runnable work) {
+      core.execute(work);
+      return true;
+    }
+
+    @Override
+    public void execute(Runnable work) {
+      core.execute(work);
+    }
+  }
+}

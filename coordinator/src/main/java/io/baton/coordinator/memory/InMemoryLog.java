@@ -1,0 +1,48 @@
+package io.baton.coordinator.memory;
+
+import io.baton.coordinator.service.LogListener;
+import io.baton.coordinator.service.LogStatus;
+import io.baton.coordinator.service.ReplicatedLog;
+import io.baton.coordinator.state.command.Round;
+import java.util.List;
+import java.util.concurrent.Executor;
+import org.jspecify.annotations.Nullable;
+
+/** A log that commits at once, and whose only node always leads. Owned by the core thread. */
+final class InMemoryLog implements ReplicatedLog {
+  private final String id;
+  private final long term;
+  private final Executor core;
+  private @Nullable LogListener listener;
+  private long index;
+
+  InMemoryLog(String id, long term, Executor core) {
+    this.id = id;
+    this.term = term;
+    this.core = core;
+  }
+
+  /** Tells that one what is committed. */
+  void follow(LogListener node) {
+    listener = node;
+  }
+
+  @Override
+  public void propose(Round round) {
+    LogListener node = listener;
+    if (node != null) {
+      core.execute(() -> node.applied(term, ++index, round));
+    }
+  }
+
+  @Override
+  public LogStatus status() {
+    return new LogStatus(LogStatus.RaftRole.LEADER, term, id, index, index, index, List.of());
+  }
+
+  @Override
+  public void stepDown(String why) {}
+
+  @Override
+  public void transferLeadership(String why) {}
+}

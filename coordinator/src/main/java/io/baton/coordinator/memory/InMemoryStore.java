@@ -1,0 +1,139 @@
+package io.baton.coordinator.memory;
+
+import io.baton.coordinator.service.EventStore;
+import io.baton.coordinator.state.model.Entity;
+import io.baton.coordinator.state.model.HistoryEvent;
+import io.baton.coordinator.state.model.HistoryRetention;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/**
+ * A store that forgets with its process, but for what {@link #copy} has taken. Like the one on disk
+ * it knows of the state only what it was told.
+ */
+public final class InMemoryStore implements EventStore {
+  private final TreeMap<Entity.Key, Entity> entities = new TreeMap<>();
+
+  /** Without a gap: the first one's revision follows the floor. */
+  private final ArrayList<HistoryEvent> events = new ArrayList<>();
+
+  /** How many of the first events are compacted, and only not taken out yet. */
+  private int compacted;
+
+  private final TreeMap<Long, HistoryEvent> lasting = new TreeMap<>();
+
+  /** An empty store. */
+  public InMemoryStore() {}
+
+  /** A store that begins with a past. */
+  public InMemoryStore(List<Entity> image, List<HistoryEvent> history) {
+    image.forEach(e -> entities.put(e.key(), e));
+    events.addAll(history);
+  }
+
+  /** One that shares nothing with this. */
+  public InMemoryStore copy() {
+    InMemoryStore copy = new InMemoryStore();
+    copy.replaceBy(this);
+    return copy;
+  }
+
+  /** Takes another's content in place of its own. */
+  public void replaceBy(InMemoryStore other) {
+    entities.clear();
+    entities.putAll(other.entities);
+    events.clear();
+    events.addAll(other.events.subList(other.compacted, other.events.size()));
+    compacted = 0;
+    lasting.clear();
+    lasting.putAll(other.lasting);
+  }
+
+  /** Everything it was told, with the sessions' latest images. */
+  public List<Entity> image(Stream<Entity> sessions) {
+    sessions.forEach(e -> entities.put(e.key(), e));
+    return List.copyOf(entities.values());
+  }
+
+  @Override
+  public void write(
+      long term,
+      long index,
+      Map<Entity.Key, Optional<Entity>> touched,
+      List<HistoryEvent> newEvents,
+      List<HistoryEvent> newLasting,
+      long compactedRevision) {
+    for (Map.Entry<Entity.Key, Optional<Entity>> each : touched.entrySet()) {
+      Optional<Entity> value = each.getValue();
+      if (value.isPresent()) {
+        entities.put(each.getKey(), value.get());
+      } else {
+        entities.remove(each.getKey());
+      }
+      if (each.getKey().kind() == Entity.Kind.CHRONICLE) {
+        forget(each.getKey().name(), value);
+      }
+    }
+    newLasting.forEach(event -> lasting.put(event.revision(), event));
+    if (!newEvents.isEmpty()) {
+      events.addAll(newEvents);
+      while (compacted < events.size() && events.get(compacted).revision() <= compactedRevision) {
+        compacted++;
+      }
+    }
+  }
+
+  private void forget(String group, Optional<Entity> chronicle) {
+    long oldest =
+        chronicle.map(c -> ((HistoryRetention) c).oldest().revision()).orElse(Long.MAX_VALUE);
+    lasting.headMap(oldest).values().removeIf(event -> event.group().equals(group));
+  }
+
+  @Override
+  public void mark(long term, long index) {}
+
+  @Override
+  public List<HistoryEvent> eventsFrom(long from, int limit) {
+    int start = Math.max(compacted, indexOf(from));
+    int end = (int) Math.min(events.size(), (long) start + limit);
+    return start >= end ? List.of() : List.copyOf(events.subList(start, end));
+  }
+
+  @Override
+  public List<HistoryEvent> eventsBackFrom(long from, int limit) {
+    int end = Math.min(events.size(), indexOf(from) + 1);
+    int start = (int) Math.max(compacted, (long) end - limit);
+    List<HistoryEvent> some =
+        new ArrayList<>(start >= end ? List.of() : events.subList(start, end));
+    Collections.reverse(some);
+    return some;
+  }
+
+  private int indexOf(long revision) {
+    return events.isEmpty() ? 0 : (int) Math.max(0, revision - events.get(0).revision());
+  }
+
+  @Override
+  public List<HistoryEvent> lastingFrom(String group, long from, int limit) {
+    return ofGroup(group, lasting.tailMap(from, true).values(), limit);
+  }
+
+  @Override
+  public List<HistoryEvent> lastingBackFrom(String group, long from, int limit) {
+    return ofGroup(group, lasting.headMap(from, true).descendingMap().values(), limit);
+  }
+
+  private static List<HistoryEvent> ofGroup(
+      String group, Collection<HistoryEvent> events, int limit) {
+    return events.stream()
+        .filter(event -> group.isEmpty() || event.group().equals(group))
+        .limit(limit)
+        .toList();
+  }
+}

@@ -1,0 +1,93 @@
+package io.baton.coordinator.metrics;
+
+import io.baton.coordinator.metrics.HandoverCounters.GroupFailovers;
+import io.baton.coordinator.state.ClusterState;
+import io.baton.coordinator.state.Group;
+import io.baton.coordinator.state.model.FailoverRule;
+import io.baton.coordinator.state.model.GroupInfo;
+import io.baton.coordinator.state.model.Lease;
+import io.baton.coordinator.state.model.Member;
+import io.baton.coordinator.state.model.Readiness;
+import io.baton.coordinator.state.model.Slot;
+import io.baton.coordinator.state.policy.PlacementExplanation;
+import java.util.EnumMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+
+/**
+ * One group at a moment, in numbers.
+ *
+ * @param slots that ought to have an active; where they come and go with leases, at least one
+ * @param active slots whose holder has said that it is active
+ * @param waiting handovers that are waiting for a holder to finish its work
+ * @param epoch the highest that is held; 0: none is
+ * @param standbys members that could take over if one active were lost
+ * @param paused by itself, or with the cluster
+ */
+record GroupStats(
+    String name,
+    int slots,
+    int active,
+    int waiting,
+    long epoch,
+    int ready,
+    int syncing,
+    int unhealthy,
+    int standbys,
+    boolean paused,
+    boolean flapping,
+    GroupFailovers failovers) {
+
+  /** Takes as long as the group has members and slots. */
+  static GroupStats of(ClusterState state, Group group, GroupFailovers failovers) {
+    int held = 0;
+    int active = 0;
+    int waiting = 0;
+    long epoch = 0;
+    for (Slot slot : group.slots().values()) {
+      Lease lease = slot.lease();
+      if (lease != null) {
+        held++;
+        active += lease.started() ? 1 : 0;
+        waiting += lease.pendingRelease() == null ? 0 : 1;
+        epoch = Math.max(epoch, lease.epoch());
+      }
+    }
+    Map<Readiness, Integer> byReadiness = new EnumMap<>(Readiness.class);
+    int candidates = 0;
+    Function<Member, Optional<FailoverRule>> excluding =
+        PlacementExplanation.excluding(state, group);
+    for (Member member : group.members().values()) {
+      byReadiness.merge(member.readiness(), 1, Integer::sum);
+      candidates += excluding.apply(member).isEmpty() ? 1 : 0;
+    }
+    GroupInfo info = group.info();
+    return new GroupStats(
+        info.name(),
+        Math.max(1, info.spec().mode().growsWithMembers() ? held : info.spec().slots()),
+        active,
+        waiting,
+        epoch,
+        byReadiness.getOrDefault(Readiness.READY, 0),
+        byReadiness.getOrDefault(Readiness.SYNCING, 0),
+        byReadiness.getOrDefault(Readiness.UNHEALTHY, 0),
+        standbys(info, held, candidates),
+        info.operating().pause() != null || state.cluster().pause() != null,
+        info.operating().flapping(),
+        failovers);
+  }
+
+  /** Where every member is active, or has its share, the others stand by for one. */
+  private static int standbys(GroupInfo info, int held, int candidates) {
+    return switch (info.spec().mode()) {
+      case SHARDED -> Math.max(0, candidates - 1);
+      case ALL_ACTIVE -> Math.max(0, held + candidates - 1);
+      case ACTIVE_PASSIVE, N_ACTIVE -> candidates;
+    };
+  }
+
+  int members() {
+    return ready + syncing + unhealthy;
+  }
+}

@@ -1,0 +1,101 @@
+package io.baton.coordinator.raft;
+
+import io.baton.coordinator.codec.LogCodec;
+import io.baton.coordinator.disk.FileErrors;
+import io.baton.coordinator.state.command.Round;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Collection;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.ObjLongConsumer;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+
+/** The log of a coordinator that does not run, read without Ratis and without a change. */
+public final class OfflineLogReader {
+  private static final Pattern SEGMENT =
+      Pattern.compile("log_(?:inprogress_)?(\\d{1,18})(?:-(\\d{1,18}))?");
+  private static final int HEADER_BYTES = 8;
+
+  private final ObjLongConsumer<Round> rounds;
+  private long next;
+
+  private OfflineLogReader(long next, ObjLongConsumer<Round> rounds) {
+    this.next = next;
+    this.rounds = rounds;
+  }
+
+  /**
+   * Hands on every round, with its term, from that index to the end, whether it is known to be
+   * committed or not: any of them may have been acknowledged.
+   *
+   * @return why it stopped before the end; empty: it did not
+   */
+  public static Optional<String> replay(
+      RaftConfig config, long from, ObjLongConsumer<Round> rounds) {
+    OfflineLogReader log = new OfflineLogReader(from, rounds);
+    Path place = config.raftDirectory();
+    try (Stream<Path> groups = Files.list(place)) {
+      place = groups.filter(Files::isDirectory).findFirst().orElse(place).resolve("current");
+      for (Path segment : segments(place, from)) {
+        place = segment;
+        log.read(Files.readAllBytes(segment));
+      }
+      return Optional.empty();
+    } catch (IOException e) {
+      return Optional.of(FileErrors.at(place, e));
+    }
+  }
+
+  private static Collection<Path> segments(Path current, long from) throws IOException {
+    SortedMap<Long, Path> segments = new TreeMap<>();
+    try (Stream<Path> files = Files.list(current)) {
+      for (Path file : files.toList()) {
+        Matcher name = SEGMENT.matcher(String.valueOf(file.getFileName()));
+        if (name.matches() && (name.group(2) == null || Long.parseLong(name.group(2)) >= from)) {
+          segments.put(Long.parseLong(name.group(1)), file);
+        }
+      }
+    }
+    return segments.values();
+  }
+
+  /** Damage before the first entry that is needed does no harm: the indices tell. */
+  private void read(byte[] bytes) throws IOException {
+    if (bytes.length < HEADER_BYTES) {
+      throw new IOException("it is empty");
+    }
+    SegmentRecords records = new SegmentRecords(bytes);
+    int at = HEADER_BYTES;
+    while (!records.zeros(at, bytes.length)) {
+      int start = records.isWhole(at) ? at : records.nextWhole(at);
+      if (start < 0) {
+        throw new IOException("the last record, at byte " + at + ", is torn or damaged");
+      }
+      take(
+          LogEntryProto.parseDelimitedFrom(
+              new ByteArrayInputStream(bytes, start, bytes.length - start)));
+      at = (int) records.end(start);
+    }
+  }
+
+  private void take(LogEntryProto entry) throws IOException {
+    if (entry.getIndex() > next) {
+      throw new IOException("entry " + next + " is damaged or missing");
+    }
+    if (entry.getIndex() == next) {
+      if (entry.hasStateMachineLogEntry()) {
+        rounds.accept(
+            LogCodec.decode(entry.getStateMachineLogEntry().getLogData().toByteArray()),
+            entry.getTerm());
+      }
+      next++;
+    }
+  }
+}

@@ -1,0 +1,137 @@
+package io.baton.coordinator.raft;
+
+import io.baton.coordinator.security.AuditLog;
+import io.baton.coordinator.security.TrustSettings;
+import io.baton.tls.Audit;
+import io.baton.tls.Keys;
+import java.security.cert.CertificateException;
+import java.security.cert.X509Certificate;
+import java.util.concurrent.Executor;
+import java.util.function.BooleanSupplier;
+import javax.net.ssl.SSLSession;
+import org.apache.ratis.conf.Parameters;
+import org.apache.ratis.grpc.GrpcConfigKeys;
+import org.apache.ratis.thirdparty.io.grpc.ForwardingServerCallListener.SimpleForwardingServerCallListener;
+import org.apache.ratis.thirdparty.io.grpc.Grpc;
+import org.apache.ratis.thirdparty.io.grpc.Metadata;
+import org.apache.ratis.thirdparty.io.grpc.MethodDescriptor;
+import org.apache.ratis.thirdparty.io.grpc.ServerCall;
+import org.apache.ratis.thirdparty.io.grpc.ServerCallExecutorSupplier;
+import org.apache.ratis.thirdparty.io.grpc.ServerCallHandler;
+import org.apache.ratis.thirdparty.io.grpc.ServerInterceptor;
+import org.apache.ratis.thirdparty.io.grpc.Status;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Keeps Ratis's port to Raft, and to coordinators. Its client and admin services, which it serves
+ * there as well, would let whoever reaches the port write, change members or delete the group with
+ * its files (trap 21); we have no use for either.
+ */
+final class RaftPortFilter implements ServerInterceptor {
+  static final String COORDINATORS_ONLY =
+      "this port serves only who shows a coordinator's certificate";
+
+  private static final String RAFT = "ratis.grpc.RaftServerProtocolService";
+  private static final String APPEND_ENTRIES = RAFT + "/appendEntries";
+
+  private final Runnable entriesEnded;
+  private final TrustSettings trust;
+  private final Audit audit;
+
+  private RaftPortFilter(TrustSettings trust, Audit audit, Runnable entriesEnded) {
+    this.audit = audit;
+    this.trust = trust;
+    this.entriesEnded = entriesEnded;
+  }
+
+  /**
+   * What to pass to Ratis beside its properties.
+   *
+   * @param limit {@code limits.connections}
+   * @param follows whether this coordinator only follows: then taking entries waits for nobody
+   * @param entriesEnded called when a stream ends on which a leader has sent entries; on an event
+   *     loop, so it must not block
+   */
+  static Parameters parameters(
+      TrustSettings trust, int limit, BooleanSupplier follows, Runnable entriesEnded) {
+    Parameters parameters = new Parameters();
+    Audit audit = AuditLog.open();
+    RaftConnectionLimiter connections =
+        new RaftConnectionLimiter(trust, limit, RaftConnectionLimiter.HANDSHAKE, audit);
+    GrpcConfigKeys.Server.setServicesCustomizer(
+        parameters,
+        (builder, types) ->
+            builder
+                .protocolNegotiator(new RaftNegotiator(trust.credentials(), connections))
+                .intercept(new RaftPortFilter(trust, audit, entriesEnded))
+                .callExecutor(new Entries(follows)));
+    PeerTransport.dialWith(parameters, trust.outward());
+    return parameters;
+  }
+
+  /**
+   * A follower takes entries on the thread that read them. Votes wait for the disk, and who stands
+   * for election or leads waits for that to end: they go elsewhere.
+   */
+  private record Entries(BooleanSupplier follows) implements ServerCallExecutorSupplier {
+    @Override
+    public <Q, A> @Nullable Executor getExecutor(ServerCall<Q, A> call, Metadata headers) {
+      return APPEND_ENTRIES.equals(call.getMethodDescriptor().getFullMethodName())
+          ? task -> PeerTransport.run(task, follows.getAsBoolean())
+          : null;
+    }
+  }
+
+  @Override
+  public <Q, A> ServerCall.Listener<Q> interceptCall(
+      ServerCall<Q, A> call, Metadata headers, ServerCallHandler<Q, A> next) {
+    MethodDescriptor<Q, A> method = call.getMethodDescriptor();
+    String name = name(call.getAttributes().get(Grpc.TRANSPORT_ATTR_SSL_SESSION));
+    if (name.isEmpty() ? trust.requiresProof() : !trust.isCoordinator(name)) {
+      audit.refused(
+          name,
+          Audit.host(call.getAttributes().get(Grpc.TRANSPORT_ATTR_REMOTE_ADDR)),
+          method.getFullMethodName(),
+          COORDINATORS_ONLY);
+      call.close(Status.PERMISSION_DENIED.withDescription(COORDINATORS_ONLY), new Metadata());
+      return new ServerCall.Listener<>() {};
+    }
+    if (APPEND_ENTRIES.equals(method.getFullMethodName())) {
+      return new Ending<>(next.startCall(call, headers));
+    }
+    if (RAFT.equals(method.getServiceName())) {
+      return next.startCall(call, headers);
+    }
+    call.close(
+        Status.PERMISSION_DENIED.withDescription("this port serves Raft only"), new Metadata());
+    return new ServerCall.Listener<>() {};
+  }
+
+  /** In the certificate that the handshake has verified; empty where there is none. */
+  static String name(@Nullable SSLSession session) {
+    X509Certificate[] shown = Keys.shown(session);
+    try {
+      return shown.length == 0 ? "" : Keys.name(shown[0]);
+    } catch (CertificateException nameless) {
+      return "";
+    }
+  }
+
+  private final class Ending<Q> extends SimpleForwardingServerCallListener<Q> {
+    Ending(ServerCall.Listener<Q> listener) {
+      super(listener);
+    }
+
+    @Override
+    public void onCancel() {
+      super.onCancel();
+      entriesEnded.run();
+    }
+
+    @Override
+    public void onComplete() {
+      super.onComplete();
+      entriesEnded.run();
+    }
+  }
+}

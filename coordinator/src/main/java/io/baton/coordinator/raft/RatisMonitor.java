@@ -1,0 +1,171 @@
+package io.baton.coordinator.raft;
+
+import io.baton.coordinator.service.FaultHandler;
+import io.baton.coordinator.service.LogListener;
+import java.io.IOException;
+import java.util.concurrent.Executor;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
+import org.apache.ratis.protocol.RaftPeerId;
+import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.RaftServerRpcWithProxy;
+import org.apache.ratis.util.LifeCycle;
+
+/**
+ * Looks after Ratis ten times a second, for what it doesn't tell or do by itself: that it has died
+ * (trap 5), that no leader is known (trap 8), that a snapshot is due (trap 18), that the vote has
+ * changed (trap 7), or how far the log is committed; and after the core thread, which can't step
+ * down while it is stuck. What waits for the disk has threads of its own, and so has what waits for
+ * a peer. Not a pool: its threads wake each other, and an idle cluster does little else.
+ */
+final class RatisMonitor implements AutoCloseable {
+  private static final long TICK_MILLIS = 100;
+  private static final long RESET_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
+
+  private final RaftConfig config;
+  private final RaftServer server;
+  private final RaftServer.Division division;
+  private final LogListener listener;
+  private final Executor core;
+  private final FaultHandler faults;
+  private final CoreThreadWatchdog coreWatch;
+  private final VoteFile vote;
+  private final CommitIndexFile mark;
+  private final SnapshotScheduler schedule;
+  private final PeerReconnector reconnections = new PeerReconnector(this::resetConnection);
+  private final ScheduledExecutorService watch =
+      Executors.newSingleThreadScheduledExecutor(DaemonThreads.named("raft-watch"));
+  private final ScheduledExecutorService files =
+      Executors.newSingleThreadScheduledExecutor(DaemonThreads.named("raft-files"));
+  private final ScheduledExecutorService snapshots =
+      Executors.newSingleThreadScheduledExecutor(DaemonThreads.named("raft-snapshots"));
+  private boolean leaderKnown;
+  private long resetNanos = System.nanoTime();
+
+  RatisMonitor(
+      RatisLog log,
+      RaftConfig config,
+      String group,
+      RaftServer server,
+      RaftServer.Division division,
+      LongSupplier work,
+      CommitIndexFile mark,
+      SnapshotScheduler schedule,
+      LogListener listener,
+      Executor core,
+      FaultHandler faults) {
+    this.config = config;
+    this.server = server;
+    this.division = division;
+    this.listener = listener;
+    this.core = core;
+    this.faults = faults;
+    this.coreWatch =
+        new CoreThreadWatchdog(
+            core, work, config.elections().maxMillis() / TICK_MILLIS, () -> stuck(log));
+    this.vote = new VoteFile(config, group);
+    this.mark = mark;
+    this.schedule = schedule;
+  }
+
+  void start() {
+    every(watch, this::watchRatis);
+    every(files, this::tendFiles);
+    every(snapshots, schedule::tick);
+  }
+
+  private interface Watching {
+    void run() throws IOException;
+  }
+
+  private void every(ScheduledExecutorService thread, Watching watching) {
+    var unused =
+        thread.scheduleWithFixedDelay(
+            () -> {
+              try {
+                watching.run();
+              } catch (Throwable e) {
+                if (!thread.isShutdown()) {
+                  throw faults.fatal("raft: the log can't be watched", e);
+                }
+              }
+            },
+            TICK_MILLIS,
+            TICK_MILLIS,
+            TimeUnit.MILLISECONDS);
+  }
+
+  private void tendFiles() throws IOException {
+    vote.copy();
+    mark.write(division);
+  }
+
+  private void watchRatis() {
+    requireLife();
+    watchLeader();
+    coreWatch.tick();
+  }
+
+  private void stuck(RatisLog log) {
+    if (division.getInfo().isLeader()) {
+      log.stepDown("the core thread is stuck");
+    }
+  }
+
+  private void requireLife() {
+    LifeCycle.State life = division.getInfo().getLifeCycleState();
+    boolean dead = life.isClosingOrClosed() || life == LifeCycle.State.EXCEPTION;
+    if ((dead || server.getLifeCycleState().isClosingOrClosed()) && !watch.isShutdown()) {
+      throw faults.fatal("raft: Ratis is " + life, null);
+    }
+  }
+
+  private void watchLeader() {
+    boolean known = division.getInfo().getLeaderId() != null;
+    if (leaderKnown && !known) {
+      long term = division.getInfo().getCurrentTerm();
+      core.execute(() -> forgetLeader(term));
+      // The election that begins now needs its connections: most are over before the first reset.
+      resetNanos = System.nanoTime();
+    }
+    leaderKnown = known;
+    if (!known && System.nanoTime() - resetNanos >= RESET_NANOS) {
+      resetNanos = System.nanoTime();
+      resetConnections();
+    }
+  }
+
+  /** Unless one has come meanwhile: of that the core thread has been told already, or will be. */
+  private void forgetLeader(long term) {
+    if (division.getInfo().getLeaderId() == null) {
+      listener.leaderChanged(term, "");
+    }
+  }
+
+  /** Or gRPC's back-off delays an election for up to half a minute. */
+  private void resetConnections() {
+    reconnections.begin(
+        division.getRaftConf().getAllPeers().stream()
+            .map(peer -> peer.getId().toString())
+            .filter(peer -> !peer.equals(config.self()))
+            .toList());
+  }
+
+  private void resetConnection(String peer) {
+    if (server.getServerRpc() instanceof RaftServerRpcWithProxy<?, ?> rpc) {
+      rpc.getProxies().resetProxy(RaftPeerId.valueOf(peer));
+    }
+  }
+
+  @Override
+  public void close() throws IOException {
+    watch.shutdown();
+    files.shutdown();
+    snapshots.shutdown();
+    reconnections.close();
+    mark.write(division);
+    mark.close();
+  }
+}

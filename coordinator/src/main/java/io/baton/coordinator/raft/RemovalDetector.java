@@ -1,0 +1,63 @@
+package io.baton.coordinator.raft;
+
+import io.baton.coordinator.service.FaultHandler;
+import io.baton.coordinator.service.LogStatus;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+
+/**
+ * Ends a coordinator that was removed while it was down: its own log does not know, nobody talks to
+ * it any more, and it would wait for a leader for ever. While it knows of none it asks the others.
+ */
+final class RemovalDetector implements AutoCloseable {
+  private static final long ASK_MILLIS = 2_000;
+
+  private final RaftConfig config;
+  private final String group;
+  private final PeerClients peers;
+  private final Supplier<LogStatus> status;
+  private final FaultHandler faults;
+  private final ScheduledExecutorService thread =
+      Executors.newSingleThreadScheduledExecutor(DaemonThreads.named("raft-retired"));
+
+  RemovalDetector(
+      RaftConfig config,
+      String group,
+      PeerClients peers,
+      Supplier<LogStatus> status,
+      FaultHandler faults) {
+    this.config = config;
+    this.group = group;
+    this.peers = peers;
+    this.status = status;
+    this.faults = faults;
+  }
+
+  void start() {
+    var unused =
+        thread.scheduleWithFixedDelay(this::tick, ASK_MILLIS, ASK_MILLIS, TimeUnit.MILLISECONDS);
+  }
+
+  private void tick() {
+    if (status.get().leaderId().isEmpty() && removed() && !thread.isShutdown()) {
+      throw faults.fatal(
+          "coordinator %s was removed from the cluster; its id is used up: add a new id"
+              .formatted(config.self()),
+          null);
+    }
+  }
+
+  private boolean removed() {
+    return config.coordinators().stream()
+        .filter(peer -> !peer.id().equals(config.self()))
+        .flatMap(peer -> peers.describe(peer.id(), peer.apiAddress()).stream())
+        .anyMatch(answer -> answer.getRetired() && answer.getGroup().equals(group));
+  }
+
+  @Override
+  public void close() {
+    thread.shutdownNow();
+  }
+}

@@ -1,0 +1,58 @@
+package io.baton.coordinator.rpc;
+
+import io.baton.coordinator.rpc.codec.EncodedEventCache;
+import io.baton.coordinator.service.CoordinatorApi;
+import io.baton.coordinator.state.model.HistoryEvent;
+import io.baton.proto.v1.WatchResponse;
+import io.grpc.stub.ServerCallStreamObserver;
+import java.util.List;
+
+/** One watch of events. Owned by the core thread. */
+final class EventWatchCall extends SubscribedCall<WatchResponse>
+    implements CoordinatorApi.WatchSink {
+  /** Keeps a message far below what clients take. */
+  static final int EVENTS_A_MESSAGE = 200;
+
+  private final EncodedEventCache encoded;
+  private final long fromRevision;
+  private final String group;
+
+  EventWatchCall(
+      ServerCallStreamObserver<WatchResponse> call,
+      CoreQueue core,
+      EncodedEventCache encoded,
+      long fromRevision,
+      String group) {
+    super(call, core);
+    this.encoded = encoded;
+    this.fromRevision = fromRevision;
+    this.group = group;
+  }
+
+  @Override
+  CoordinatorApi.Subscription subscribe(CoordinatorApi api) {
+    return api.watch(fromRevision, group, this);
+  }
+
+  @Override
+  public void deliver(List<HistoryEvent> events, long revision) {
+    int from = 0;
+    while (events.size() - from > EVENTS_A_MESSAGE) {
+      List<HistoryEvent> part = events.subList(from, from + EVENTS_A_MESSAGE);
+      send(part, part.get(EVENTS_A_MESSAGE - 1).revision());
+      from += EVENTS_A_MESSAGE;
+    }
+    send(events.subList(from, events.size()), revision);
+  }
+
+  private void send(List<HistoryEvent> events, long revision) {
+    WatchResponse.Builder response = WatchResponse.newBuilder().setRevision(revision);
+    events.forEach(e -> response.addEvents(encoded.of(e)));
+    send(response.build());
+  }
+
+  @Override
+  public void compacted(long compactedRevision) {
+    fail(GrpcErrors.compacted("from_revision", compactedRevision));
+  }
+}

@@ -1,0 +1,215 @@
+package io.baton.coordinator.rpc;
+
+import io.baton.coordinator.rpc.codec.FieldValidation;
+import io.baton.coordinator.rpc.codec.InvalidRequestException;
+import io.baton.coordinator.rpc.codec.RequestCodec;
+import io.baton.coordinator.rpc.codec.SpecCodec;
+import io.baton.coordinator.rpc.codec.SpecWarnings;
+import io.baton.coordinator.service.CoordinatorApi;
+import io.baton.coordinator.service.RequestFailure;
+import io.baton.coordinator.service.ResponseHandler;
+import io.baton.coordinator.service.StateView;
+import io.baton.coordinator.state.Group;
+import io.baton.coordinator.state.command.CommandRequest;
+import io.baton.coordinator.state.command.GroupCommand;
+import io.baton.coordinator.state.command.Outcome;
+import io.baton.coordinator.state.command.RequestId;
+import io.baton.coordinator.state.model.Actor;
+import io.baton.coordinator.state.model.GroupInfo;
+import io.baton.coordinator.state.spec.GroupSpec;
+import io.baton.proto.v1.AppliedGroup;
+import io.baton.proto.v1.ApplyGroupsRequest;
+import io.baton.proto.v1.ApplyGroupsResponse;
+import io.baton.proto.v1.ErrorDetail;
+import io.baton.proto.v1.GroupToApply;
+import io.grpc.stub.StreamObserver;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Many groups in one request: one look at all of them, and as few rounds as hold their changes. A
+ * group that is already what it is to be costs no command, so a retry finds what the first try has
+ * done. Owned by the core thread after its construction.
+ */
+final class GroupBatchUpdate {
+  /** A core thread that reads more at once would let others wait. */
+  private static final int MOST = 500;
+
+  private final CoordinatorApi api;
+  private final GroupLimit limit;
+  private final long safeTtlMillis;
+  private final ApplyGroupsRequest request;
+  private final RequestId id;
+  private final Actor actor;
+  private final StreamObserver<ApplyGroupsResponse> out;
+  private final List<AppliedGroup> results = new ArrayList<>();
+  private long revision;
+  private int waiting;
+  private int submitted;
+  private boolean ended;
+
+  /**
+   * Throws {@link InvalidRequestException}; what is wrong with a single group is said in its
+   * result.
+   */
+  GroupBatchUpdate(
+      GroupLimit limit,
+      long safeTtlMillis,
+      ApplyGroupsRequest request,
+      StreamObserver<ApplyGroupsResponse> out) {
+    this.api = limit.api();
+    this.limit = limit;
+    this.safeTtlMillis = safeTtlMillis;
+    this.request = request;
+    this.id = RequestCodec.id(request.getId());
+    this.actor = RequestCodec.actor(request.getActor());
+    this.out = out;
+    if (request.getGroupsCount() > MOST) {
+      throw InvalidRequestException.field(
+          "groups", request.getGroupsCount() + " are more than " + MOST);
+    }
+  }
+
+  void start() {
+    api.read(true, this::plan, UnaryResponse.then(out, this::submit));
+  }
+
+  // ------------------------------------------------------------------ what there is to do
+
+  /** A group's result as far as it is known, and the command that is left; null: none. */
+  private record GroupStep(AppliedGroup result, @Nullable GroupCommand command) {}
+
+  private List<GroupStep> plan(StateView view) {
+    revision = view.state().revision();
+    return request.getGroupsList().stream().map(group -> plan(view, group)).toList();
+  }
+
+  private GroupStep plan(StateView view, GroupToApply wanted) {
+    AppliedGroup.Builder result = AppliedGroup.newBuilder();
+    Group present = view.state().group(wanted.getName());
+    GroupInfo before = present == null ? null : present.info();
+    if (before != null) {
+      result.setBefore(SpecCodec.encode(before.spec())).setSpecRevision(before.specRevision());
+    }
+    try {
+      GroupSpec after = decode(wanted, before);
+      List<String> warnings = SpecWarnings.of(view.state(), wanted.getName(), after, safeTtlMillis);
+      GroupCommand command = command(wanted, before, after);
+      Outcome.Rejected refused = view.state().refusal(command);
+      if (before != null && before.spec().equals(after) && !before.deleting()) {
+        return new GroupStep(stored(result, after, warnings), null);
+      }
+      if (refused != null && (request.getValidateOnly() || !mayHaveBeenDone(refused))) {
+        return new GroupStep(refused(result, refused), null);
+      }
+      return new GroupStep(
+          stored(result, after, warnings), request.getValidateOnly() ? null : command);
+    } catch (InvalidRequestException invalid) {
+      return new GroupStep(refused(result, GrpcErrors.detail(invalid)), null);
+    }
+  }
+
+  private static GroupSpec decode(GroupToApply wanted, @Nullable GroupInfo before) {
+    FieldValidation.name("name", wanted.getName());
+    GroupSpec base =
+        before == null
+            ? GroupSpec.DEFAULT
+            : GroupSpec.of(before.spec().mode(), before.spec().slots());
+    return SpecCodec.decode(wanted.getSpec(), base);
+  }
+
+  private GroupCommand command(GroupToApply wanted, @Nullable GroupInfo before, GroupSpec after) {
+    long given = FieldValidation.number("if_revision", wanted.getIfRevision());
+    boolean isFree = before == null || before.deleting();
+    boolean creates = request.getValidateOnly() ? isFree : given == 0;
+    return creates
+        ? new GroupCommand.CreateGroup(wanted.getName(), after)
+        : new GroupCommand.UpdateGroup(
+            wanted.getName(), after, request.getValidateOnly() ? 0 : given);
+  }
+
+  /** A first try of this very request may have been what changed it: its answer is kept. */
+  private static boolean mayHaveBeenDone(Outcome.Rejected refused) {
+    return refused.code() == Outcome.Code.CONFLICT || refused.code() == Outcome.Code.ALREADY_EXISTS;
+  }
+
+  private static AppliedGroup stored(
+      AppliedGroup.Builder result, GroupSpec after, List<String> warnings) {
+    return result.setAfter(SpecCodec.encode(after)).addAllWarnings(warnings).build();
+  }
+
+  private static AppliedGroup refused(AppliedGroup.Builder result, Outcome.Rejected why) {
+    return refused(
+        result, GrpcErrors.detail(GrpcErrors.code(why.code()), why.field(), why.message()));
+  }
+
+  private static AppliedGroup refused(AppliedGroup.Builder result, ErrorDetail why) {
+    return result.clearAfter().clearWarnings().setRefusal(why).build();
+  }
+
+  // ------------------------------------------------------------------ doing it
+
+  private void submit(List<GroupStep> steps) {
+    steps.forEach(step -> results.add(step.result()));
+    waiting = 1;
+    for (int i = 0; i < steps.size(); i++) {
+      GroupCommand command = steps.get(i).command();
+      if (command != null) {
+        waiting++;
+        submitted++;
+        limit.submit(new CommandRequest(idOf(i), actor, command), new Reply(i));
+      }
+      if (ended) {
+        return;
+      }
+    }
+    oneLess();
+  }
+
+  private RequestId idOf(int group) {
+    return new RequestId(id.client(), id.sequence() + group, id.baseRevision(), id.answeredBelow());
+  }
+
+  private void oneLess() {
+    waiting--;
+    if (waiting == 0 && !ended) {
+      UnaryResponse.send(
+          out,
+          ApplyGroupsResponse.newBuilder().setRevision(revision).addAllGroups(results).build());
+    }
+  }
+
+  /** What became of one group. */
+  private final class Reply implements ResponseHandler<Outcome> {
+    private final int group;
+
+    Reply(int group) {
+      this.group = group;
+    }
+
+    @Override
+    public void answer(Outcome outcome) {
+      AppliedGroup.Builder result = results.get(group).toBuilder();
+      if (outcome instanceof Outcome.Applied applied) {
+        revision = Math.max(revision, applied.revision());
+        results.set(group, result.setSpecRevision(GroupUpdate.specRevision(applied)).build());
+      } else if (outcome instanceof Outcome.Rejected rejected) {
+        results.set(group, refused(result, rejected));
+      }
+      oneLess();
+    }
+
+    /**
+     * The whole request may be tried again: what was done by then is not done twice. That nothing
+     * was done can only be said of a single command.
+     */
+    @Override
+    public void refuse(RequestFailure why) {
+      if (!ended) {
+        ended = true;
+        out.onError(GrpcErrors.of(submitted > 1 ? new RequestFailure.OutcomeUnknown() : why));
+      }
+    }
+  }
+}

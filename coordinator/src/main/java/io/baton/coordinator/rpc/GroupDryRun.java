@@ -1,0 +1,46 @@
+package io.baton.coordinator.rpc;
+
+import io.baton.coordinator.rpc.query.GroupQueries;
+import io.baton.coordinator.service.CoordinatorApi;
+import io.baton.coordinator.state.command.Command;
+import io.baton.coordinator.state.command.Outcome;
+import io.baton.coordinator.state.spec.GroupSpec;
+import io.baton.proto.v1.Group;
+import io.grpc.stub.StreamObserver;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/** What a create or an update would be answered now; nothing is done. */
+final class GroupDryRun {
+  private GroupDryRun() {}
+
+  /** Core thread. Ends the call: with the group as it would be stored, or with the refusal. */
+  static <R> void run(
+      CoordinatorApi api,
+      GroupQueries groups,
+      Command command,
+      String name,
+      GroupSpec spec,
+      Function<Group, R> response,
+      StreamObserver<R> out) {
+    api.read(
+        true,
+        view -> {
+          Outcome.Rejected why = view.state().refusal(command);
+          return new Trial(
+              why, why == null ? groups.preview(view, name, spec) : Group.getDefaultInstance());
+        },
+        UnaryResponse.<Trial>then(
+            out,
+            trial -> {
+              Outcome.Rejected why = trial.refusal();
+              if (why == null) {
+                UnaryResponse.send(out, response.apply(trial.group()));
+              } else {
+                out.onError(GrpcErrors.of(why));
+              }
+            }));
+  }
+
+  private record Trial(Outcome.@Nullable Rejected refusal, Group group) {}
+}

@@ -1,0 +1,65 @@
+package io.baton.coordinator.rpc;
+
+import io.baton.coordinator.rpc.codec.CoordinatorMessageCodec;
+import io.baton.coordinator.service.CoordinatorApi;
+import io.baton.coordinator.service.LeaderHint;
+import io.grpc.stub.ServerCallStreamObserver;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Tells one client who leads. A client that is slow to read gets the latest hint only. Owned by the
+ * core thread.
+ */
+final class LeaderWatchCall {
+  private final ServerCallStreamObserver<io.baton.proto.v1.LeaderHint> call;
+  private final CoreQueue core;
+  private final CoordinatorMessageCodec codec;
+  private CoordinatorApi.@Nullable Subscription subscription;
+  private @Nullable LeaderHint unsent;
+  private boolean ended;
+
+  LeaderWatchCall(
+      ServerCallStreamObserver<io.baton.proto.v1.LeaderHint> call,
+      CoreQueue core,
+      CoordinatorMessageCodec codec) {
+    this.call = call;
+    this.core = core;
+    this.codec = codec;
+  }
+
+  /** gRPC thread, within the call's method: handlers can't be set later. */
+  void start(CoordinatorApi api) {
+    call.setOnCancelHandler(() -> core.execute(this::end));
+    call.setOnReadyHandler(() -> core.execute(this::sendUnsent));
+    if (!core.offer(() -> subscribe(api))) {
+      call.onError(GrpcErrors.overloaded());
+    }
+  }
+
+  private void subscribe(CoordinatorApi api) {
+    if (!ended) {
+      subscription = api.leaders(this::changed);
+    }
+  }
+
+  private void changed(LeaderHint hint) {
+    unsent = hint;
+    sendUnsent();
+  }
+
+  private void sendUnsent() {
+    LeaderHint hint = unsent;
+    if (hint != null && !ended && call.isReady()) {
+      unsent = null;
+      call.onNext(codec.encode(hint));
+    }
+  }
+
+  private void end() {
+    ended = true;
+    if (subscription != null) {
+      subscription.cancel();
+      subscription = null;
+    }
+  }
+}

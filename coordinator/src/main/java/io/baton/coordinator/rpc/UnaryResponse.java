@@ -1,0 +1,70 @@
+package io.baton.coordinator.rpc;
+
+import io.baton.coordinator.service.RequestFailure;
+import io.baton.coordinator.service.ResponseHandler;
+import io.baton.coordinator.state.command.Outcome;
+import io.grpc.stub.StreamObserver;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/** The end of one unary call: what the service answers, or the status of its refusal. */
+public final class UnaryResponse<T> implements ResponseHandler<T> {
+  private final StreamObserver<?> out;
+  private final Consumer<T> answered;
+
+  private UnaryResponse(StreamObserver<?> out, Consumer<T> answered) {
+    this.out = out;
+    this.answered = answered;
+  }
+
+  /** Goes on with the answer, which may take further steps. */
+  static <T> ResponseHandler<T> then(StreamObserver<?> out, Consumer<T> answered) {
+    return new UnaryResponse<>(out, answered);
+  }
+
+  /** Sends a query's answer as it is. */
+  static <R> ResponseHandler<R> to(StreamObserver<R> out) {
+    return then(out, response -> send(out, response));
+  }
+
+  /** Sends a query's answer; empty is NOT_FOUND. */
+  static <R> ResponseHandler<Optional<R>> found(StreamObserver<R> out, String field, String group) {
+    return then(
+        out,
+        response ->
+            response.ifPresentOrElse(
+                r -> send(out, r), () -> out.onError(GrpcErrors.of(noGroup(field, group)))));
+  }
+
+  /** Goes on with a command that was taken; a rejection ends the call. */
+  static ResponseHandler<Outcome> applied(StreamObserver<?> out, Consumer<Outcome.Applied> taken) {
+    return then(
+        out,
+        outcome -> {
+          if (outcome instanceof Outcome.Applied applied) {
+            taken.accept(applied);
+          } else if (outcome instanceof Outcome.Rejected rejected) {
+            out.onError(GrpcErrors.of(rejected));
+          }
+        });
+  }
+
+  public static <R> void send(StreamObserver<R> out, R response) {
+    out.onNext(response);
+    out.onCompleted();
+  }
+
+  private static Outcome.Rejected noGroup(String field, String group) {
+    return new Outcome.Rejected(Outcome.Code.NOT_FOUND, field, "there is no group " + group);
+  }
+
+  @Override
+  public void answer(T value) {
+    answered.accept(value);
+  }
+
+  @Override
+  public void refuse(RequestFailure why) {
+    out.onError(GrpcErrors.of(why));
+  }
+}

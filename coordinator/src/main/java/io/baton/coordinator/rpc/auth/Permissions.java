@@ -1,0 +1,197 @@
+package io.baton.coordinator.rpc.auth;
+
+import io.baton.coordinator.rpc.GrpcErrors;
+import io.baton.coordinator.state.model.AccessControl;
+import io.baton.coordinator.state.model.Account;
+import io.baton.proto.v1.ErrorCode;
+import io.baton.proto.v1.ErrorDetail;
+import io.baton.proto.v1.HelloRequest;
+import io.baton.proto.v1.RaiseLevelRequest;
+import io.baton.proto.v1.WatchGroupRequest;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** Who may call what. A call that is not listed is an admin's. Pure. */
+public final class Permissions {
+  private static final String PEERS = "baton.internal.v1.Peer/";
+  private static final String ADMIN = "baton.v1.AdminService/";
+  private static final Set<String> OF_ANY_ROLE =
+      Set.of(
+          ADMIN + "Hello",
+          "baton.v1.SessionService/WatchLeader",
+          "grpc.reflection.v1.ServerReflection/ServerReflectionInfo");
+  private static final Map<String, Account.Role> NEEDED = needed();
+
+  private Permissions() {}
+
+  private static Map<String, Account.Role> needed() {
+    Map<String, Account.Role> needed = new HashMap<>();
+    Stream.of(
+            "GetStatus",
+            "ListGroups",
+            "GetGroup",
+            "ListMembers",
+            "ListLeases",
+            "ListLocks",
+            "ListEvents",
+            "Explain",
+            "ListCoordinators")
+        .forEach(name -> needed.put(ADMIN + name, Account.Role.VIEWER));
+    Stream.of(
+            "CreateGroup",
+            "UpdateGroup",
+            "DeleteGroup",
+            "ApplyGroups",
+            "Switchover",
+            "Failover",
+            "Revoke",
+            "Drain",
+            "ForceHandover",
+            "AbortHandover",
+            "Pause",
+            "Acknowledge")
+        .forEach(name -> needed.put(ADMIN + name, Account.Role.OPERATOR));
+    needed.put("baton.v1.WatchService/Watch", Account.Role.VIEWER);
+    needed.put("baton.v1.WatchService/WatchGroup", Account.Role.VIEWER);
+    needed.put("baton.v1.LoggingService/GetLogLevels", Account.Role.VIEWER);
+    needed.put("baton.v1.DoctorService/ReadClocks", Account.Role.VIEWER);
+    needed.put("baton.v1.DoctorService/Examine", Account.Role.VIEWER);
+    needed.put("baton.v1.SessionService/Session", Account.Role.AGENT);
+    needed.put("baton.v1.AccessService/GetAudience", Account.Role.AGENT);
+    return Map.copyOf(needed);
+  }
+
+  /** Whether agents alone make that call. */
+  static boolean isOfAgents(String method) {
+    return NEEDED.get(method) == Account.Role.AGENT;
+  }
+
+  /** Probes have no credentials. */
+  static boolean isOpen(String method) {
+    return method.equals("grpc.health.v1.Health/Check");
+  }
+
+  /** Why it may not make that call with that first message; empty: it may. */
+  public static Optional<ErrorDetail> refusal(
+      AccessControl access, boolean proofRequired, Caller caller, String method, Object request) {
+    Optional<ErrorDetail> stranger = ofStranger(access, proofRequired, caller, method);
+    return stranger.isPresent() || isOpen(method) || caller.coordinator() || !access.enforced()
+        ? stranger
+        : caller.account(access).flatMap(account -> byRole(caller, account, method, request));
+  }
+
+  /** Why it may not make that call, whatever its message; empty: its role decides. */
+  static Optional<ErrorDetail> ofStranger(
+      AccessControl access, boolean proofRequired, Caller caller, String method) {
+    boolean amongPeers = method.startsWith(PEERS);
+    if (isOpen(method) || caller.coordinator()) {
+      return Optional.empty();
+    }
+    if (!caller.isProven()) {
+      return proofRequired || (access.enforced() && !amongPeers)
+          ? Optional.of(unproven())
+          : Optional.empty();
+    }
+    if (amongPeers) {
+      return denied(caller.name() + " is no coordinator, by tls.coordinator-names");
+    }
+    Optional<Account> account = caller.account(access);
+    if (account.isEmpty() && !caller.tokenHash().isEmpty()) {
+      return Optional.of(unknownToken());
+    }
+    if (!access.enforced()) {
+      return Optional.empty();
+    }
+    return account.isEmpty() || account.get().role() == Account.Role.NONE
+        ? denied(caller.name() + " has no role; an admin gives one: baton access grant")
+        : Optional.empty();
+  }
+
+  /** Whether it may know which coordinator this is. */
+  static boolean mayGreet(AccessControl access, Caller caller) {
+    return refusal(access, true, caller, ADMIN + "Hello", HelloRequest.getDefaultInstance())
+        .isEmpty();
+  }
+
+  /** Whether it may read all groups. */
+  static boolean mayView(AccessControl access, Caller caller) {
+    return refusal(access, true, caller, ADMIN + "ListGroups", "").isEmpty();
+  }
+
+  private static Optional<ErrorDetail> byRole(
+      Caller caller, Account account, String method, Object request) {
+    if (account.role() == Account.Role.AGENT && request instanceof WatchGroupRequest watch) {
+      return ofGroup(caller, account, watch.getGroup());
+    }
+    Account.Role needed =
+        request instanceof RaiseLevelRequest raise && raise.getValidateOnly()
+            ? Account.Role.VIEWER
+            : NEEDED.getOrDefault(method, Account.Role.ADMIN);
+    return OF_ANY_ROLE.contains(method)
+            || method.startsWith("grpc.health.")
+            || account.role().includes(needed)
+        ? Optional.empty()
+        : denied(
+            caller.name()
+                + " has the role "
+                + account.role().word()
+                + ", and this takes "
+                + needed.word());
+  }
+
+  /** Why it may not be that member; empty: it may. */
+  static Optional<ErrorDetail> ofMember(
+      AccessControl access, Caller caller, String group, String member) {
+    if (!access.enforced()) {
+      return Optional.empty();
+    }
+    Account account =
+        caller.account(access).filter(found -> found.role() == Account.Role.AGENT).orElse(null);
+    if (account == null) {
+      return denied("only an agent is a member of a group");
+    }
+    return ofGroup(caller, account, group)
+        .or(
+            () ->
+                account.mayBe(caller.name(), member)
+                    ? Optional.empty()
+                    : denied(
+                        caller.name()
+                            + " may not be member "
+                            + member
+                            + ", only "
+                            + (account.members().isEmpty() ? caller.name() : account.members())));
+  }
+
+  private static Optional<ErrorDetail> ofGroup(Caller caller, Account account, String group) {
+    return account.covers(group)
+        ? Optional.empty()
+        : denied(
+            caller.name()
+                + " is no agent of group "
+                + group
+                + ", only of "
+                + String.join(", ", account.groups()));
+  }
+
+  static ErrorDetail unproven() {
+    return unauthenticated(
+        "this cluster serves only who speaks TLS and shows a certificate or a token: see"
+            + " BATON_CREDENTIALS");
+  }
+
+  static ErrorDetail unknownToken() {
+    return unauthenticated("the token is unknown, or was withdrawn");
+  }
+
+  static ErrorDetail unauthenticated(String why) {
+    return GrpcErrors.detail(ErrorCode.ERROR_CODE_UNAUTHENTICATED, "", why);
+  }
+
+  private static Optional<ErrorDetail> denied(String why) {
+    return Optional.of(GrpcErrors.detail(ErrorCode.ERROR_CODE_DENIED, "", why));
+  }
+}

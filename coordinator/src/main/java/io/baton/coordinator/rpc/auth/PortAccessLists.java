@@ -1,0 +1,79 @@
+package io.baton.coordinator.rpc.auth;
+
+import io.baton.coordinator.state.model.AccessControl;
+import io.baton.coordinator.state.model.Account;
+import io.baton.coordinator.state.spec.NamePattern;
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** What an agent has to know of the accounts to guard its own ports, and little more. Pure. */
+public final class PortAccessLists {
+  private static final Comparator<Account> PRECEDENCE =
+      Comparator.comparingInt(
+          account -> isPattern(account.name()) ? -account.name().length() : Integer.MIN_VALUE);
+
+  private PortAccessLists() {}
+
+  /**
+   * For an agent of these patterns of groups. The first that fits a name counts, as by {@link
+   * AccessControl#of}.
+   */
+  public static List<Account> of(
+      AccessControl access, List<String> coordinatorNames, List<String> groups) {
+    List<Account> all =
+        access.accounts().values().stream()
+            .sorted(PRECEDENCE)
+            .map(account -> reduced(account, groups))
+            .toList();
+    List<String> admitting =
+        all.stream()
+            .filter(account -> account.role() != Account.Role.NONE)
+            .map(Account::name)
+            .filter(PortAccessLists::isPattern)
+            .toList();
+    return Stream.concat(
+            coordinatorNames.stream().map(name -> bare(name, Account.Role.VIEWER)),
+            all.stream()
+                .filter(
+                    account ->
+                        account.role() != Account.Role.NONE
+                            || mayOverlap(account.name(), admitting)))
+        .toList();
+  }
+
+  private static Account reduced(Account account, List<String> groups) {
+    if (account.role().includes(Account.Role.VIEWER)) {
+      return bare(account.name(), Account.Role.VIEWER);
+    }
+    List<String> shared =
+        account.groups().stream().filter(group -> mayOverlap(group, groups)).toList();
+    return shared.isEmpty()
+        ? bare(account.name(), Account.Role.NONE)
+        : new Account(account.name(), account.role(), shared, account.members(), "");
+  }
+
+  private static Account bare(String name, Account.Role role) {
+    return new Account(name, role, List.of(), "", "");
+  }
+
+  private static boolean mayOverlap(String one, List<String> others) {
+    return others.stream().anyMatch(other -> mayOverlap(one, other));
+  }
+
+  /** False only where no name fits both. */
+  private static boolean mayOverlap(String one, String other) {
+    if (isPattern(one) && isPattern(other)) {
+      return one.startsWith(beginning(other)) || other.startsWith(beginning(one));
+    }
+    return NamePattern.matches(one, other) || NamePattern.matches(other, one);
+  }
+
+  private static String beginning(String pattern) {
+    return pattern.substring(0, pattern.indexOf('*'));
+  }
+
+  private static boolean isPattern(String name) {
+    return name.contains("*");
+  }
+}

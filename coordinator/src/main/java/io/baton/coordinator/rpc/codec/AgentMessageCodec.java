@@ -1,0 +1,225 @@
+package io.baton.coordinator.rpc.codec;
+
+import io.baton.coordinator.service.FromAgent;
+import io.baton.coordinator.service.OpenRequest;
+import io.baton.coordinator.state.model.Cause;
+import io.baton.coordinator.state.model.GracefulRelease;
+import io.baton.coordinator.state.model.MemberLocation;
+import io.baton.coordinator.state.model.ReplicationProgress;
+import io.baton.coordinator.state.spec.StateLimits;
+import io.baton.proto.v1.AgentMessage;
+import io.baton.proto.v1.ForcedStop;
+import io.baton.proto.v1.Join;
+import io.baton.proto.v1.KeepAlive;
+import io.baton.proto.v1.Lapse;
+import io.baton.proto.v1.LapseCause;
+import io.baton.proto.v1.Leave;
+import io.baton.proto.v1.Report;
+import io.baton.proto.v1.SlotEpoch;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * Reads what agents say. What can't stand for anything ends the stream; a join that is merely wrong
+ * is read and refused later, since it shares its stream with memberships that are right.
+ */
+public final class AgentMessageCodec {
+  /** The protocol this coordinator speaks; there is one so far. */
+  public static final int PROTOCOL = 1;
+
+  /** Grants that one report may speak of, in each of its lists. */
+  static final int MAX_REPORTED = StateLimits.MAX_SLOTS;
+
+  private AgentMessageCodec() {}
+
+  /** The first message of a stream. */
+  public static OpenRequest open(AgentMessage message) {
+    if (!message.hasOpen()) {
+      throw InvalidRequestException.field("open", "must be the first message of a stream");
+    }
+    io.baton.proto.v1.Open open = message.getOpen();
+    if (Integer.compareUnsigned(open.getProtocolMin(), PROTOCOL) > 0
+        || Integer.compareUnsigned(open.getProtocolMax(), PROTOCOL) < 0) {
+      throw InvalidRequestException.field(
+          "open.protocol_min",
+          "this coordinator speaks protocol "
+              + PROTOCOL
+              + ", the agent "
+              + Integer.toUnsignedString(open.getProtocolMin())
+              + " to "
+              + Integer.toUnsignedString(open.getProtocolMax())
+              + ": upgrade the older of the two");
+    }
+    return new OpenRequest(
+        FieldValidation.textThatIsThere("open.agent_id", open.getAgentId()),
+        FieldValidation.positive("open.stream_number", open.getStreamNumber()),
+        FieldValidation.number("open.session", open.getSession()),
+        FieldValidation.text("open.cluster_id", open.getClusterId(), StateLimits.MAX_TEXT_CHARS));
+  }
+
+  /** Any later message. */
+  public static FromAgent decode(AgentMessage message) {
+    return switch (message.getMessageCase()) {
+      case KEEP_ALIVE -> keepAlive(message.getKeepAlive());
+      case JOIN -> join(message.getJoin());
+      case LEAVE -> leave(message.getLeave());
+      case REPORT -> report(message.getReport());
+      case ACQUIRE -> ClaimCodec.decode(message.getAcquire());
+      case RELEASE -> ClaimCodec.decode(message.getRelease());
+      case CLOSE -> new FromAgent.Close();
+      case OPEN -> throw InvalidRequestException.field("open", "a stream is opened once");
+      case MESSAGE_NOT_SET ->
+          throw InvalidRequestException.field("message", "is missing, or of a newer protocol");
+    };
+  }
+
+  private static FromAgent keepAlive(KeepAlive message) {
+    return new FromAgent.KeepAlive(
+        FieldValidation.positive("keep_alive.number", message.getNumber()),
+        progress(message.getProgressMap()));
+  }
+
+  private static SortedMap<String, ReplicationProgress> progress(
+      Map<String, io.baton.proto.v1.Progress> said) {
+    if (said.size() > MAX_REPORTED) {
+      throw InvalidRequestException.field(
+          "keep_alive.progress",
+          "has " + said.size() + " entries; at most " + MAX_REPORTED + " are taken");
+    }
+    SortedMap<String, ReplicationProgress> progress = new TreeMap<>();
+    said.forEach(
+        (group, of) ->
+            progress.put(FieldValidation.name("keep_alive.progress", group), progress(of)));
+    return progress;
+  }
+
+  private static ReplicationProgress progress(io.baton.proto.v1.Progress of) {
+    int permille = of.hasResyncPermille() ? of.getResyncPermille() : -1;
+    if (permille < -1 || permille > 1_000) {
+      throw InvalidRequestException.field("keep_alive.progress.resync_permille", "is above 1,000");
+    }
+    return new ReplicationProgress(
+        FieldValidation.number("keep_alive.progress.position", of.getPosition()), permille);
+  }
+
+  private static FromAgent join(Join message) {
+    return new FromAgent.Join(
+        FieldValidation.number("join.join_id", message.getJoinId()),
+        message.getGroup(),
+        message.getMember(),
+        message.getIncarnation(),
+        message.getDirectory(),
+        message.getDeadIncarnationsList(),
+        message.getAddress(),
+        message.getMetadataMap(),
+        site(message.getSite()),
+        message.getSharesOut(),
+        message.getRunsChecks(),
+        WireEnums.readiness("join.readiness", message.getReadiness()),
+        FieldValidation.number("join.stopped_epoch", message.getStoppedEpoch()),
+        message.getHandlesReleaseRequests());
+  }
+
+  /** A weight that is not said is 1. */
+  private static MemberLocation site(io.baton.proto.v1.Site site) {
+    int weight = site.getWeight() == 0 ? 1 : site.getWeight();
+    return new MemberLocation(site.getHost(), site.getZone(), weight, site.getPeerAddress());
+  }
+
+  private static FromAgent leave(Leave message) {
+    return new FromAgent.Leave(
+        FieldValidation.name("leave.group", message.getGroup()),
+        FieldValidation.number("leave.join_revision", message.getJoinRevision()));
+  }
+
+  private static FromAgent report(Report message) {
+    return new FromAgent.Report(
+        FieldValidation.name("report.group", message.getGroup()),
+        FieldValidation.number("report.join_revision", message.getJoinRevision()),
+        WireEnums.readiness("report.readiness", message.getReadiness()),
+        shorten(message.getReadinessDetail()),
+        slots("report.started", message.getStartedList()),
+        bounded("report.lapsed", message.getLapsedList()).stream()
+            .map(lapse -> lapse("report.lapsed", lapse))
+            .toList(),
+        slots("report.stopped", message.getStoppedList()),
+        FieldValidation.number("report.peers_revision", message.getPeersRevision()),
+        FieldValidation.number("report.stopped_epoch", message.getStoppedEpoch()),
+        message.getReturns(),
+        releases(message));
+  }
+
+  private static FromAgent.Releases releases(Report message) {
+    List<FromAgent.Lapse> releasing = new ArrayList<>();
+    for (Lapse entry : bounded("report.releasing", message.getReleasingList())) {
+      FromAgent.Lapse own = lapse("report.releasing", entry);
+      if (!GracefulRelease.isVoluntary(own.cause())) {
+        throw InvalidRequestException.field(
+            "report.releasing.cause", "must be CLOSING or RESIGNED");
+      }
+      releasing.add(own);
+    }
+    for (FromAgent.SlotEpoch entry : slots("report.demoting", message.getDemotingList())) {
+      releasing.add(new FromAgent.Lapse(entry.slot(), entry.epoch(), Cause.HANDOVER_ABORTED, ""));
+    }
+    Map<FromAgent.SlotEpoch, String> forced = new HashMap<>();
+    for (ForcedStop stop : bounded("report.forced", message.getForcedList())) {
+      forced.put(
+          new FromAgent.SlotEpoch(
+              FieldValidation.number("report.forced.slot", stop.getSlot()),
+              FieldValidation.number("report.forced.epoch", stop.getEpoch())),
+          shorten(stop.getDetail()));
+    }
+    return new FromAgent.Releases(message.getHandlesReleaseRequests(), releasing, forced);
+  }
+
+  private static List<FromAgent.SlotEpoch> slots(String field, List<SlotEpoch> slots) {
+    return bounded(field, slots).stream()
+        .map(
+            s ->
+                new FromAgent.SlotEpoch(
+                    FieldValidation.number(field + ".slot", s.getSlot()),
+                    FieldValidation.number(field + ".epoch", s.getEpoch())))
+        .toList();
+  }
+
+  private static <T> List<T> bounded(String field, List<T> items) {
+    if (items.size() > MAX_REPORTED) {
+      throw InvalidRequestException.field(
+          field, "has " + items.size() + " entries; at most " + MAX_REPORTED + " are taken");
+    }
+    return items;
+  }
+
+  private static FromAgent.Lapse lapse(String field, Lapse lapse) {
+    Cause cause = WireEnums.cause(field + ".cause", lapse.getCause());
+    boolean failed = lapse.getServiceFailed();
+    return new FromAgent.Lapse(
+        FieldValidation.number(field + ".slot", lapse.getSlot()),
+        FieldValidation.number(field + ".epoch", lapse.getEpoch()),
+        failed ? Cause.SERVICE_FAILED : cause,
+        shorten(
+            lapse.getDetail().isEmpty() && !failed ? seen(lapse.getCause()) : lapse.getDetail()));
+  }
+
+  /** What the cause of the state machine does not say. */
+  private static String seen(LapseCause cause) {
+    return switch (cause) {
+      case LAPSE_CAUSE_DEADLINE -> "no renewal was acknowledged in time";
+      case LAPSE_CAUSE_PROMOTION_TIMEOUT -> "onActive did not return in time";
+      case LAPSE_CAUSE_LOST -> "the agent was told that the lease, or its membership, was gone";
+      default -> "";
+    };
+  }
+
+  /** Shortened, not refused: an exception's long message must not keep a lapse from counting. */
+  private static String shorten(String detail) {
+    return detail.length() <= FieldValidation.MAX_REASON_CHARS
+        ? detail
+        : detail.substring(0, FieldValidation.MAX_REASON_CHARS);
+  }
+}

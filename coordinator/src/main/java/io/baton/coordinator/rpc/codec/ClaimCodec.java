@@ -1,0 +1,54 @@
+package io.baton.coordinator.rpc.codec;
+
+import io.baton.coordinator.rpc.GrpcErrors;
+import io.baton.coordinator.service.FromAgent;
+import io.baton.coordinator.service.ToAgent;
+import io.baton.coordinator.state.command.Outcome;
+import io.baton.coordinator.state.model.LockClaimState;
+import io.baton.coordinator.state.spec.StateLimits;
+import io.baton.proto.v1.Acquire;
+import io.baton.proto.v1.ClaimPhase;
+import io.baton.proto.v1.ClaimState;
+import io.baton.proto.v1.Release;
+
+/** What agents and coordinators say of locks. */
+final class ClaimCodec {
+  private ClaimCodec() {}
+
+  /** A name that is merely wrong is refused later, and leaves the stream alone. */
+  static FromAgent decode(Acquire message) {
+    return new FromAgent.Acquire(
+        FieldValidation.name("acquire.group", message.getGroup()),
+        FieldValidation.number("acquire.join_revision", message.getJoinRevision()),
+        FieldValidation.positive("acquire.number", message.getNumber()),
+        FieldValidation.text("acquire.name", message.getName(), StateLimits.MAX_TEXT_CHARS),
+        Math.max(1, FieldValidation.number("acquire.permits", message.getPermits())),
+        FieldValidation.number("acquire.rest_millis", message.getRestMillis()),
+        message.getWaits());
+  }
+
+  static FromAgent decode(Release message) {
+    return new FromAgent.Release(
+        FieldValidation.name("release.group", message.getGroup()),
+        FieldValidation.positive("release.number", message.getNumber()),
+        FieldValidation.number("release.rest_millis", message.getRestMillis()));
+  }
+
+  static ClaimState encode(ToAgent.ClaimState state) {
+    ClaimState.Builder wire =
+        ClaimState.newBuilder()
+            .setSession(state.ref().session())
+            .setGroup(state.ref().group())
+            .setNumber(state.ref().number());
+    LockClaimState claim = state.claim();
+    Outcome.Rejected refused = state.refused();
+    if (claim != null && claim.phase() == LockClaimState.Phase.HELD) {
+      wire.setPhase(ClaimPhase.CLAIM_PHASE_HELD).setEpoch(claim.epoch());
+    } else if (claim != null) {
+      wire.setPhase(ClaimPhase.CLAIM_PHASE_WAITING);
+    } else if (refused != null) {
+      wire.setRefused(GrpcErrors.detail(refused));
+    }
+    return wire.build();
+  }
+}

@@ -1,0 +1,58 @@
+package io.baton.coordinator.rpc.codec;
+
+import io.baton.coordinator.rpc.GrpcErrors;
+import io.baton.coordinator.rpc.query.LocalRead;
+import io.baton.coordinator.service.CoordinatorApi;
+import io.baton.coordinator.service.LeaderHint;
+import io.baton.coordinator.service.RequestFailure;
+import io.baton.coordinator.service.StateView;
+import io.baton.proto.v1.CoordinatorAddress;
+import io.baton.proto.v1.ErrorDetail;
+import io.baton.proto.v1.LeaderAddress;
+import java.util.List;
+
+/**
+ * Adds to a hint what the state knows: the cluster's id, since terms of different clusters can't be
+ * compared, and the addresses of all coordinators, so that agents learn of replaced ones. Core
+ * thread.
+ */
+final class LeaderHintResolver {
+  private final CoordinatorApi api;
+
+  LeaderHintResolver(CoordinatorApi api) {
+    this.api = api;
+  }
+
+  io.baton.proto.v1.LeaderHint encode(LeaderHint hint) {
+    io.baton.proto.v1.LeaderHint.Builder wire =
+        io.baton.proto.v1.LeaderHint.newBuilder()
+            .setTerm(hint.term())
+            .setLeaderId(hint.leaderId())
+            .setLeaderAddress(hint.apiAddress())
+            .setClusterId(clusterId())
+            .setRevision(LocalRead.of(api, view -> view.state().revision(), 0L));
+    wire.addAllCoordinators(LocalRead.of(api, LeaderHintResolver::coordinators, List.of()));
+    return wire.build();
+  }
+
+  /** Why a stream is refused; where it names the leader, with the cluster's id. */
+  ErrorDetail encode(RequestFailure why) {
+    ErrorDetail detail = GrpcErrors.detail(why);
+    if (!detail.hasLeader()) {
+      return detail;
+    }
+    LeaderAddress leader = detail.getLeader().toBuilder().setClusterId(clusterId()).build();
+    return detail.toBuilder().setLeader(leader).build();
+  }
+
+  private String clusterId() {
+    return LocalRead.of(api, view -> view.state().cluster().id(), "");
+  }
+
+  private static List<CoordinatorAddress> coordinators(StateView view) {
+    return view.state().coordinators().values().stream()
+        .filter(c -> !c.retired())
+        .map(c -> CoordinatorAddress.newBuilder().setId(c.id()).setAddress(c.apiAddress()).build())
+        .toList();
+  }
+}

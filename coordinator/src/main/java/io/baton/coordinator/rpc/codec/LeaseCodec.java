@@ -1,0 +1,77 @@
+package io.baton.coordinator.rpc.codec;
+
+import io.baton.coordinator.service.StateView;
+import io.baton.coordinator.state.Group;
+import io.baton.coordinator.state.model.Actor;
+import io.baton.coordinator.state.model.GracefulRelease;
+import io.baton.coordinator.state.model.Lease;
+import io.baton.coordinator.state.model.Member;
+import io.baton.coordinator.state.model.PendingDelay;
+import io.baton.coordinator.state.policy.HostDrainOrder;
+import io.baton.coordinator.state.spec.OnDemoteDeadline;
+import io.baton.proto.v1.PendingRelease;
+
+/** Encodes leases for the admin API. For one query, on the core thread. */
+public final class LeaseCodec {
+  private final StateView view;
+  private final HostDrainOrder hostDrains;
+
+  public LeaseCodec(StateView view) {
+    this.view = view;
+    this.hostDrains = new HostDrainOrder(view.state());
+  }
+
+  public io.baton.proto.v1.Lease encode(Group group, Lease lease) {
+    io.baton.proto.v1.Lease.Builder wire =
+        io.baton.proto.v1.Lease.newBuilder()
+            .setGroup(lease.group())
+            .setSlot(lease.slot())
+            .setMember(lease.member())
+            .setEpoch(lease.epoch())
+            .setSession(lease.session())
+            .setStarted(lease.started())
+            .setOrdered(lease.ordered())
+            .setHandoverAbortedAtRevision(lease.abortedRevision())
+            .setGrantedAtMillis(lease.grantedAtMillis())
+            .setRenewedMillisAgo(view.silentMillis(lease.session()).orElse(0))
+            .setTtlMillis(group.info().spec().ttlMillis());
+    Lease.Revocation revocation = lease.revocation();
+    if (revocation != null) {
+      wire.setRevokedAtRevision(revocation.revision())
+          .setRevokeCause(WireEnums.cause(revocation.cause()));
+    }
+    GracefulRelease release = lease.pendingRelease();
+    if (release != null) {
+      wire.setRelease(encode(group, lease, release));
+    }
+    String before = hostDrains.waitsFor(group, lease);
+    if (before != null) {
+      wire.setDrainWaitsFor(before);
+    }
+    Member holder = group.holder(lease);
+    return holder == null ? wire.build() : wire.setAddress(holder.address()).build();
+  }
+
+  private PendingRelease encode(Group group, Lease lease, GracefulRelease release) {
+    PendingRelease.Builder wire =
+        PendingRelease.newBuilder()
+            .setRequestedAtRevision(release.revision())
+            .setRequestedAtMillis(release.atMillis())
+            .setCause(WireEnums.cause(release.cause()))
+            .setTarget(release.target());
+    Actor operator = release.orderedBy();
+    if (operator != null) {
+      wire.setActor(EventCodec.actor(operator));
+    }
+    PendingDelay deadline =
+        view.state()
+            .waitOf(PendingDelay.keyOf(lease.group(), PendingDelay.Kind.RELEASE, lease.slot()));
+    if (deadline != null) {
+      OnDemoteDeadline policy =
+          release.isRequest() ? OnDemoteDeadline.of(group.info().spec()) : OnDemoteDeadline.FORCE;
+      wire.setRemainingMillis(view.remainingMillis(deadline))
+          .setOnDeadline(WireEnums.onDeadline(policy));
+    }
+    return wire.build();
+  }
+}

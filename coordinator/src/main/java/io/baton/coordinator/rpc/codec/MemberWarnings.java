@@ -1,0 +1,163 @@
+package io.baton.coordinator.rpc.codec;
+
+import io.baton.coordinator.state.ClusterState;
+import io.baton.coordinator.state.Group;
+import io.baton.coordinator.state.Session;
+import io.baton.coordinator.state.model.Member;
+import io.baton.coordinator.state.spec.FailoverPolicy;
+import io.baton.coordinator.state.spec.GroupSpec;
+import io.baton.coordinator.state.spec.OnDemoteDeadline;
+import io.baton.coordinator.state.spec.Preference;
+import io.baton.coordinator.state.spec.SpreadPolicy;
+import java.util.Collection;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Warns about settings that a group's present members cannot satisfy. Takes time linear in the
+ * number of members, and each warning has a bounded length. Pure.
+ */
+final class MemberWarnings {
+  private static final int MAX_NAMED = 3;
+
+  private final ClusterState state;
+  private final Group group;
+  private final GroupSpec spec;
+
+  private MemberWarnings(ClusterState state, Group group, GroupSpec spec) {
+    this.state = state;
+    this.group = group;
+    this.spec = spec;
+  }
+
+  /** The warnings if the named group had this spec; none if it has no members yet. */
+  static List<String> of(ClusterState state, String name, GroupSpec spec) {
+    Group group = state.group(name);
+    if (group == null || group.members().isEmpty()) {
+      return List.of();
+    }
+    MemberWarnings check = new MemberWarnings(state, group, spec);
+    return Stream.of(
+            check.zones(),
+            check.spread(),
+            check.maxLag(),
+            check.preferences(),
+            check.priorities(),
+            check.peers(),
+            check.releases())
+        .flatMap(Optional::stream)
+        .toList();
+  }
+
+  private Optional<String> zones() {
+    Set<String> empty = new LinkedHashSet<>(spec.preference().zones());
+    members().forEach(member -> empty.remove(member.site().zone()));
+    if (empty.size() < spec.preference().zones().size()) {
+      // The list has an effect, and a zone whose members have failed is not a mistake in it.
+      group.gone().forEach(member -> empty.remove(member.site().zone()));
+    }
+    return warn(
+        !empty.isEmpty(),
+        () ->
+            "zones: no present member is in "
+                + names(empty)
+                + "; set the members' zones, or correct the list");
+  }
+
+  private Optional<String> spread() {
+    SpreadPolicy spread = SpreadPolicy.of(spec);
+    return warn(
+        spread != SpreadPolicy.NONE
+            && members().allMatch(member -> spread.placeOf(member).isEmpty()),
+        () ->
+            "spread has no effect: no present member reports its "
+                + spread.name().toLowerCase(Locale.ROOT));
+  }
+
+  private Optional<String> maxLag() {
+    return warn(
+        spec.preference().maxLag() != Preference.ANY_LAG && members().noneMatch(this::hasPosition),
+        () -> "max-lag has no effect: no present member reports a position");
+  }
+
+  private boolean hasPosition(Member member) {
+    Session session = state.session(member.session());
+    return session != null && session.progress(member.group()).position() != 0;
+  }
+
+  /** A preferred member that has failed is expected back, so only unknown ids count. */
+  private Optional<String> preferences() {
+    Set<String> named = spec.preference().members().keySet();
+    return warn(
+        !named.isEmpty()
+            && Stream.concat(members(), group.gone().stream())
+                .map(Member::id)
+                .noneMatch(named::contains),
+        () -> "members has no effect: the group has no member named " + names(named));
+  }
+
+  private Optional<String> priorities() {
+    return warn(
+        members().allMatch(member -> spec.preference().priority(member) < 0),
+        () -> "no present member can become active: each has a priority below 0");
+  }
+
+  private Optional<String> peers() {
+    if (spec.failover().onCoordinatorLoss() != FailoverPolicy.CoordinatorLoss.HOLD_IF_PEERS_AGREE) {
+      return Optional.empty();
+    }
+    List<String> without = ids(member -> member.site().peerAddress().isEmpty());
+    return warn(
+        !without.isEmpty(),
+        () ->
+            "hold-if-peers-agree does not cover members without a peer address: " + names(without));
+  }
+
+  /** The default deadline is above the default TTL too, but nobody has asked for it. */
+  private Optional<String> releases() {
+    boolean aborts = OnDemoteDeadline.of(spec) == OnDemoteDeadline.ABORT;
+    boolean waits =
+        spec.demoteMillis() > spec.ttlMillis()
+            && spec.demoteMillis() != GroupSpec.DEFAULT.demoteMillis();
+    if (!aborts && !waits) {
+      return Optional.empty();
+    }
+    if (!state.cluster().hasReleases()) {
+      return Optional.of(
+          "a demote-deadline above the TTL has no effect below feature level 3; run baton cluster"
+              + " raise-level");
+    }
+    List<String> old = ids(member -> !member.handlesReleaseRequests());
+    return warn(
+        !old.isEmpty(),
+        () ->
+            (aborts ? "on-demote-deadline: abort" : "a demote-deadline above the TTL")
+                + " does not apply to members whose agents are older than 0.3.0, which must stop"
+                + " within the TTL: "
+                + names(old));
+  }
+
+  private Stream<Member> members() {
+    return group.members().values().stream();
+  }
+
+  private List<String> ids(Predicate<Member> which) {
+    return members().filter(which).map(Member::id).toList();
+  }
+
+  private static Optional<String> warn(boolean applies, Supplier<String> text) {
+    return applies ? Optional.of(text.get()) : Optional.empty();
+  }
+
+  private static String names(Collection<String> all) {
+    String first = all.stream().limit(MAX_NAMED).collect(Collectors.joining(", "));
+    return all.size() <= MAX_NAMED ? first : first + " and " + (all.size() - MAX_NAMED) + " more";
+  }
+}

@@ -1,0 +1,198 @@
+package io.baton.coordinator.rpc.codec;
+
+import io.baton.coordinator.service.StateView;
+import io.baton.coordinator.state.Group;
+import io.baton.coordinator.state.Session;
+import io.baton.coordinator.state.model.FailoverRule;
+import io.baton.coordinator.state.model.GroupInfo;
+import io.baton.coordinator.state.model.Lease;
+import io.baton.coordinator.state.model.Member;
+import io.baton.coordinator.state.model.OperatingState;
+import io.baton.coordinator.state.model.PauseRecord;
+import io.baton.coordinator.state.model.PeerAgreement;
+import io.baton.coordinator.state.model.Readiness;
+import io.baton.coordinator.state.model.Slot;
+import io.baton.coordinator.state.policy.PlacementExplanation;
+import io.baton.proto.v1.HeldBack;
+import io.baton.proto.v1.Noted;
+import io.baton.proto.v1.Presence;
+import io.baton.proto.v1.Progress;
+import io.baton.proto.v1.Role;
+import io.baton.proto.v1.Site;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Function;
+
+/** Writes groups, members and leases as they are. For one query, on the core thread. */
+public final class StateCodec {
+  private final StateView view;
+  private final LeaseCodec leases;
+  private final long safeTtlMillis;
+
+  public StateCodec(StateView view, long safeTtlMillis) {
+    this.view = view;
+    this.leases = new LeaseCodec(view);
+    this.safeTtlMillis = safeTtlMillis;
+  }
+
+  public io.baton.proto.v1.Group encode(Group group) {
+    GroupInfo info = group.info();
+    io.baton.proto.v1.Group.Builder wire =
+        io.baton.proto.v1.Group.newBuilder()
+            .setName(info.name())
+            .setSpec(SpecCodec.encode(info.spec()))
+            .setSpecRevision(info.specRevision())
+            .setCreatedRevision(info.createdRevision())
+            .setDeleting(info.deleting())
+            .setMembersPresent(group.members().size())
+            .setMembersReady(ready(group))
+            .setCandidates(candidates(group));
+    group.leases().forEach(lease -> wire.addLeases(leases.encode(group, lease)));
+    wire.addAllWarnings(SpecWarnings.of(view.state(), info.name(), info.spec(), safeTtlMillis));
+    encode(info.operating(), wire);
+    heldBack(group).forEach(wire::addHeldBack);
+    PeerAgreement agreement = view.state().agreement(info.name());
+    if (agreement != null && agreement.binds()) {
+      wire.setAgreement(encode(agreement, group));
+    }
+    return wire.build();
+  }
+
+  private static io.baton.proto.v1.Agreement encode(PeerAgreement agreement, Group group) {
+    io.baton.proto.v1.Agreement.Builder wire =
+        io.baton.proto.v1.Agreement.newBuilder()
+            .setHolder(agreement.holder().member())
+            .setEpoch(agreement.epoch())
+            .setOpen(agreement.isOpen(group));
+    agreement.acknowledged().peers().forEach(peer -> wire.addPeers(peer.member()));
+    return wire.build();
+  }
+
+  private static void encode(OperatingState operating, io.baton.proto.v1.Group.Builder wire) {
+    PauseRecord pause = operating.pause();
+    if (pause != null) {
+      wire.setPaused(noted(pause));
+    }
+    wire.setFlappingSinceRevision(operating.flappingSince())
+        .setFailoversCounted(operating.failovers().size())
+        .setFailoversWithheld(operating.withheld().count())
+        .setLastWithheldAtMillis(operating.withheld().lastAtMillis())
+        .addAllDrained(operating.drained().keySet());
+  }
+
+  public static Noted noted(PauseRecord pause) {
+    return Noted.newBuilder()
+        .setRevision(pause.revision())
+        .setActor(EventCodec.actor(pause.actor()))
+        .build();
+  }
+
+  private List<HeldBack> heldBack(Group group) {
+    List<HeldBack> all = new ArrayList<>();
+    PlacementExplanation.heldBack(view.state(), group)
+        .forEach(
+            (slot, rule) -> {
+              HeldBack.Builder one =
+                  HeldBack.newBuilder().setSlot(slot.index()).setRule(rule.name());
+              Slot.Handover handover = slot.handover();
+              if (handover != null) {
+                one.setPrevious(handover.from()).setCause(WireEnums.cause(handover.cause()));
+              }
+              all.add(one.build());
+            });
+    return all;
+  }
+
+  private static int ready(Group group) {
+    return (int)
+        group.members().values().stream().filter(m -> m.readiness() == Readiness.READY).count();
+  }
+
+  private int candidates(Group group) {
+    Function<Member, Optional<FailoverRule>> excluding =
+        PlacementExplanation.excluding(view.state(), group);
+    return (int)
+        group.members().values().stream().filter(m -> excluding.apply(m).isEmpty()).count();
+  }
+
+  /** Encodes members of a group, present and gone. */
+  public Function<Member, io.baton.proto.v1.Member> members(Group group) {
+    Function<Member, Optional<FailoverRule>> excluding =
+        PlacementExplanation.excluding(view.state(), group);
+    return member ->
+        encode(group, member, member.present() ? excluding.apply(member) : Optional.empty());
+  }
+
+  private io.baton.proto.v1.Member encode(
+      Group group, Member member, Optional<FailoverRule> excludedBy) {
+    List<Lease> held = leasesOf(group, member);
+    boolean started = held.stream().anyMatch(Lease::started);
+    boolean stopping = !held.isEmpty() && held.stream().allMatch(Lease::leaving);
+    io.baton.proto.v1.Member.Builder wire =
+        io.baton.proto.v1.Member.newBuilder()
+            .setGroup(member.group())
+            .setId(member.id())
+            .setPresence(member.present() ? Presence.PRESENCE_PRESENT : Presence.PRESENCE_GONE)
+            .setReadiness(WireEnums.readiness(member.readiness()))
+            .setRole(started ? Role.ROLE_ACTIVE : Role.ROLE_PASSIVE)
+            .setStarting(!held.isEmpty() && !started && !stopping)
+            .setStopping(stopping)
+            .setAddress(member.address())
+            .putAllMetadata(member.metadata())
+            .setSession(member.session())
+            .setIncarnation(member.incarnation())
+            .setJoinRevision(member.joinRevision())
+            .setEpoch(held.isEmpty() ? 0 : held.get(0).epoch())
+            .setRenewedMillisAgo(view.silentMillis(member.session()).orElse(0));
+    wire.setSite(
+            Site.newBuilder()
+                .setHost(member.site().host())
+                .setZone(member.site().zone())
+                .setPeerAddress(member.site().peerAddress())
+                .setWeight(group.info().spec().preference().weight(member)))
+        .setDrained(PlacementExplanation.drained(view.state(), group, member))
+        .setReadinessDetail(member.readinessDetail())
+        .setStartFailed(member.present() && member.startFailed())
+        .setSlotsHeld(slotsHeld(group, member))
+        .setProgress(progress(member));
+    excludedBy
+        .filter(rule -> rule != FailoverRule.HOLDS_A_LEASE)
+        .ifPresent(rule -> wire.setExcludedBy(rule.name()));
+    Member.Gone gone = member.gone();
+    if (gone != null) {
+      wire.setGoneCause(WireEnums.cause(gone.cause())).setGoneAtMillis(gone.atMillis());
+    }
+    return wire.build();
+  }
+
+  private int slotsHeld(Group group, Member member) {
+    Session session = view.state().session(member.session());
+    return session == null || !member.present() ? 0 : session.slotsIn(group.info().name()).size();
+  }
+
+  private Progress progress(Member member) {
+    Session session = view.state().session(member.session());
+    io.baton.coordinator.state.model.ReplicationProgress known =
+        session == null || !member.present()
+            ? io.baton.coordinator.state.model.ReplicationProgress.NONE
+            : session.progress(member.group());
+    Progress.Builder wire = Progress.newBuilder().setPosition(known.position());
+    return known.resyncPermille() < 0
+        ? wire.build()
+        : wire.setResyncPermille(known.resyncPermille()).build();
+  }
+
+  /** A lease belongs to a session: a restarted member does not hold its predecessor's. */
+  private List<Lease> leasesOf(Group group, Member member) {
+    Session session = view.state().session(member.session());
+    return session == null
+        ? List.of()
+        : session.slotsIn(member.group()).stream()
+            .map(group::lease)
+            .filter(Objects::nonNull)
+            .filter(lease -> lease.member().equals(member.id()))
+            .toList();
+  }
+}

@@ -1,0 +1,105 @@
+package io.baton.coordinator.rpc.query;
+
+import io.baton.coordinator.rpc.codec.EventCodec;
+import io.baton.coordinator.rpc.codec.FieldValidation;
+import io.baton.coordinator.service.StateView;
+import io.baton.coordinator.state.model.HistoryEvent;
+import io.baton.proto.v1.Event;
+import io.baton.proto.v1.ListEventsRequest;
+import io.baton.proto.v1.ListEventsResponse;
+import java.util.List;
+import java.util.function.Function;
+
+/**
+ * Reads history. A query looks at no more than one page of it, so a page of one group's events may
+ * be short, or empty, and still name a next one. It is short, too, before it is larger than every
+ * gRPC client takes without being told (4 MB).
+ */
+public final class EventQueries {
+  private static final int MAX_PAGE_BYTES = 2 << 20;
+
+  private EventQueries() {}
+
+  public static Function<StateView, ListEventsResponse> list(ListEventsRequest request) {
+    String group = FieldValidation.nameOrEmpty("group", request.getGroup());
+    int limit = FieldValidation.limit("limit", request.getLimit());
+    long from = FieldValidation.number("from_revision", request.getFromRevision());
+    return request.getNewestFirst()
+        ? view -> newestFirst(view, group, from == 0 ? Long.MAX_VALUE : from, limit)
+        : view -> oldestFirst(view, group, from, limit);
+  }
+
+  /** Below the floor there is only what lasts. */
+  private static ListEventsResponse oldestFirst(
+      StateView view, String group, long from, int limit) {
+    ListEventsResponse.Builder page = page(view, group);
+    long compacted = view.state().cluster().compactedRevision();
+    if (from <= compacted) {
+      List<HistoryEvent> lasting =
+          view.store().lastingFrom(group, from, FieldValidation.MAX_PAGE).stream()
+              .filter(event -> event.revision() <= compacted)
+              .toList();
+      if (!lasting.isEmpty()) {
+        return page.setNextRevision(take(lasting, group, limit, page) + 1).build();
+      }
+    }
+    List<HistoryEvent> seen = view.store().eventsFrom(from, FieldValidation.MAX_PAGE);
+    long last = take(seen, group, limit, page);
+    long next = last == 0 || last >= view.state().revision() ? 0 : last + 1;
+    return page.setNextRevision(next).build();
+  }
+
+  private static ListEventsResponse newestFirst(
+      StateView view, String group, long from, int limit) {
+    ListEventsResponse.Builder page = page(view, group);
+    long compacted = view.state().cluster().compactedRevision();
+    List<HistoryEvent> seen =
+        from > compacted
+            ? view.store().eventsBackFrom(from, FieldValidation.MAX_PAGE)
+            : view.store().lastingBackFrom(group, from, FieldValidation.MAX_PAGE);
+    long last = take(seen, group, limit, page);
+    long next = last == 0 ? Math.min(from - 1, compacted) : last - 1;
+    return page.setNextRevision(next > compacted ? next : lastingUpTo(view, group, next)).build();
+  }
+
+  /** The newest lasting event up to a revision, or 0. */
+  private static long lastingUpTo(StateView view, String group, long revision) {
+    return revision <= 0
+        ? 0
+        : view.store().lastingBackFrom(group, revision, 1).stream()
+            .mapToLong(HistoryEvent::revision)
+            .findFirst()
+            .orElse(0);
+  }
+
+  private static ListEventsResponse.Builder page(StateView view, String group) {
+    return ListEventsResponse.newBuilder()
+        .setRevision(view.state().revision())
+        .setCompactedRevision(view.state().cluster().compactedRevision())
+        .setLastingRevision(
+            view.state().chronicles().values().stream()
+                .filter(chronicle -> group.isEmpty() || group.equals(chronicle.group()))
+                .mapToLong(chronicle -> chronicle.oldest().revision())
+                .min()
+                .orElse(0));
+  }
+
+  /** Puts what matches on the page; returns the revision of the last event looked at, or 0. */
+  static long take(
+      List<HistoryEvent> seen, String group, int limit, ListEventsResponse.Builder page) {
+    long last = 0;
+    int bytes = 0;
+    for (HistoryEvent event : seen) {
+      if (page.getEventsCount() == limit || bytes > MAX_PAGE_BYTES) {
+        break;
+      }
+      last = event.revision();
+      if (group.isEmpty() || group.equals(event.group())) {
+        Event encoded = EventCodec.encode(event);
+        bytes += encoded.getSerializedSize();
+        page.addEvents(encoded);
+      }
+    }
+    return last;
+  }
+}

@@ -1,0 +1,170 @@
+package io.baton.coordinator.rpc.query;
+
+import io.baton.coordinator.rpc.GrpcErrors;
+import io.baton.coordinator.rpc.UnaryResponse;
+import io.baton.coordinator.rpc.codec.EventCodec;
+import io.baton.coordinator.rpc.codec.FieldValidation;
+import io.baton.coordinator.rpc.codec.LeaseCodec;
+import io.baton.coordinator.service.StateView;
+import io.baton.coordinator.state.Group;
+import io.baton.coordinator.state.command.Outcome;
+import io.baton.coordinator.state.model.Candidate;
+import io.baton.coordinator.state.model.FailoverRule;
+import io.baton.coordinator.state.model.HistoryEvent;
+import io.baton.coordinator.state.policy.PlacementExplanation;
+import io.baton.proto.v1.ExplainRequest;
+import io.baton.proto.v1.ExplainResponse;
+import io.grpc.stub.StreamObserver;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** Says who would get a slot now, or got it then, and why everybody else did not. */
+public final class ExplainQuery {
+  private ExplainQuery() {}
+
+  /** An explanation, or why there is none. */
+  public record Explained(@Nullable ExplainResponse response, Outcome.@Nullable Rejected refusal) {
+    private static Explained of(Optional<ExplainResponse> found, Supplier<Outcome.Rejected> none) {
+      return found
+          .map(r -> new Explained(r, null))
+          .orElseGet(() -> new Explained(null, none.get()));
+    }
+
+    public void send(StreamObserver<ExplainResponse> out) {
+      if (response != null) {
+        UnaryResponse.send(out, response);
+      } else if (refusal != null) {
+        out.onError(GrpcErrors.of(refusal));
+      }
+    }
+  }
+
+  public static Function<StateView, Explained> of(ExplainRequest request) {
+    String group = FieldValidation.name("group", request.getGroup());
+    int slot = FieldValidation.number("slot", request.getSlot());
+    long at = FieldValidation.number("at_revision", request.getAtRevision());
+    return at == 0
+        ? view -> Explained.of(present(view, group, slot), () -> noSlot(view, group, slot))
+        : view -> Explained.of(past(view, group, at), () -> noDecision(view, group, at));
+  }
+
+  private static Outcome.Rejected noSlot(StateView view, String groupName, int slot) {
+    Group group = view.state().group(groupName);
+    if (group == null) {
+      return notFound("group", "there is no group " + groupName);
+    }
+    String others = ranges(group.slots().keySet());
+    return notFound(
+        "slot",
+        "group "
+            + groupName
+            + " has no slot "
+            + slot
+            + (others.isEmpty() ? ", nor any other" : "; it has " + others));
+  }
+
+  /** {@code 0-3, 5}. */
+  private static String ranges(Set<Integer> slots) {
+    StringBuilder text = new StringBuilder();
+    for (int slot : slots) {
+      if (!slots.contains(slot - 1)) {
+        text.append(text.isEmpty() ? "" : ", ").append(slot);
+      } else if (!slots.contains(slot + 1)) {
+        text.append('-').append(slot);
+      }
+    }
+    return text.toString();
+  }
+
+  private static Outcome.Rejected noDecision(StateView view, String group, long at) {
+    long compacted = view.state().cluster().compactedRevision();
+    if (at <= compacted) {
+      return notFound(
+          "at_revision",
+          view.state().chronicles().isEmpty()
+              ? "revision %d is forgotten: history begins after revision %d"
+                  .formatted(at, compacted)
+              : "revision %d is forgotten: up to %d history keeps only who was active and why, for a time"
+                  .formatted(at, compacted));
+    }
+    return notFound(
+        "at_revision",
+        "history holds no decision about "
+            + group
+            + " under revision "
+            + at
+            + ": decisions are the events that name candidates");
+  }
+
+  private static Outcome.Rejected notFound(String field, String message) {
+    return new Outcome.Rejected(Outcome.Code.NOT_FOUND, field, message);
+  }
+
+  private static Optional<ExplainResponse> present(StateView view, String group, int slot) {
+    return PlacementExplanation.of(view.state(), group, slot)
+        .map(
+            explanation -> {
+              ExplainResponse.Builder response =
+                  response(view, explanation.candidates())
+                      .setSlot(explanation.slot())
+                      .setHolder(explanation.holder())
+                      .setEpoch(explanation.epoch())
+                      .setChosen(explanation.chosen());
+              lease(view, group, explanation.slot()).ifPresent(response::setLease);
+              FailoverRule heldBack = explanation.heldBack();
+              if (heldBack != null) {
+                response.setHeldBack(heldBack.name()).putRules(heldBack.name(), heldBack.text());
+              }
+              String before = explanation.waitsFor();
+              if (before != null) {
+                FailoverRule rule = FailoverRule.NOT_ITS_TURN;
+                response.putRules(rule.name(), rule.text() + " (" + before + ")");
+              }
+              return response.build();
+            });
+  }
+
+  private static Optional<io.baton.proto.v1.Lease> lease(StateView view, String name, int slot) {
+    Group group = Objects.requireNonNull(view.state().group(name));
+    return Optional.ofNullable(group.lease(slot))
+        .map(lease -> new LeaseCodec(view).encode(group, lease));
+  }
+
+  private static Optional<ExplainResponse> past(StateView view, String group, long revision) {
+    boolean compacted = revision <= view.state().cluster().compactedRevision();
+    List<HistoryEvent> found =
+        compacted
+            ? view.store().lastingFrom(group, revision, 1)
+            : view.store().eventsFrom(revision, 1);
+    return found.stream()
+        .filter(event -> event.revision() == revision && event.group().equals(group))
+        .filter(event -> !event.candidates().isEmpty())
+        .findFirst()
+        .map(
+            event -> {
+              ExplainResponse.Builder response =
+                  response(view, event.candidates()).setEvent(EventCodec.encode(event));
+              event.candidates().stream()
+                  .filter(candidate -> candidate.rule().chosen())
+                  .findFirst()
+                  .ifPresent(candidate -> response.setChosen(candidate.member()));
+              return response.build();
+            });
+  }
+
+  private static ExplainResponse.Builder response(StateView view, List<Candidate> candidates) {
+    ExplainResponse.Builder response =
+        ExplainResponse.newBuilder().setRevision(view.state().revision());
+    for (Candidate candidate : candidates) {
+      response
+          .addCandidates(EventCodec.candidate(candidate))
+          .putRules(candidate.rule().name(), candidate.rule().text());
+    }
+    return response;
+  }
+}

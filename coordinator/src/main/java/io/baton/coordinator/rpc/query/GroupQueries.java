@@ -1,0 +1,75 @@
+package io.baton.coordinator.rpc.query;
+
+import io.baton.coordinator.rpc.codec.FieldValidation;
+import io.baton.coordinator.rpc.codec.SpecCodec;
+import io.baton.coordinator.rpc.codec.SpecWarnings;
+import io.baton.coordinator.rpc.codec.StateCodec;
+import io.baton.coordinator.service.StateView;
+import io.baton.coordinator.state.Group;
+import io.baton.coordinator.state.spec.GroupSpec;
+import io.baton.proto.v1.GetGroupRequest;
+import io.baton.proto.v1.GetGroupResponse;
+import io.baton.proto.v1.ListGroupsRequest;
+import io.baton.proto.v1.ListGroupsResponse;
+import java.util.Optional;
+import java.util.function.Function;
+
+/** Reads groups. Each query is a short function for the core thread. */
+public final class GroupQueries {
+  private final long safeTtlMillis;
+
+  public GroupQueries(long safeTtlMillis) {
+    this.safeTtlMillis = safeTtlMillis;
+  }
+
+  public Function<StateView, ListGroupsResponse> list(ListGroupsRequest request) {
+    int limit = FieldValidation.limit(request.getPage());
+    PageToken after = PageToken.parse(request.getPage().getToken());
+    return view -> list(view, after.group(), limit);
+  }
+
+  private ListGroupsResponse list(StateView view, String after, int limit) {
+    StateCodec codec = new StateCodec(view, safeTtlMillis);
+    ListGroupsResponse.Builder page =
+        ListGroupsResponse.newBuilder().setRevision(view.state().revision());
+    for (Group group : view.state().groups().tailMap(after).values()) {
+      if (group.info().name().equals(after)) {
+        continue;
+      }
+      if (page.getGroupsCount() == limit) {
+        page.setNext(page.getGroups(limit - 1).getName());
+        break;
+      }
+      page.addGroups(codec.encode(group));
+    }
+    return page.build();
+  }
+
+  /** Empty: there is no such group. */
+  public Function<StateView, Optional<GetGroupResponse>> get(GetGroupRequest request) {
+    String name = FieldValidation.name("name", request.getName());
+    return view ->
+        find(view, name)
+            .map(
+                group ->
+                    GetGroupResponse.newBuilder()
+                        .setRevision(view.state().revision())
+                        .setGroup(group)
+                        .build());
+  }
+
+  /** One group; empty where there is none. */
+  public Optional<io.baton.proto.v1.Group> find(StateView view, String name) {
+    return Optional.ofNullable(view.state().group(name))
+        .map(new StateCodec(view, safeTtlMillis)::encode);
+  }
+
+  /** A group as it would be with a valid spec that is not stored. */
+  public io.baton.proto.v1.Group preview(StateView view, String name, GroupSpec spec) {
+    return io.baton.proto.v1.Group.newBuilder()
+        .setName(name)
+        .setSpec(SpecCodec.encode(spec))
+        .addAllWarnings(SpecWarnings.of(view.state(), name, spec, safeTtlMillis))
+        .build();
+  }
+}

@@ -1,0 +1,90 @@
+package io.baton.coordinator.rpc.query;
+
+import io.baton.coordinator.rpc.codec.FieldValidation;
+import io.baton.coordinator.rpc.codec.InvalidRequestException;
+import io.baton.coordinator.service.StateView;
+import io.baton.coordinator.state.ClusterState;
+import io.baton.coordinator.state.Group;
+import io.baton.coordinator.state.Session;
+import io.baton.coordinator.state.model.LockClaimState;
+import io.baton.proto.v1.ListLocksRequest;
+import io.baton.proto.v1.ListLocksResponse;
+import io.baton.proto.v1.LockClaim;
+import java.math.BigInteger;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Reads claims, in the order of group, name and epoch. */
+public final class LockQueries {
+  private LockQueries() {}
+
+  /** The last claim of the page before. Its name comes last, since it may have slashes. */
+  private record After(String group, long epoch, String name) {
+    private static final Pattern TOKEN = Pattern.compile("(?s)([^/]+)/([0-9]{1,19})/(.+)");
+
+    static After parse(String token) {
+      if (token.isEmpty()) {
+        return new After("", 0, "");
+      }
+      Matcher parts = TOKEN.matcher(token);
+      if (!parts.matches() || new BigInteger(parts.group(2)).bitLength() >= Long.SIZE) {
+        throw InvalidRequestException.field("page.token", "is not the 'next' of an earlier page");
+      }
+      return new After(parts.group(1), Long.parseLong(parts.group(2)), parts.group(3));
+    }
+
+    static String tokenOf(LockClaim claim) {
+      return claim.getGroup() + "/" + claim.getEpoch() + "/" + claim.getName();
+    }
+
+    boolean hasListed(LockClaimState claim) {
+      return claim.epoch() <= epoch && claim.name().equals(name) && claim.group().equals(group);
+    }
+  }
+
+  /** Empty: there is no such group. */
+  public static Function<StateView, Optional<ListLocksResponse>> list(ListLocksRequest request) {
+    String only = FieldValidation.nameOrEmpty("group", request.getGroup());
+    int limit = FieldValidation.limit(request.getPage());
+    After after = After.parse(request.getPage().getToken());
+    return view ->
+        only.isEmpty() || view.state().group(only) != null
+            ? Optional.of(list(view, only, after, limit))
+            : Optional.empty();
+  }
+
+  private static ListLocksResponse list(StateView view, String only, After after, int limit) {
+    ClusterState state = view.state();
+    ListLocksResponse.Builder page = ListLocksResponse.newBuilder().setRevision(state.revision());
+    for (Group each : GroupRange.of(view, only, after.group())) {
+      String group = each.info().name();
+      String from = group.equals(after.group()) ? after.name() : "";
+      for (String name : state.locks().names(group).tailSet(from)) {
+        for (LockClaimState claim : state.locks().queue(group, name)) {
+          if (page.getClaimsCount() == limit) {
+            return page.setNext(After.tokenOf(page.getClaims(limit - 1))).build();
+          }
+          if (!after.hasListed(claim)) {
+            page.addClaims(encode(state, claim));
+          }
+        }
+      }
+    }
+    return page.build();
+  }
+
+  private static LockClaim encode(ClusterState state, LockClaimState claim) {
+    Session session = state.session(claim.session());
+    return LockClaim.newBuilder()
+        .setGroup(claim.group())
+        .setName(claim.name())
+        .setMember(session == null ? "" : session.memberships().getOrDefault(claim.group(), ""))
+        .setEpoch(claim.epoch())
+        .setPhase(claim.phase().name())
+        .setPermits(claim.permits())
+        .setSession(claim.session())
+        .build();
+  }
+}

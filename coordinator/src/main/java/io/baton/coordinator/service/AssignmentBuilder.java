@@ -1,0 +1,177 @@
+package io.baton.coordinator.service;
+
+import io.baton.coordinator.state.ClusterState;
+import io.baton.coordinator.state.Group;
+import io.baton.coordinator.state.Session;
+import io.baton.coordinator.state.command.ClaimRef;
+import io.baton.coordinator.state.model.Cause;
+import io.baton.coordinator.state.model.GracefulRelease;
+import io.baton.coordinator.state.model.Lease;
+import io.baton.coordinator.state.model.LockClaimState;
+import io.baton.coordinator.state.model.Member;
+import io.baton.coordinator.state.model.PeerAgreement;
+import io.baton.coordinator.state.model.PeerList;
+import io.baton.coordinator.state.model.Slot;
+import io.baton.coordinator.state.policy.PlacementExplanation;
+import io.baton.coordinator.state.spec.GroupSpec;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** Says in messages what the state says of a session. Pure: state in, messages out. */
+final class AssignmentBuilder {
+  private AssignmentBuilder() {}
+
+  /** Every membership of the session, and what has still to stop of those that ended. */
+  static ToAgent.CompleteSet completeSet(ClusterState state, Session session) {
+    List<ToAgent.Assignment> all = new ArrayList<>();
+    List<ToAgent.ClaimState> claims = new ArrayList<>();
+    for (String group : session.groups()) {
+      all.add(assignment(state, session.id(), group, 0));
+      for (LockClaimState claim : state.claims(session, group)) {
+        claims.add(
+            new ToAgent.ClaimState(new ClaimRef(session.id(), group, claim.number()), claim, null));
+      }
+    }
+    return new ToAgent.CompleteSet(session.id(), state.revision(), all, claims);
+  }
+
+  /**
+   * The present orders of one membership, or that it has ended.
+   *
+   * @param toldJoinRevision the membership the agent was last told of; names it where the state has
+   *     forgotten it
+   */
+  static ToAgent.Assignment assignment(
+      ClusterState state, long sessionId, String groupName, long toldJoinRevision) {
+    Group group = state.group(groupName);
+    Session session = state.session(sessionId);
+    Member member = group == null || session == null ? null : memberOf(group, session);
+    List<ToAgent.Order> orders = new ArrayList<>();
+    long joinRevision = member != null ? member.joinRevision() : toldJoinRevision;
+    if (group != null && session != null) {
+      for (int slot : session.slotsIn(groupName)) {
+        Lease lease = group.lease(slot);
+        if (lease != null) {
+          orders.add(order(lease));
+          joinRevision = member != null ? joinRevision : lease.joinRevision();
+        }
+      }
+    }
+    GroupSpec spec = group == null ? GroupSpec.DEFAULT : group.info().spec();
+    return new ToAgent.Assignment(
+        sessionId,
+        state.revision(),
+        groupName,
+        joinRevision,
+        spec.ttlMillis(),
+        spec.keepaliveMillis(),
+        spec.promoteMillis(),
+        spec.demoteMillis(),
+        spec.failover().onCoordinatorLoss(),
+        peers(state.agreement(groupName), group, sessionId),
+        orders,
+        member != null ? null : endedCause(group, sessionId),
+        member != null ? spec.checks() : List.of(),
+        state.cluster().hasReleases());
+  }
+
+  private static ToAgent.PeerLists peers(
+      @Nullable PeerAgreement agreement, @Nullable Group group, long sessionId) {
+    if (agreement == null || group == null) {
+      return ToAgent.PeerLists.NONE;
+    }
+    if (agreement.isOpen(group)) {
+      return new ToAgent.PeerLists(PeerList.NONE, PeerList.NONE, true);
+    }
+    return agreement.session() == sessionId
+        ? new ToAgent.PeerLists(agreement.acknowledged(), agreement.offered(), false)
+        : ToAgent.PeerLists.NONE;
+  }
+
+  private static @Nullable Member memberOf(Group group, Session session) {
+    String id = session.memberships().get(group.info().name());
+    return id == null ? null : group.member(id);
+  }
+
+  private static Cause endedCause(@Nullable Group group, long sessionId) {
+    if (group == null || group.info().deleting()) {
+      return Cause.GROUP_DELETED;
+    }
+    for (Member gone : group.gone()) {
+      Member.Gone how = gone.gone();
+      if (gone.session() == sessionId && how != null) {
+        return how.cause();
+      }
+    }
+    return Cause.SESSION_EXPIRED;
+  }
+
+  /** A release that the holder started itself is only named once the holder must cut it short. */
+  private static ToAgent.Order order(Lease lease) {
+    Lease.Revocation revocation = lease.revocation();
+    GracefulRelease release = lease.release();
+    GracefulRelease ordered =
+        release != null && (release.isRequest() || lease.revoked()) ? release : null;
+    return new ToAgent.Order(
+        lease.slot(),
+        lease.epoch(),
+        revocation == null ? 0 : revocation.revision(),
+        revocation == null ? null : revocation.cause(),
+        ordered == null ? 0 : ordered.revision(),
+        ordered == null ? null : ordered.cause());
+  }
+
+  /**
+   * What an acknowledgement covers: the living memberships, each with the TTL it grants (rules 8
+   * and 11).
+   */
+  static List<ToAgent.Coverage> coverage(ClusterState state, Session session) {
+    List<ToAgent.Coverage> covered = new ArrayList<>(session.memberships().size());
+    for (Map.Entry<String, String> membership : session.memberships().entrySet()) {
+      ToAgent.Coverage one = coverage(state, membership.getKey(), membership.getValue());
+      if (one != null) {
+        covered.add(one);
+      }
+    }
+    return covered;
+  }
+
+  static ToAgent.@Nullable Coverage coverage(ClusterState state, String groupName, String id) {
+    Group group = state.group(groupName);
+    Member member = group == null ? null : group.member(id);
+    return group == null || member == null
+        ? null
+        : new ToAgent.Coverage(
+            groupName,
+            member.joinRevision(),
+            group.info().spec().ttlMillis(),
+            PlacementExplanation.drained(state, group, member));
+  }
+
+  /** Who is active in a group. */
+  static ToAgent.GroupView view(ClusterState state, long session, String groupName) {
+    List<ToAgent.Active> active = new ArrayList<>();
+    Group group = state.group(groupName);
+    int slots = 0;
+    if (group != null) {
+      slots = group.slots().size();
+      for (Slot slot : group.slots().values()) {
+        Lease lease = slot.lease();
+        Member member = lease == null ? null : group.member(lease.member());
+        if (lease != null && member != null && !lease.leaving()) {
+          active.add(
+              new ToAgent.Active(
+                  lease.slot(),
+                  lease.epoch(),
+                  lease.member(),
+                  member.address(),
+                  member.metadata(),
+                  lease.started()));
+        }
+      }
+    }
+    return new ToAgent.GroupView(session, state.revision(), groupName, slots, active);
+  }
+}

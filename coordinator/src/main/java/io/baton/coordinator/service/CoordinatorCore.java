@@ -1,0 +1,508 @@
+package io.baton.coordinator.service;
+
+import io.baton.coordinator.state.ClusterState;
+import io.baton.coordinator.state.command.Command;
+import io.baton.coordinator.state.command.CommandRequest;
+import io.baton.coordinator.state.command.Outcome;
+import io.baton.coordinator.state.command.Renewal;
+import io.baton.coordinator.state.command.Round;
+import io.baton.coordinator.state.command.RoundId;
+import io.baton.coordinator.state.command.RoundResult;
+import io.baton.coordinator.state.model.AccessControl;
+import java.util.List;
+import java.util.UUID;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A coordinator, between its adapters: applies what the log commits, answers what waited for it,
+ * tells agents and watches what changed, and does the leader's duties.
+ *
+ * <p>Sans-I/O: time, messages and committed rounds come in, messages and proposals go out. The core
+ * thread owns it; every method is called there and none blocks. The simulation drives the same
+ * class. Long as a map is: whatever a coordinator may hear is a short method here.
+ */
+public final class CoordinatorCore implements CoordinatorApi, LogListener {
+  private final CoreSettings settings;
+  private final Ports ports;
+  private final LeaseTiming timing;
+  private final LeaseClock clock;
+  private final RenewalTimes notes = new RenewalTimes();
+  private final LockHoldTimes rests;
+  private final RoundBatcher rounds;
+  private final PendingTakeovers takeovers = new PendingTakeovers(notes);
+  private final LeaderTasks duties;
+  private final StepDownPolicy stepDown;
+  private final GroupViewPublisher views = new GroupViewPublisher();
+  private final AgentStreamRegistry streams;
+  private final WatchRegistry watches;
+  private final LeaderTracker leadership = new LeaderTracker();
+  private final JournalPublisher news;
+  private ClusterState state;
+  private volatile AccessControl access;
+  private ShortestTtl shortestTtl;
+  private long readyTerm;
+  private long roundAtMillis;
+  private long readyLeaseNanos;
+  private long steppedDownNanos;
+  private boolean draining;
+  private boolean founding;
+  private String waitedFor = "";
+
+  /**
+   * What a node is plugged into.
+   *
+   * @param proposer one per start of the process
+   * @param founding the first commands of a new cluster, all for one round; asked only by its first
+   *     leader
+   * @param readOnly whether disk space is below the watermark
+   */
+  public record Ports(
+      UUID proposer,
+      Ticker ticker,
+      LongSupplier wallMillis,
+      ReplicatedLog log,
+      EventStore store,
+      Supplier<List<Command>> founding,
+      BooleanSupplier readOnly,
+      EventJournal journal) {}
+
+  /** A node whose state is as loaded from its store. */
+  public CoordinatorCore(CoreSettings settings, Ports ports, ClusterState loaded) {
+    this.settings = settings;
+    this.ports = ports;
+    this.state = loaded;
+    this.access = loaded.access();
+    this.shortestTtl = new ShortestTtl(loaded);
+    this.timing = new LeaseTiming(settings.driftPermille());
+    this.rests = new LockHoldTimes(ports.wallMillis());
+    this.clock = new LeaseClock(ports.ticker().nanos());
+    this.rounds =
+        new RoundBatcher(
+            ports.proposer(),
+            ports.log(),
+            ports.wallMillis(),
+            settings.rounds(),
+            () -> state.cluster().featureLevel());
+    this.news = new JournalPublisher(ports.log(), ports.journal());
+    this.stepDown = new StepDownPolicy(settings.electionMillisMax());
+    this.duties =
+        new LeaderTasks(
+            settings,
+            new ExpiryScanner(timing, notes, () -> shortestTtl.millis()),
+            new HistoryRetentionScanner(ports.wallMillis()),
+            rests,
+            (command, reply) -> rounds.submit(CommandRequest.of(command), reply),
+            () -> ports.log().transferLeadership("suspects itself"),
+            ports.journal());
+    this.streams = new AgentStreamRegistry(new StreamCore(), views, takeovers);
+    this.watches = new WatchRegistry(ports.store());
+    notes.adopt(loaded, clock.nanos());
+    rests.adopt(loaded, clock.nanos());
+  }
+
+  // ------------------------------------------------------------------ time
+
+  /**
+   * Does what time asks for; to be called every few milliseconds, and at {@link #nextTickNanos} at
+   * the latest.
+   */
+  public void tick() {
+    long now = ports.ticker().nanos();
+    advance(now);
+    news.listen();
+    if (leading()) {
+      checkStepDown(now);
+      streams.sendViews(now);
+      turn(now);
+      if (!state.sessions().isEmpty() || notes.anyHold()) {
+        rounds.proposeIfIdle(now, LeaseClock.TICK_NANOS);
+      }
+    }
+    watches.pump(state, now);
+  }
+
+  /** When {@link #tick} is due at the latest, on the ticker's scale. */
+  public long nextTickNanos() {
+    long now = ports.ticker().nanos();
+    long idle = now + LeaseClock.TICK_NANOS;
+    return leading() ? Math.min(idle, rounds.nextProposeNanos(now, gatherNanos())) : idle;
+  }
+
+  private long advance(long now) {
+    return clock.advance(now, rounds.oldestUnappliedNanos(now) > LeaseClock.STALL_NANOS);
+  }
+
+  private long gatherNanos() {
+    return LeaseTiming.gather(shortestTtl.millis());
+  }
+
+  /** A leader's turn: what is due, what may go on, and the next rounds. */
+  private void turn(long now) {
+    if (state.cluster().id().isEmpty() && !founding && everyLogHasBegun()) {
+      found();
+    }
+    if (!state.cluster().id().isEmpty()) {
+      duties.run(state, now, clock.nanos(), readyLeaseNanos);
+    }
+    takeovers.tick(state, clock.nanos(), readyLeaseNanos);
+    rounds.propose(now, gatherNanos());
+  }
+
+  /**
+   * Ratis counts no vote of an empty log for one that has begun (trap 28): a cluster founded before
+   * all have begun could not survive the loss of one that has.
+   */
+  private boolean everyLogHasBegun() {
+    String without =
+        ports.log().status().peers().stream()
+            .filter(peer -> peer.voter() && peer.matchIndex() < 0)
+            .map(LogStatus.LogCopy::id)
+            .collect(Collectors.joining(", "));
+    if (!without.isEmpty() && !without.equals(waitedFor)) {
+      waitedFor = without;
+      ports.journal().said("founds the cluster once it has heard from: " + without);
+    }
+    return without.isEmpty();
+  }
+
+  /** Proposes the founding, and again where that came to nothing. */
+  private void found() {
+    founding = true;
+    ResponseHandler<Outcome> tried =
+        new ResponseHandler<>() {
+          @Override
+          public void answer(Outcome value) {
+            founding = false;
+          }
+
+          @Override
+          public void refuse(RequestFailure why) {
+            founding = false;
+          }
+        };
+    ports.founding().get().forEach(command -> rounds.submit(CommandRequest.of(command), tried));
+  }
+
+  private void checkStepDown(long now) {
+    boolean recently =
+        now - steppedDownNanos < TimeUnit.SECONDS.toNanos(1) && steppedDownNanos != 0;
+    if (recently || !stepDown.suspicious(rounds.oldestUnappliedNanos(now))) {
+      return;
+    }
+    stepDown
+        .reason(ports.log().status())
+        .ifPresent(
+            why -> {
+              steppedDownNanos = now;
+              ports.journal().said("steps down: " + why);
+              ports.log().stepDown(why);
+            });
+  }
+
+  /**
+   * Whether this coordinator may answer: it leads, has applied all before its term, and the cluster
+   * is founded.
+   */
+  private boolean serving() {
+    return leading() && !draining && !state.cluster().id().isEmpty();
+  }
+
+  private boolean leading() {
+    return readyTerm != 0;
+  }
+
+  // ------------------------------------------------------------------ the log
+
+  @Override
+  public void applied(long term, long index, Round round) {
+    long now = ports.ticker().nanos();
+    long lease = advance(now);
+    RoundResult result = state.apply(round);
+    roundAtMillis = round.atMillis();
+    access = state.access();
+    ports
+        .store()
+        .write(
+            term,
+            index,
+            result.touched(),
+            result.events(),
+            result.lasting(),
+            state.cluster().compactedRevision());
+    notes.observe(result, state, lease);
+    rests.observe(result.touched(), lease);
+    news.applied(term, index, result.events());
+    if (!result.events().isEmpty()) {
+      shortestTtl.changed(state, result.touched());
+      watches.add(result.events());
+    }
+    answer(result, now);
+    if (leading()) {
+      duties.observe(result);
+      turn(now);
+    }
+    if (!result.events().isEmpty()) {
+      leadership.refresh(state);
+      watches.pump(state, now);
+    }
+  }
+
+  /** ⚠ Rule 13: orders go before any acknowledgement or answer of the same round. */
+  private void answer(RoundResult result, long now) {
+    RoundBatcher.AppliedRound answers = rounds.applied(result);
+    if (answers != null) {
+      answers.answerReads();
+    }
+    streams.sendOrders(result, now);
+    streams.acknowledge(result);
+    if (answers != null) {
+      answers.answerRequests();
+    }
+    streams.forgetEnded(result);
+  }
+
+  @Override
+  public void appliedOwn(long term, long index) {
+    ports.store().mark(term, index);
+    news.applied(term, index, List.of());
+  }
+
+  @Override
+  public void proposalFailed(RoundId round) {
+    rounds.failed(round, leadership.hint());
+  }
+
+  @Override
+  public void ready(long term) {
+    leaderChanged(term, settings.coordinatorId());
+    readyTerm = term;
+    readyLeaseNanos = advance(ports.ticker().nanos());
+    long suspected = state.cluster().suspectedTerm();
+    duties.begin(term, suspected != 0 && suspected >= term - 2);
+    news.listen();
+    ports.journal().said("leads: term=" + term + " revision=" + state.revision());
+    turn(ports.ticker().nanos());
+  }
+
+  @Override
+  public void notLeader() {
+    if (leading()) {
+      ports.journal().said("leads no more: term=" + readyTerm);
+    }
+    readyTerm = 0;
+    leadership.lostBy(settings.coordinatorId(), state);
+    rounds.abandon(leadership.hint());
+    takeovers.clear();
+    duties.end();
+    streams.closeAll(new RequestFailure.NotLeader(leadership.hint()));
+    notes.forgetConnections();
+  }
+
+  @Override
+  public void leaderChanged(long term, String newLeaderId) {
+    leadership.changed(term, newLeaderId, state);
+  }
+
+  @Override
+  public void stateReplaced(ClusterState replaced) {
+    state = replaced;
+    access = replaced.access();
+    roundAtMillis = 0;
+    shortestTtl = new ShortestTtl(replaced);
+    notes.adopt(replaced, advance(ports.ticker().nanos()));
+    rests.adopt(replaced, clock.nanos());
+    watches.forgetRecent();
+    leadership.refresh(state);
+    watches.pump(state, ports.ticker().nanos());
+  }
+
+  // ------------------------------------------------------------------ the adapters
+
+  @Override
+  public AgentConnection open(OpenRequest open, AgentStream stream) {
+    RequestFailure refusal = refusal(open);
+    if (refusal != null) {
+      stream.close(refusal);
+      return CLOSED;
+    }
+    AgentConnection connection = streams.open(open, stream);
+    proposeNow();
+    return connection;
+  }
+
+  private @Nullable RequestFailure refusal(OpenRequest open) {
+    if (!serving()) {
+      return notServing();
+    }
+    String own = state.cluster().id();
+    if (!open.clusterId().isEmpty() && !open.clusterId().equals(own)) {
+      return new RequestFailure.WrongCluster(own);
+    }
+    return open.session() == 0 && ports.readOnly().getAsBoolean()
+        ? new RequestFailure.ReadOnly()
+        : null;
+  }
+
+  @Override
+  public void submit(CommandRequest request, ResponseHandler<Outcome> reply) {
+    if (!serving()) {
+      reply.refuse(notServing());
+    } else if (ports.readOnly().getAsBoolean()) {
+      reply.refuse(new RequestFailure.ReadOnly());
+    } else {
+      submitKnown(request, reply);
+    }
+  }
+
+  /** What the cluster's feature level does not know would end a coordinator of an older version. */
+  private void submitKnown(CommandRequest request, ResponseHandler<Outcome> reply) {
+    if (request.command().neededLevel() <= state.cluster().featureLevel()) {
+      rounds.submit(request, reply);
+      proposeNow();
+      return;
+    }
+    Outcome.Rejected why = state.refusal(request.command());
+    reply.answer(
+        why != null
+            ? why
+            : new Outcome.Rejected(
+                Outcome.Code.PRECONDITION,
+                "",
+                "needs feature level "
+                    + request.command().neededLevel()
+                    + ": raise the cluster's"));
+  }
+
+  @Override
+  public <T> void read(
+      boolean linearizable, Function<StateView, T> query, ResponseHandler<T> reply) {
+    if (!linearizable) {
+      reply.answer(query.apply(view()));
+    } else if (!serving()) {
+      reply.refuse(notServing());
+    } else {
+      rounds.read(() -> reply.answer(query.apply(view())), reply::refuse);
+      proposeNow();
+    }
+  }
+
+  /** Who may do what, by the applied state. The one method that any thread may call. */
+  public AccessControl access() {
+    return access;
+  }
+
+  private StateView view() {
+    return new CoreStateView(
+        state,
+        ports,
+        notes,
+        clock,
+        leadership.hint(),
+        roundAtMillis,
+        streams.size(),
+        watches.size());
+  }
+
+  /** A coordinator that goes down sends nobody back to itself. */
+  private RequestFailure notServing() {
+    return new RequestFailure.NotLeader(draining ? LeaderHint.NONE : leadership.hint());
+  }
+
+  private void proposeNow() {
+    rounds.propose(ports.ticker().nanos(), gatherNanos());
+  }
+
+  @Override
+  public Subscription watch(long fromRevision, String group, WatchSink sink) {
+    return watches.open(fromRevision, group, sink, () -> state, ports.ticker().nanos());
+  }
+
+  @Override
+  public Subscription watchGroup(
+      String group, long fromRevision, String clusterId, GroupSink sink) {
+    String own = state.cluster().id();
+    if (!clusterId.isEmpty() && !own.isEmpty() && !clusterId.equals(own)) {
+      sink.refuse(new RequestFailure.WrongCluster(own));
+      return () -> {};
+    }
+    BooleanSupplier leaderKnown = () -> !leadership.hint().leaderId().isEmpty();
+    return watches.openGroup(
+        group, fromRevision, sink, leaderKnown, () -> state, ports.ticker().nanos());
+  }
+
+  @Override
+  public Subscription leaders(Consumer<LeaderHint> listener) {
+    return leadership.subscribe(listener);
+  }
+
+  @Override
+  public void drain() {
+    draining = true;
+  }
+
+  private static final AgentConnection CLOSED =
+      new AgentConnection() {
+        @Override
+        public void received(FromAgent message) {}
+
+        @Override
+        public void closed() {}
+      };
+
+  private final class StreamCore implements AgentStreamRegistry.Core {
+    @Override
+    public ClusterState state() {
+      return state;
+    }
+
+    @Override
+    public LeaderHint hint() {
+      return leadership.hint();
+    }
+
+    @Override
+    public int driftPermille() {
+      return settings.driftPermille();
+    }
+
+    @Override
+    public boolean createsGroups() {
+      return settings.createsGroups();
+    }
+
+    @Override
+    public void propose(List<CommandRequest> requests, List<ResponseHandler<Outcome>> replies) {
+      for (int i = 0; i < requests.size(); i++) {
+        rounds.submit(requests.get(i), replies.get(i));
+      }
+      proposeNow();
+    }
+
+    @Override
+    public void renew(Renewal renewal) {
+      rounds.renew(renewal, ports.ticker().nanos());
+    }
+
+    @Override
+    public void connected(long session, boolean connected) {
+      notes.connected(session, connected, clock.nanos());
+    }
+
+    @Override
+    public ToAgent.GroupView view(long session, String group) {
+      return views.view(state, session, group);
+    }
+
+    @Override
+    public void readInRound(Runnable answer, Consumer<RequestFailure> refuse) {
+      rounds.read(answer, refuse);
+    }
+  }
+}

@@ -1,0 +1,60 @@
+package io.baton.coordinator.service;
+
+import io.baton.coordinator.state.ClusterState;
+import io.baton.coordinator.state.model.HistoryEvent;
+import io.baton.coordinator.state.model.PendingDelay;
+import java.util.OptionalLong;
+import java.util.concurrent.TimeUnit;
+
+/** What one query sees of a node; good for as long as that query runs, on the core thread. */
+record CoreStateView(
+    ClusterState state,
+    CoordinatorCore.Ports ports,
+    RenewalTimes notes,
+    LeaseClock clock,
+    LeaderHint leader,
+    long roundAtMillis,
+    int streams,
+    int watches)
+    implements StateView {
+  @Override
+  public EventStore store() {
+    return ports.store();
+  }
+
+  @Override
+  public LogStatus log() {
+    return ports.log().status();
+  }
+
+  @Override
+  public OptionalLong silentMillis(long session) {
+    RenewalTimes.Renewed note = notes.renewed(session);
+    return note == null
+        ? OptionalLong.empty()
+        : OptionalLong.of(TimeUnit.NANOSECONDS.toMillis(clock.nanos() - note.atNanos));
+  }
+
+  @Override
+  public long remainingMillis(PendingDelay wait) {
+    long now = clock.nanos();
+    return Math.max(
+        0, wait.millis() - TimeUnit.NANOSECONDS.toMillis(now - notes.waited(wait, now)));
+  }
+
+  /** A snapshot tells of no round, but its newest event had one. */
+  @Override
+  public long knownAtMillis() {
+    return roundAtMillis != 0
+        ? roundAtMillis
+        : store().eventsBackFrom(state.revision(), 1).stream()
+            .mapToLong(HistoryEvent::atMillis)
+            .findFirst()
+            .orElse(0);
+  }
+
+  @Override
+  public boolean readOnly() {
+    return ports.readOnly().getAsBoolean();
+  }
+}

@@ -1,0 +1,52 @@
+package io.baton.coordinator.service;
+
+import io.baton.coordinator.state.ClusterState;
+import io.baton.coordinator.state.Group;
+import io.baton.coordinator.state.command.Command;
+import io.baton.coordinator.state.command.LeaderCommand;
+import io.baton.coordinator.state.model.HistoryRetention;
+import io.baton.coordinator.state.spec.GroupSetting;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds lasting events that are older than their group wants them. The state machine has no clock,
+ * so the leader says what to forget, by its wall clock; it looks once a minute.
+ */
+final class HistoryRetentionScanner {
+  private static final long EVERY_NANOS = TimeUnit.MINUTES.toNanos(1);
+
+  private final LongSupplier wallMillis;
+  private long lookedNanos = -EVERY_NANOS;
+
+  HistoryRetentionScanner(LongSupplier wallMillis) {
+    this.wallMillis = wallMillis;
+  }
+
+  /** The oldest page of each group where even its last event is too old. */
+  List<Command> due(ClusterState state, long leaseNanos) {
+    if (leaseNanos - lookedNanos < EVERY_NANOS) {
+      return List.of();
+    }
+    lookedNanos = leaseNanos;
+    long now = wallMillis.getAsLong();
+    List<Command> due = new ArrayList<>();
+    for (HistoryRetention chronicle : state.chronicles().values()) {
+      HistoryRetention.Page oldest = chronicle.oldest();
+      if (now - oldest.lastMillis() > keptMillis(state.group(chronicle.group()))) {
+        due.add(new LeaderCommand.Forget(chronicle.group(), oldest.revision()));
+      }
+    }
+    return due;
+  }
+
+  /** The cluster's own history, and that of groups that are gone, is kept as by default. */
+  private static long keptMillis(@Nullable Group group) {
+    return group == null
+        ? GroupSetting.HISTORY.otherwise()
+        : group.info().spec().setting(GroupSetting.HISTORY);
+  }
+}

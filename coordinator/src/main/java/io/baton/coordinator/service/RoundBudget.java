@@ -1,0 +1,25 @@
+package io.baton.coordinator.service;
+
+/** What is left of a round: operations, and bytes by estimate. */
+final class RoundBudget {
+  private int operations;
+  private int bytes;
+
+  RoundBudget(int operations, int bytes) {
+    this.operations = operations;
+    this.bytes = bytes;
+  }
+
+  boolean fits(int size) {
+    return operations > 0 && size <= bytes;
+  }
+
+  void take(int size) {
+    operations--;
+    bytes -= size;
+  }
+
+  RoundBudget without(RoundBudget kept) {
+    return new RoundBudget(operations - kept.operations, bytes - kept.bytes);
+  }
+}

@@ -1,0 +1,108 @@
+package io.baton.coordinator.state;
+
+import io.baton.coordinator.state.model.Actor;
+import io.baton.coordinator.state.model.Candidate;
+import io.baton.coordinator.state.model.Cause;
+import io.baton.coordinator.state.model.HandoverRecord;
+import io.baton.coordinator.state.model.HistoryEvent;
+import io.baton.coordinator.state.model.Lease;
+import io.baton.coordinator.state.model.Slot;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/** How history tells one event: what is not the same for all of them. */
+final class HistoryEventBuilder {
+  private final HistoryEvent.Type type;
+  private String group = "";
+  private String member = "";
+  private int slot;
+  private long epoch;
+  private long session;
+  private @Nullable Cause cause;
+  private List<Candidate> candidates = List.of();
+  private int candidatesOmitted;
+  private final Map<String, String> details = new TreeMap<>();
+  private @Nullable Slot started;
+
+  private HistoryEventBuilder(HistoryEvent.Type type) {
+    this.type = type;
+  }
+
+  static HistoryEventBuilder of(HistoryEvent.Type type) {
+    return new HistoryEventBuilder(type);
+  }
+
+  HistoryEventBuilder group(String name) {
+    group = name;
+    return this;
+  }
+
+  HistoryEventBuilder member(String id) {
+    member = id;
+    return this;
+  }
+
+  HistoryEventBuilder lease(int index, long number) {
+    slot = index;
+    epoch = number;
+    return this;
+  }
+
+  HistoryEventBuilder session(long id) {
+    session = id;
+    return this;
+  }
+
+  HistoryEventBuilder cause(Cause why) {
+    cause = why;
+    return this;
+  }
+
+  HistoryEventBuilder candidates(List<Candidate> named, int omitted) {
+    candidates = named;
+    candidatesOmitted = omitted;
+    return this;
+  }
+
+  /** A detail of that name; an empty one is none. */
+  HistoryEventBuilder detail(String name, String value) {
+    if (!value.isEmpty()) {
+      details.put(name, value);
+    }
+    return this;
+  }
+
+  /** The handover of that slot ends with this, if somebody held it before. */
+  HistoryEventBuilder started(@Nullable Slot which) {
+    started = which;
+    return this;
+  }
+
+  /** The line, once it is known where it stands. */
+  HistoryEvent at(long revision, long atMillis, Actor actor) {
+    return new HistoryEvent(
+        revision,
+        atMillis,
+        type,
+        group,
+        member,
+        slot,
+        type == HistoryEvent.Type.LEASE_GRANTED ? revision : epoch,
+        type == HistoryEvent.Type.SESSION_OPENED ? revision : session,
+        cause,
+        actor,
+        candidates,
+        candidatesOmitted,
+        details,
+        started == null ? null : ended(started, atMillis));
+  }
+
+  private static @Nullable HandoverRecord ended(Slot slot, long atMillis) {
+    Slot.Handover handover = slot.handover();
+    HandoverRecord record = handover == null ? null : handover.record();
+    Lease lease = slot.lease();
+    return record == null || lease == null ? null : record.end(lease.grantedAtMillis(), atMillis);
+  }
+}

@@ -1,0 +1,144 @@
+package io.baton.coordinator.state;
+
+import io.baton.coordinator.state.model.AccessControl;
+import io.baton.coordinator.state.model.ClusterInfo;
+import io.baton.coordinator.state.model.CoordinatorInfo;
+import io.baton.coordinator.state.model.Entity;
+import io.baton.coordinator.state.model.GroupInfo;
+import io.baton.coordinator.state.model.HistoryRetention;
+import io.baton.coordinator.state.model.HostDrain;
+import io.baton.coordinator.state.model.Lease;
+import io.baton.coordinator.state.model.LockClaimState;
+import io.baton.coordinator.state.model.LockEpoch;
+import io.baton.coordinator.state.model.Member;
+import io.baton.coordinator.state.model.PeerAgreement;
+import io.baton.coordinator.state.model.PendingDelay;
+import io.baton.coordinator.state.model.SessionInfo;
+import io.baton.coordinator.state.model.Slot;
+import io.baton.coordinator.state.model.StoredResponse;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/**
+ * The state as a set of entities, and back. Memberships and held slots of sessions are derived, not
+ * stored.
+ */
+final class StateImage {
+  private final ClusterState state;
+
+  StateImage(ClusterState state) {
+    this.state = state;
+  }
+
+  /** In the canonical order of their keys. */
+  Stream<Entity> entities() {
+    return with(state.answers().all().sorted(Comparator.comparing(StoredResponse::key)));
+  }
+
+  /** In no order: there may be very many answers to sort. */
+  Stream<Entity> unordered() {
+    return with(state.answers().all());
+  }
+
+  private Stream<Entity> with(Stream<StoredResponse> answers) {
+    List<Entity> all = new ArrayList<>();
+    all.add(state.cluster());
+    all.addAll(state.coordinators().values());
+    state.groups().values().forEach(g -> all.add(g.info()));
+    state.groups().values().forEach(g -> all.addAll(g.slots().values()));
+    state.groups().values().forEach(g -> all.addAll(members(g)));
+    state.sessions().forEach(s -> all.add(s.info()));
+    answers.forEach(all::add);
+    all.addAll(state.waits());
+    all.addAll(state.hostDrains().values());
+    all.addAll(state.agreements().values());
+    all.addAll(state.chronicles().values());
+    state.entity(AccessControl.KEY).ifPresent(all::add);
+    all.addAll(state.locks().claims());
+    state.entity(LockEpoch.KEY).ifPresent(all::add);
+    return all.stream();
+  }
+
+  void restore(Stream<Entity> entities) {
+    List<Member> members = new ArrayList<>();
+    List<Slot> slots = new ArrayList<>();
+    List<StoredResponse> answers = new ArrayList<>();
+    entities.forEach(
+        entity -> {
+          if (entity instanceof ClusterInfo info) {
+            state.cluster(info);
+          } else if (entity instanceof CoordinatorInfo coordinator) {
+            state.put(coordinator);
+          } else if (entity instanceof GroupInfo info) {
+            state.put(new Group(info));
+          } else if (entity instanceof SessionInfo info) {
+            Session session = new Session(info.id(), info.agent());
+            session.restore(info);
+            state.put(session);
+          } else if (entity instanceof PendingDelay wait) {
+            state.put(wait);
+          } else if (entity instanceof HostDrain drain) {
+            state.put(drain);
+          } else if (entity instanceof PeerAgreement agreement) {
+            state.put(agreement);
+          } else if (entity instanceof HistoryRetention chronicle) {
+            state.put(chronicle);
+          } else if (entity instanceof AccessControl access) {
+            state.put(access);
+          } else if (entity instanceof LockClaimState claim) {
+            state.locks().put(claim);
+          } else if (entity instanceof LockEpoch epoch) {
+            state.locks().put(epoch);
+          } else if (entity instanceof Slot slot) {
+            slots.add(slot);
+          } else if (entity instanceof Member member) {
+            members.add(member);
+          } else if (entity instanceof StoredResponse answer) {
+            answers.add(answer);
+          }
+        });
+    slots.forEach(this::restore);
+    restoreMembers(members);
+    state.answers().restore(answers);
+    state.locks().claims().stream()
+        .filter(claim -> claim.session() != 0)
+        .forEach(claim -> state.sessionThatExists(claim.session()).claim(claim));
+  }
+
+  private void restore(Slot slot) {
+    state.groupThatExists(slot.group()).put(slot);
+    Lease lease = slot.lease();
+    if (lease != null) {
+      state.sessionThatExists(lease.session()).hold(slot.group(), slot.index());
+    }
+  }
+
+  /** The order in which members went is the order in which they will be forgotten. */
+  private void restoreMembers(List<Member> members) {
+    members.sort(Comparator.comparingLong(StateImage::goneRevision));
+    for (Member member : members) {
+      state.groupThatExists(member.group()).put(member);
+      if (member.present()) {
+        state.sessionThatExists(member.session()).join(member.group(), member.id());
+      }
+    }
+  }
+
+  private static long goneRevision(Member member) {
+    Member.Gone gone = member.gone();
+    return gone == null ? 0 : gone.revision();
+  }
+
+  private static Collection<Member> members(Group group) {
+    if (group.gone().isEmpty()) {
+      return group.members().values();
+    }
+    TreeMap<String, Member> byId = new TreeMap<>(group.members());
+    group.gone().forEach(m -> byId.put(m.id(), m));
+    return byId.values();
+  }
+}

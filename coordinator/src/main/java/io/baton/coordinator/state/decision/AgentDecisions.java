@@ -1,0 +1,317 @@
+package io.baton.coordinator.state.decision;
+
+import io.baton.coordinator.state.ClusterState;
+import io.baton.coordinator.state.Event;
+import io.baton.coordinator.state.Group;
+import io.baton.coordinator.state.LeaseEvent;
+import io.baton.coordinator.state.LockEvent;
+import io.baton.coordinator.state.MemberEvent;
+import io.baton.coordinator.state.ReleaseEvent;
+import io.baton.coordinator.state.Session;
+import io.baton.coordinator.state.command.AgentCommand;
+import io.baton.coordinator.state.command.Outcome;
+import io.baton.coordinator.state.command.Outcome.Code;
+import io.baton.coordinator.state.model.Cause;
+import io.baton.coordinator.state.model.Entity;
+import io.baton.coordinator.state.model.Lease;
+import io.baton.coordinator.state.model.Member;
+import io.baton.coordinator.state.model.PendingDelay;
+import io.baton.coordinator.state.model.Readiness;
+import io.baton.coordinator.state.spec.GroupSetting;
+import io.baton.coordinator.state.spec.GroupSpec;
+import io.baton.coordinator.state.spec.InputValidation;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Decides what agents say. Reads the state, changes nothing. */
+public final class AgentDecisions implements AgentCommand.Handler<Decision> {
+  private final ClusterState state;
+  private final AgreementDecisions agreements;
+  private final ReleaseDecisions releases;
+
+  public AgentDecisions(ClusterState state) {
+    this.state = state;
+    this.agreements = new AgreementDecisions(state);
+    this.releases = new ReleaseDecisions(state);
+  }
+
+  // ------------------------------------------------------------------ sessions and memberships
+
+  @Override
+  public Decision openSession(AgentCommand.OpenSession command) {
+    return Decision.accept(
+        new Outcome.Opened(state.revision() + 1),
+        List.of(new MemberEvent.SessionOpened(command.agent())));
+  }
+
+  @Override
+  public Decision closeSession(AgentCommand.CloseSession command) {
+    Session session = state.session(command.session());
+    if (session == null || session.superseded()) {
+      return noSession(command.session());
+    }
+    if (session.holdsLeases()) {
+      return Decision.refuse(
+          Code.PRECONDITION, "session", "session " + command.session() + " still holds a lease");
+    }
+    if (!session.holdsNothing()) {
+      return Decision.refuse(
+          Code.PRECONDITION, "session", "session " + command.session() + " still claims a lock");
+    }
+    return Decision.accept(Outcome.Done.DONE, LeaseTerminations.end(state, session, Cause.LEFT));
+  }
+
+  /**
+   * Admits a member; a restarted one takes its old place at once only with proof of death (rule
+   * 18).
+   */
+  @Override
+  public Decision join(AgentCommand.Join command) {
+    Outcome.Rejected invalid = InputValidation.join(command);
+    if (invalid != null) {
+      return new Decision.Refuse(invalid);
+    }
+    Session session = state.session(command.session());
+    if (session == null || session.superseded()) {
+      return noSession(command.session());
+    }
+    Group group = state.group(command.group());
+    if (group == null || group.info().deleting()) {
+      return GroupDecisions.noGroup("group", command.group());
+    }
+    if (group.info().spec().mode().sharesOut() && !command.sharesOut()) {
+      return Decision.refuse(
+          Code.PRECONDITION,
+          "shares_out",
+          "group "
+              + command.group()
+              + " is sharded, and this member's agent or listener is not made for that");
+    }
+    Decision rejoin = rejoin(command, session, group);
+    if (rejoin != null) {
+      return rejoin;
+    }
+    List<Event> events = new ArrayList<>();
+    List<LockEvent> locks = new ArrayList<>();
+    Member registered = group.member(command.member());
+    if (registered != null) {
+      Session old = state.session(registered.session());
+      if (old == null || !command.provesDeathOf(registered)) {
+        return alreadyExists(command);
+      }
+      old.groups().forEach(name -> locks.addAll(LockDecisions.endAll(state, old, name)));
+      events.addAll(LeaseTerminations.end(state, old, Cause.PROVEN_DEAD));
+    }
+    events.addAll(agreements.joined(command));
+    events.add(
+        new MemberEvent.MemberJoined(
+            command.group(),
+            command.member(),
+            command.session(),
+            command.incarnation(),
+            command.directory(),
+            command.address(),
+            command.metadata(),
+            command.site(),
+            readiness(command, group),
+            command.handlesReleaseRequests()));
+    return Decision.accept(new Outcome.Joined(state.revision() + events.size()), locks, events);
+  }
+
+  /** Whether its checks pass it does not know yet: it learns of them now. */
+  private static Readiness readiness(AgentCommand.Join command, Group group) {
+    return waitsForChecks(command, group) ? Readiness.SYNCING : command.readiness();
+  }
+
+  private static boolean waitsForChecks(AgentCommand.Join command, Group group) {
+    return command.runsChecks()
+        && command.readiness() == Readiness.READY
+        && !group.info().spec().checks().isEmpty();
+  }
+
+  /**
+   * A session that is a member already gets its standing membership, or is refused under another id
+   * or incarnation.
+   */
+  private static @Nullable Decision rejoin(
+      AgentCommand.Join command, Session session, Group group) {
+    String standing = session.memberships().get(command.group());
+    if (standing == null) {
+      return null;
+    }
+    Member member = group.member(standing);
+    if (!standing.equals(command.member()) || member == null) {
+      return Decision.refuse(
+          Code.ALREADY_EXISTS,
+          "member",
+          "this session is member " + standing + " of group " + command.group());
+    }
+    if (!member.incarnation().equals(command.incarnation())) {
+      return Decision.refuse(
+          Code.ALREADY_EXISTS,
+          "incarnation",
+          "this session joined as incarnation "
+              + member.incarnation()
+              + "; a new process opens a new session");
+    }
+    List<Event> events =
+        member.readiness() == command.readiness() || waitsForChecks(command, group)
+            ? List.of()
+            : List.of(
+                new MemberEvent.ReadinessChanged(
+                    command.group(), command.member(), command.readiness(), ""));
+    return Decision.accept(new Outcome.Joined(member.joinRevision()), events);
+  }
+
+  private static Decision alreadyExists(AgentCommand.Join command) {
+    return Decision.refuse(
+        Code.ALREADY_EXISTS,
+        "member",
+        "member "
+            + command.member()
+            + " of group "
+            + command.group()
+            + " is alive in another process; two processes must not share an id");
+  }
+
+  @Override
+  public Decision leave(AgentCommand.Leave command) {
+    Member member = state.member(command.session(), command.group(), command.joinRevision());
+    if (member == null) {
+      return noMembership(command.group());
+    }
+    Session session = state.session(command.session());
+    if (session != null && !session.slotsIn(command.group()).isEmpty()) {
+      return Decision.refuse(
+          Code.PRECONDITION, "group", "the member still holds a lease of " + command.group());
+    }
+    if (session != null && !session.claimsIn(command.group()).isEmpty()) {
+      return Decision.refuse(
+          Code.PRECONDITION, "group", "the member still claims a lock of " + command.group());
+    }
+    return Decision.accept(new MemberEvent.MemberGone(command.group(), member.id(), Cause.LEFT));
+  }
+
+  @Override
+  public Decision setReadiness(AgentCommand.SetReadiness command) {
+    Member member = state.member(command.session(), command.group(), command.joinRevision());
+    if (member == null) {
+      return noMembership(command.group());
+    }
+    boolean known =
+        member.readiness() == command.readiness()
+            && subject(member.readinessDetail()).equals(subject(command.detail()));
+    return known
+        ? Decision.nothing()
+        : Decision.accept(
+            new MemberEvent.ReadinessChanged(
+                command.group(), member.id(), command.readiness(), command.detail()));
+  }
+
+  @Override
+  public Decision returns(AgentCommand.Returns command) {
+    Member member = state.member(command.session(), command.group(), command.joinRevision());
+    if (member == null) {
+      return noMembership(command.group());
+    }
+    GroupSpec spec = state.groupThatExists(command.group()).info().spec();
+    Entity.Key wait =
+        PendingDelay.keyOf(command.group(), PendingDelay.Kind.RETURN, command.session());
+    return !spec.mode().sharesOut()
+            || spec.setting(GroupSetting.RETURN_GRACE) == 0
+            || state.waitOf(wait) != null
+        ? Decision.nothing()
+        : Decision.accept(
+            new MemberEvent.MemberReturns(command.group(), member.id(), command.session()));
+  }
+
+  /** What a reason is about: its figures change all the time, and are not worth an event each. */
+  private static String subject(String detail) {
+    int colon = detail.indexOf(':');
+    return colon < 0 ? detail : detail.substring(0, colon);
+  }
+
+  private static Decision noSession(long session) {
+    return Decision.refuse(
+        Code.NOT_FOUND, "session", "session " + session + " is gone; open a new one");
+  }
+
+  static Decision noMembership(String group) {
+    return Decision.refuse(
+        Code.NOT_FOUND, "join_revision", "the session has no such membership of " + group);
+  }
+
+  // ------------------------------------------------------------------ leases
+
+  @Override
+  public Decision started(AgentCommand.Started command) {
+    Lease lease = find(command.group(), command.slot(), command.session(), command.epoch());
+    if (lease == null) {
+      return noLease(command.epoch());
+    }
+    return lease.started() || lease.leaving()
+        ? Decision.nothing()
+        : Decision.accept(
+            new LeaseEvent.LeaseStarted(
+                lease.group(), lease.slot(), lease.member(), lease.epoch()));
+  }
+
+  /**
+   * Rule 14: the holder's activity ended by itself; the lease is revoked, and ends when the holder
+   * has stopped.
+   */
+  @Override
+  public Decision lapsed(AgentCommand.Lapsed command) {
+    Lease lease = find(command.group(), command.slot(), command.session(), command.epoch());
+    if (lease == null) {
+      return noLease(command.epoch());
+    }
+    return lease.revoked()
+        ? Decision.nothing()
+        : Decision.accept(LeaseTerminations.revokeLost(lease, command.cause(), command.detail()));
+  }
+
+  /** Rule 16: an exact match of session, slot and epoch, and the lease moves. */
+  @Override
+  public Decision stopped(AgentCommand.Stopped command) {
+    Lease lease = find(command.group(), command.slot(), command.session(), command.epoch());
+    if (lease != null) {
+      return Decision.accept(Outcome.Done.DONE, releases.stopped(lease, command.stop()));
+    }
+    Event known = agreements.stopped(command);
+    return known == null ? noLease(command.epoch()) : Decision.accept(known);
+  }
+
+  @Override
+  public Decision acknowledgePeers(AgentCommand.AcknowledgePeers command) {
+    return agreements.acknowledge(command);
+  }
+
+  @Override
+  public Decision enableReleaseRequests(AgentCommand.EnableReleaseRequests command) {
+    Member member = state.member(command.session(), command.group(), command.joinRevision());
+    if (member == null) {
+      return noMembership(command.group());
+    }
+    return member.handlesReleaseRequests()
+        ? Decision.nothing()
+        : Decision.accept(new ReleaseEvent.RequestsEnabled(member));
+  }
+
+  @Override
+  public Decision releasing(AgentCommand.Releasing command) {
+    Lease lease = find(command.group(), command.slot(), command.session(), command.epoch());
+    return lease == null ? noLease(command.epoch()) : releases.releasing(lease, command);
+  }
+
+  private @Nullable Lease find(String groupName, int slot, long session, long epoch) {
+    Group group = state.group(groupName);
+    return group == null ? null : group.lease(slot, session, epoch);
+  }
+
+  private static Decision noLease(long epoch) {
+    return Decision.refuse(
+        Code.NOT_FOUND, "epoch", "the session does not hold a lease under epoch " + epoch);
+  }
+}

@@ -1,0 +1,134 @@
+package io.baton.coordinator.state.decision;
+
+import io.baton.coordinator.state.ClusterEvent;
+import io.baton.coordinator.state.ClusterState;
+import io.baton.coordinator.state.Event;
+import io.baton.coordinator.state.StateRestorer;
+import io.baton.coordinator.state.command.ClusterCommand;
+import io.baton.coordinator.state.command.Outcome;
+import io.baton.coordinator.state.command.Outcome.Code;
+import io.baton.coordinator.state.model.CoordinatorInfo;
+import io.baton.coordinator.state.spec.InputValidation;
+import io.baton.coordinator.state.spec.NamePattern;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Decides the commands about the cluster itself. Reads the state, changes nothing. */
+public final class ClusterDecisions implements ClusterCommand.Handler<Decision> {
+  private final ClusterState state;
+
+  public ClusterDecisions(ClusterState state) {
+    this.state = state;
+  }
+
+  @Override
+  public Decision found(ClusterCommand.Found command) {
+    if (!state.cluster().id().isEmpty()) {
+      return Decision.refuse(
+          Code.ALREADY_EXISTS, "cluster_id", "the cluster is " + state.cluster().id() + " already");
+    }
+    List<Event> events = new ArrayList<>();
+    events.add(
+        new ClusterEvent.ClusterFounded(
+            command.clusterId(),
+            command.maxTtlMillis(),
+            command.defaultTtlMillis(),
+            command.firstRevision()));
+    command.coordinators().forEach(c -> events.add(new ClusterEvent.CoordinatorRegistered(c)));
+    return Decision.accept(Outcome.Done.DONE, events);
+  }
+
+  @Override
+  public Decision restore(ClusterCommand.Restore command) {
+    if (!state.cluster().id().isEmpty()) {
+      return Decision.overtaken("the cluster is restored already");
+    }
+    List<Event> events = new ArrayList<>();
+    events.add(
+        new ClusterEvent.ClusterRestored(
+            command.clusterId(),
+            StateRestorer.firstRevision(state.revision(), command.unixSeconds()),
+            StateRestorer.holdMillis(state)));
+    command.coordinators().forEach(c -> events.add(new ClusterEvent.CoordinatorRegistered(c)));
+    return Decision.accept(Outcome.Done.DONE, events);
+  }
+
+  /**
+   * Only a witness for all groups fits the empty name, which stands for those that are yet to be
+   * made.
+   */
+  @Override
+  public Decision witness(ClusterCommand.Witness command) {
+    List<String> groups =
+        Stream.concat(Stream.of(""), state.groups().keySet().stream())
+            .filter(
+                group ->
+                    NamePattern.anyMatches(command.groups(), group)
+                        && !StateRestorer.isOldCopy(state, group))
+            .toList();
+    return groups.isEmpty()
+        ? Decision.nothing()
+        : Decision.accept(new ClusterEvent.OldCopyNoticed(command.revision(), groups));
+  }
+
+  @Override
+  public Decision registerCoordinator(ClusterCommand.RegisterCoordinator command) {
+    CoordinatorInfo wanted = command.coordinator();
+    Outcome.Rejected name = InputValidation.name("id", wanted.id());
+    if (name != null) {
+      return new Decision.Refuse(name);
+    }
+    for (CoordinatorInfo other : state.coordinators().values()) {
+      if (!other.retired() && !other.id().equals(wanted.id())) {
+        Outcome.Rejected shared = shared(wanted, other);
+        if (shared != null) {
+          return new Decision.Refuse(shared);
+        }
+      }
+    }
+    CoordinatorInfo known = state.coordinators().get(wanted.id());
+    if (known == null) {
+      return Decision.accept(new ClusterEvent.CoordinatorRegistered(wanted));
+    }
+    if (known.retired() || !known.directory().equals(wanted.directory())) {
+      return Decision.refuse(
+          Code.ALREADY_EXISTS,
+          "id",
+          "coordinator " + wanted.id() + " has been used by another directory; choose a new id");
+    }
+    return known.equals(wanted)
+        ? Decision.nothing()
+        : Decision.accept(new ClusterEvent.CoordinatorRegistered(wanted));
+  }
+
+  private static Outcome.@Nullable Rejected shared(CoordinatorInfo wanted, CoordinatorInfo other) {
+    boolean api = wanted.apiAddress().equals(other.apiAddress());
+    boolean raft = wanted.raftAddress().equals(other.raftAddress());
+    return api || raft
+        ? new Outcome.Rejected(
+            Code.PRECONDITION,
+            raft ? "raft_address" : "api_address",
+            "is coordinator " + other.id() + "'s: remove that one first")
+        : null;
+  }
+
+  @Override
+  public Decision retireCoordinator(ClusterCommand.RetireCoordinator command) {
+    CoordinatorInfo known = state.coordinators().get(command.id());
+    if (known == null) {
+      return Decision.refuse(Code.NOT_FOUND, "id", "there is no coordinator " + command.id());
+    }
+    return known.retired()
+        ? Decision.nothing()
+        : Decision.accept(new ClusterEvent.CoordinatorRetired(command.id()));
+  }
+
+  @Override
+  public Decision raiseLevel(ClusterCommand.RaiseLevel command) {
+    return command.level() <= state.cluster().featureLevel()
+        ? Decision.nothing()
+        : Decision.accept(new ClusterEvent.LevelRaised(command.level(), command.version()));
+  }
+}

@@ -1,0 +1,112 @@
+package io.baton.coordinator.state.decision;
+
+import io.baton.coordinator.state.ClusterState;
+import io.baton.coordinator.state.Event;
+import io.baton.coordinator.state.Group;
+import io.baton.coordinator.state.GroupEvent;
+import io.baton.coordinator.state.MemberEvent;
+import io.baton.coordinator.state.Session;
+import io.baton.coordinator.state.StateRestorer;
+import io.baton.coordinator.state.model.Cause;
+import io.baton.coordinator.state.model.Slot;
+import io.baton.coordinator.state.policy.GroupRules;
+import io.baton.coordinator.state.policy.HostDrainOrder;
+import io.baton.coordinator.state.policy.LeaseMoves;
+import io.baton.coordinator.state.policy.Placement;
+import io.baton.coordinator.state.policy.ShardRebalancer;
+import io.baton.coordinator.state.policy.SlotGrant;
+import java.util.List;
+import java.util.SortedSet;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What follows from the state by itself after a command: free slots are granted (rule 17), leases
+ * are moved that should be elsewhere, a deleted group without leases is removed, a superseded
+ * session without leases ends. Level-triggered: derived from the state, never remembered.
+ */
+public final class FollowUpDecisions {
+  private final ClusterState state;
+
+  public FollowUpDecisions(ClusterState state) {
+    this.state = state;
+  }
+
+  /** The next ones of a group: each changes what follows after it. */
+  public List<Event> of(String groupName) {
+    return of(groupName, "");
+  }
+
+  /**
+   * What drains of hosts take next, of these groups; asked for when nothing else follows. One group
+   * at a time, by name, since it is another's turn then.
+   */
+  public List<Event> ofHostDrains(SortedSet<String> groupNames) {
+    if (state.hostDrains().isEmpty()) {
+      return List.of();
+    }
+    HostDrainOrder drains = new HostDrainOrder(state);
+    for (String name : groupNames) {
+      for (String host : drains.toLeave(name)) {
+        List<Event> next = drains.isTurnOf(name, host) ? of(name, host) : List.of();
+        if (!next.isEmpty()) {
+          return next;
+        }
+      }
+    }
+    return List.of();
+  }
+
+  private List<Event> of(String groupName, String hostOnTurn) {
+    Group group = state.group(groupName);
+    if (group == null) {
+      return List.of();
+    }
+    if (group.info().deleting()) {
+      return group.hasLeases() || state.locks().count(groupName).owned() > 0
+          ? List.of()
+          : List.of(new GroupEvent.GroupRemoved(groupName));
+    }
+    if (StateRestorer.holdingBack(state, groupName) != null) {
+      return List.of();
+    }
+    GroupRules rules = new GroupRules(state, group, hostOnTurn);
+    List<Event> withdrawals = ObsoleteReleases.withoutReason(rules);
+    if (!withdrawals.isEmpty()) {
+      return withdrawals;
+    }
+    if (rules.spec().mode().sharesOut()) {
+      return new ShardRebalancer(rules).next();
+    }
+    Event grant = fill(rules);
+    if (grant != null) {
+      return List.of(grant);
+    }
+    List<Event> move = new LeaseMoves(rules).next();
+    Event offer = move.isEmpty() ? AgreementDecisions.offer(rules) : null;
+    return offer == null ? move : List.of(offer);
+  }
+
+  private static @Nullable Event fill(GroupRules rules) {
+    if (rules.group().members().isEmpty()) {
+      return null;
+    }
+    Placement placement = new Placement(rules);
+    if (rules.spec().mode().growsWithMembers()) {
+      return SlotGrant.of(rules, placement, rules.lowestFreeSlot());
+    }
+    for (Slot slot : rules.group().slots().values()) {
+      Event event = slot.lease() == null ? SlotGrant.of(rules, placement, slot) : null;
+      if (event != null) {
+        return event;
+      }
+    }
+    return null;
+  }
+
+  public List<Event> of(long sessionId) {
+    Session session = state.session(sessionId);
+    return session != null && session.superseded() && session.holdsNothing()
+        ? List.of(new MemberEvent.SessionEnded(sessionId, Cause.SUPERSEDED))
+        : List.of();
+  }
+}

@@ -1,0 +1,125 @@
+package io.baton.coordinator.state.decision;
+
+import io.baton.coordinator.state.ClusterState;
+import io.baton.coordinator.state.Event;
+import io.baton.coordinator.state.Group;
+import io.baton.coordinator.state.GroupEvent;
+import io.baton.coordinator.state.MemberEvent;
+import io.baton.coordinator.state.command.GroupCommand;
+import io.baton.coordinator.state.command.Outcome;
+import io.baton.coordinator.state.command.Outcome.Code;
+import io.baton.coordinator.state.model.Cause;
+import io.baton.coordinator.state.model.Lease;
+import io.baton.coordinator.state.model.Slot;
+import io.baton.coordinator.state.spec.InputValidation;
+import io.baton.coordinator.state.spec.SpecValidation;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Decides the commands about groups. Reads the state, changes nothing. */
+public final class GroupDecisions implements GroupCommand.Handler<Decision> {
+  private final ClusterState state;
+
+  public GroupDecisions(ClusterState state) {
+    this.state = state;
+  }
+
+  @Override
+  public Decision createGroup(GroupCommand.CreateGroup command) {
+    Outcome.Rejected name = InputValidation.name("name", command.group());
+    if (name != null) {
+      return new Decision.Refuse(name);
+    }
+    Outcome.Rejected spec = InputValidation.spec(command.spec(), state.cluster());
+    if (spec != null) {
+      return new Decision.Refuse(spec);
+    }
+    Group known = state.group(command.group());
+    if (known != null) {
+      String last = state.locks().count(command.group()).owned() > 0 ? "lock" : "lease";
+      String deleting =
+          known.info().deleting()
+              ? " and is being deleted: its last " + last + " has not ended"
+              : "";
+      return Decision.refuse(
+          Code.ALREADY_EXISTS, "name", "group " + command.group() + " exists" + deleting);
+    }
+    return Decision.accept(
+        new Outcome.GroupStored(state.revision() + 1),
+        List.of(new GroupEvent.GroupCreated(command.group(), command.spec())));
+  }
+
+  @Override
+  public Decision updateGroup(GroupCommand.UpdateGroup command) {
+    Group group = living(command.group());
+    if (group == null) {
+      return noGroup("name", command.group());
+    }
+    Outcome.Rejected spec = InputValidation.spec(command.spec(), state.cluster());
+    if (spec != null) {
+      return new Decision.Refuse(spec);
+    }
+    Decision conflict = conflict(group, command.ifRevision());
+    if (conflict != null) {
+      return conflict;
+    }
+    Outcome.Rejected fixed = SpecValidation.change(group.info().spec(), command.spec());
+    if (fixed != null) {
+      return new Decision.Refuse(fixed);
+    }
+    if (group.info().spec().equals(command.spec())) {
+      return Decision.accept(new Outcome.GroupStored(group.info().specRevision()), List.of());
+    }
+    return Decision.accept(
+        new Outcome.GroupStored(state.revision() + 1),
+        List.of(new GroupEvent.GroupChanged(command.group(), command.spec())));
+  }
+
+  /**
+   * Memberships end at once, leases are revoked; the name is free when each lease has ended (rule
+   * 17).
+   */
+  @Override
+  public Decision deleteGroup(GroupCommand.DeleteGroup command) {
+    Group group = living(command.group());
+    if (group == null) {
+      return noGroup("name", command.group());
+    }
+    Decision conflict = conflict(group, command.ifRevision());
+    if (conflict != null) {
+      return conflict;
+    }
+    List<Event> events = new ArrayList<>();
+    events.add(new GroupEvent.GroupDeleted(command.group()));
+    for (Slot slot : group.slots().values()) {
+      Lease lease = slot.lease();
+      if (lease != null && !lease.revoked()) {
+        events.add(LeaseTerminations.revoke(lease, Cause.GROUP_DELETED, "", ""));
+      }
+    }
+    for (String member : group.members().keySet()) {
+      events.add(new MemberEvent.MemberGone(command.group(), member, Cause.GROUP_DELETED));
+    }
+    return Decision.accept(Outcome.Done.DONE, events);
+  }
+
+  private @Nullable Group living(String name) {
+    Group group = state.group(name);
+    return group == null || group.info().deleting() ? null : group;
+  }
+
+  static Decision noGroup(String field, String name) {
+    return Decision.refuse(Code.NOT_FOUND, field, "there is no group " + name);
+  }
+
+  private static @Nullable Decision conflict(Group group, long ifRevision) {
+    long specRevision = group.info().specRevision();
+    return ifRevision == 0 || ifRevision == specRevision
+        ? null
+        : Decision.refuse(
+            Code.CONFLICT,
+            "if_revision",
+            "the spec's revision is " + specRevision + ", not " + ifRevision);
+  }
+}

@@ -1,0 +1,129 @@
+package io.baton.coordinator.state.decision;
+
+import io.baton.coordinator.state.ClusterState;
+import io.baton.coordinator.state.Event;
+import io.baton.coordinator.state.Group;
+import io.baton.coordinator.state.LeaseEvent;
+import io.baton.coordinator.state.MemberEvent;
+import io.baton.coordinator.state.ReleaseEvent;
+import io.baton.coordinator.state.Session;
+import io.baton.coordinator.state.model.Cause;
+import io.baton.coordinator.state.model.GracefulRelease;
+import io.baton.coordinator.state.model.Lease;
+import io.baton.coordinator.state.model.Member;
+import io.baton.coordinator.state.model.StopRecord;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** What ends leases, and sessions with all that they have. */
+public final class LeaseTerminations {
+  private LeaseTerminations() {}
+
+  public static LeaseEvent.LeaseRevoked revoke(
+      Lease lease, Cause cause, String target, String detail) {
+    return revoke(lease, cause, target, detail, null);
+  }
+
+  private static LeaseEvent.LeaseRevoked revoke(
+      Lease lease, Cause cause, String target, String detail, @Nullable Cause trigger) {
+    return new LeaseEvent.LeaseRevoked(
+        lease.group(), lease.slot(), lease.member(), lease.epoch(), cause, target, detail, trigger);
+  }
+
+  /** Begins a planned move: with a release request if the holder can obey one, else by revoking. */
+  public static Event move(Group group, Lease lease, Cause cause, String target) {
+    Member holder = group.holder(lease);
+    return holder != null && holder.handlesReleaseRequests() && lease.started()
+        ? new ReleaseEvent.ReleaseBegun(lease, cause, target, "")
+        : revoke(lease, cause, target, "");
+  }
+
+  /**
+   * Begins a switchover. A forced one requests the release and revokes the lease in one step,
+   * because an agent interrupts its work only for the revocation of a requested release.
+   */
+  public static List<Event> switchover(Group group, Lease lease, Member target, boolean force) {
+    if (force && lease.release() != null) {
+      return List.of(revoke(lease, Cause.SWITCHOVER, target.id(), ""));
+    }
+    Event move = move(group, lease, Cause.SWITCHOVER, target.id());
+    return force && move instanceof ReleaseEvent.ReleaseBegun
+        ? List.of(move, revoke(lease, Cause.SWITCHOVER, target.id(), "", Cause.REQUESTED))
+        : List.of(move);
+  }
+
+  /** Stops waiting for a graceful release. The move keeps its cause and its target. */
+  static LeaseEvent.LeaseRevoked revokeReleasing(
+      Lease lease, GracefulRelease release, Cause trigger) {
+    return continuing(lease, release, trigger, release.detail());
+  }
+
+  private static LeaseEvent.LeaseRevoked continuing(
+      Lease lease, GracefulRelease release, Cause trigger, String detail) {
+    return revoke(lease, release.cause(), release.target(), detail, trigger);
+  }
+
+  /** Revokes a lease that its holder has lost. A planned move that was under way continues. */
+  static LeaseEvent.LeaseRevoked revokeLost(Lease lease, Cause cause, String detail) {
+    GracefulRelease move = pendingMove(lease);
+    return move == null ? revoke(lease, cause, "", detail) : continuing(lease, move, cause, detail);
+  }
+
+  /**
+   * Ends a lease whose holder has not reported a stop. A lease that is being released is revoked
+   * first, so that every planned move has the revocation event by which released clients follow it.
+   */
+  static List<Event> take(ClusterState state, Lease lease, Cause cause, long silentMillis) {
+    GracefulRelease move = pendingMove(lease);
+    Event ended =
+        ended(lease, cause, silentMillis, StopClassifier.unreported(state.cluster(), lease, cause));
+    return move == null ? List.of(ended) : List.of(revokeReleasing(lease, move, cause), ended);
+  }
+
+  static LeaseEvent.LeaseEnded ended(
+      Lease lease, Cause cause, long silentMillis, @Nullable StopRecord stop) {
+    return new LeaseEvent.LeaseEnded(
+        lease.group(), lease.slot(), lease.member(), lease.epoch(), cause, silentMillis, stop);
+  }
+
+  /** After an abort no move is under way, so the loss of the holder is an ordinary failure. */
+  private static @Nullable GracefulRelease pendingMove(Lease lease) {
+    GracefulRelease release = lease.pendingRelease();
+    return release == null || release.followsAbort() ? null : release;
+  }
+
+  /** Ends a session with everything it has, at once. */
+  static List<Event> end(ClusterState state, Session session, Cause cause) {
+    List<Event> events = new ArrayList<>();
+    for (String name : session.groups()) {
+      events.addAll(endLeases(state, session, state.groupThatExists(name), cause, 0));
+    }
+    for (Map.Entry<String, String> membership : session.memberships().entrySet()) {
+      events.add(new MemberEvent.MemberGone(membership.getKey(), membership.getValue(), cause));
+    }
+    events.add(new MemberEvent.SessionEnded(session.id(), cause));
+    return events;
+  }
+
+  static List<Event> endLeases(
+      ClusterState state, Session session, Group group, Cause cause, long silentMillis) {
+    List<Event> events = new ArrayList<>();
+    for (Lease lease : leasesOf(session, group)) {
+      events.addAll(take(state, lease, cause, silentMillis));
+    }
+    return events;
+  }
+
+  static List<Lease> leasesOf(Session session, Group group) {
+    List<Lease> leases = new ArrayList<>();
+    for (int slot : session.slotsIn(group.info().name())) {
+      Lease lease = group.lease(slot);
+      if (lease != null) {
+        leases.add(lease);
+      }
+    }
+    return leases;
+  }
+}

@@ -1,0 +1,143 @@
+package io.baton.coordinator.state.decision;
+
+import io.baton.coordinator.state.ClusterState;
+import io.baton.coordinator.state.LockEvent;
+import io.baton.coordinator.state.Session;
+import io.baton.coordinator.state.StateRestorer;
+import io.baton.coordinator.state.command.ClaimRef;
+import io.baton.coordinator.state.command.LockCommand;
+import io.baton.coordinator.state.command.Outcome;
+import io.baton.coordinator.state.command.Outcome.Code;
+import io.baton.coordinator.state.model.FailoverRule;
+import io.baton.coordinator.state.model.LockClaimState;
+import io.baton.coordinator.state.model.LockClaimState.Phase;
+import io.baton.coordinator.state.model.Member;
+import io.baton.coordinator.state.policy.MemberRules;
+import io.baton.coordinator.state.spec.StateLimits;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Decides who has a lock: the first to ask, and with it as many of the next as every one of them
+ * permits. A lock has no deadline of its own: it is held under its member's, and ends by the same
+ * verdicts as a lease. Reads the state, changes nothing.
+ */
+public final class LockDecisions implements LockCommand.Handler<Decision> {
+  private final ClusterState state;
+
+  public LockDecisions(ClusterState state) {
+    this.state = state;
+  }
+
+  @Override
+  public Decision acquire(LockCommand.Acquire command) {
+    Outcome.Rejected invalid = LockValidation.of(command);
+    if (invalid != null) {
+      return new Decision.Refuse(invalid);
+    }
+    Member member = state.member(command.session(), command.group(), command.joinRevision());
+    if (member == null) {
+      return AgentDecisions.noMembership(command.group());
+    }
+    if (state.claim(new ClaimRef(command.session(), command.group(), command.number())) != null) {
+      return Decision.nothing();
+    }
+    Collection<LockClaimState> queue = state.locks().queue(command.group(), command.name());
+    Decision refusal = obstacle(member, queue);
+    if (refusal != null) {
+      return refusal;
+    }
+    if (hasRoom(queue, command.permits())) {
+      return Decision.ofLocks(new LockEvent.Claimed(command, Phase.HELD));
+    }
+    return command.waits()
+        ? Decision.ofLocks(new LockEvent.Claimed(command, Phase.WAITING))
+        : Decision.refuse(Code.CONFLICT, "name", "the lock is taken");
+  }
+
+  private @Nullable Decision obstacle(Member member, Collection<LockClaimState> queue) {
+    FailoverRule rule = StateRestorer.holdingBack(state, member.group());
+    if (rule != null) {
+      return Decision.refuse(Code.PRECONDITION, "", "locks are held back by " + rule);
+    }
+    if (MemberRules.drained(state, state.groupThatExists(member.group()), member)) {
+      return Decision.refuse(Code.CONFLICT, "", "member " + member.id() + " is drained");
+    }
+    if (queue.size() >= StateLimits.MAX_CLAIMS_OF_A_LOCK) {
+      return full("a lock", StateLimits.MAX_CLAIMS_OF_A_LOCK);
+    }
+    if (state.sessionThatExists(member.session()).claimsIn(member.group()).size()
+        >= StateLimits.MAX_CLAIMS_OF_A_MEMBER) {
+      return full("a member", StateLimits.MAX_CLAIMS_OF_A_MEMBER);
+    }
+    if (state.locks().count(member.group()).all() >= StateLimits.MAX_CLAIMS_OF_A_GROUP) {
+      return full("a group", StateLimits.MAX_CLAIMS_OF_A_GROUP);
+    }
+    return state.locks().claims().size() >= StateLimits.MAX_CLAIMS
+        ? full("a cluster", StateLimits.MAX_CLAIMS)
+        : null;
+  }
+
+  private static Decision full(String what, int most) {
+    return Decision.refuse(Code.LIMIT, "", what + " has at most " + most + " claims at once");
+  }
+
+  /** Nobody overtakes one that waits, or readers would starve a writer. */
+  private static boolean hasRoom(Collection<LockClaimState> queue, int permits) {
+    return queue.size() < permits
+        && queue.stream()
+            .allMatch(each -> each.phase() != Phase.WAITING && queue.size() < each.permits());
+  }
+
+  @Override
+  public Decision release(LockCommand.Release command) {
+    Outcome.Rejected invalid = LockValidation.rest(command.restMillis());
+    if (invalid != null) {
+      return new Decision.Refuse(invalid);
+    }
+    LockClaimState claim =
+        state.claim(new ClaimRef(command.session(), command.group(), command.number()));
+    if (claim == null) {
+      return Decision.nothing();
+    }
+    long rest = claim.phase() == Phase.HELD ? command.restMillis() : 0;
+    return Decision.ofLocks(new LockEvent.Ended(claim, rest, true));
+  }
+
+  @Override
+  public Decision rested(LockCommand.Rested command) {
+    LockClaimState claim = state.locks().claim(command.epoch());
+    return claim == null || claim.phase() != Phase.RESTING
+        ? Decision.overtaken("no such claim rests")
+        : Decision.ofLocks(new LockEvent.Ended(claim, 0, false));
+  }
+
+  /** Rule 17: who gets a lock now, of those that wait for it. */
+  public static List<LockEvent> grants(ClusterState state, String group, String name) {
+    List<LockEvent> grants = new ArrayList<>();
+    int holders = 0;
+    int permits = Integer.MAX_VALUE;
+    for (LockClaimState claim : state.locks().queue(group, name)) {
+      permits = Math.min(permits, claim.permits());
+      if (++holders > permits) {
+        break;
+      }
+      if (claim.phase() == Phase.WAITING) {
+        grants.add(new LockEvent.Granted(claim));
+      }
+    }
+    return grants;
+  }
+
+  /** Its agent is known to have stopped believing: by its silence (rule 7), or by its death. */
+  static List<LockEvent> endAll(ClusterState state, Session session, String group) {
+    return state.claims(session, group).stream()
+        .<LockEvent>map(
+            claim ->
+                new LockEvent.Ended(
+                    claim, claim.phase() == Phase.HELD ? claim.restMillis() : 0, false))
+        .toList();
+  }
+}

@@ -1,0 +1,33 @@
+package io.baton.coordinator.state.decision;
+
+import io.baton.coordinator.state.command.LockCommand;
+import io.baton.coordinator.state.command.Outcome;
+import io.baton.coordinator.state.spec.StateLimits;
+import org.jspecify.annotations.Nullable;
+
+/** What a claim may say. */
+final class LockValidation {
+  private LockValidation() {}
+
+  static Outcome.@Nullable Rejected of(LockCommand.Acquire command) {
+    String name = command.name();
+    if (name.isEmpty()
+        || name.length() > StateLimits.MAX_LOCK_NAME_CHARS
+        || name.chars().anyMatch(Character::isISOControl)) {
+      return invalid(
+          "name",
+          "takes 1 to " + StateLimits.MAX_LOCK_NAME_CHARS + " characters, and no control ones");
+    }
+    return command.permits() < 1 ? invalid("permits", "is below 1") : rest(command.restMillis());
+  }
+
+  static Outcome.@Nullable Rejected rest(long millis) {
+    return millis < 0 || millis > StateLimits.MAX_REST_MILLIS
+        ? invalid("rest_millis", millis + " is not between 0 and " + StateLimits.MAX_REST_MILLIS)
+        : null;
+  }
+
+  private static Outcome.Rejected invalid(String field, String why) {
+    return new Outcome.Rejected(Outcome.Code.INVALID, field, why);
+  }
+}

@@ -1,0 +1,48 @@
+package io.baton.coordinator.state.decision;
+
+import io.baton.coordinator.state.ClusterState;
+import io.baton.coordinator.state.Group;
+import io.baton.coordinator.state.model.Actor;
+import io.baton.coordinator.state.model.Cause;
+import io.baton.coordinator.state.model.DrainRecord;
+import io.baton.coordinator.state.model.HostDrain;
+import io.baton.coordinator.state.model.Lease;
+import io.baton.coordinator.state.model.Member;
+import io.baton.coordinator.state.model.Slot;
+import org.jspecify.annotations.Nullable;
+
+/** Finds the operator who is responsible for the move of a lease. */
+public final class MoveInitiators {
+  private MoveInitiators() {}
+
+  /**
+   * The operator behind a move that begins now, or null if the coordinator decided it by itself.
+   *
+   * @param current the actor of the command that is being applied
+   */
+  public static @Nullable Actor of(
+      ClusterState state, Lease lease, Cause cause, String target, Actor current) {
+    Actor earlier = standing(state, state.groupThatExists(lease.group()), lease, cause, target);
+    return earlier == null && (cause.isOrder() || cause == Cause.GROUP_DELETED) ? current : earlier;
+  }
+
+  /** The operator whose earlier order, a waiting switchover or a drain, this move carries out. */
+  public static @Nullable Actor standing(
+      ClusterState state, Group group, Lease lease, Cause cause, String target) {
+    if (cause == Cause.DRAINED) {
+      return drainedBy(state, group, lease.member());
+    }
+    Slot slot = group.slots().get(lease.slot());
+    Slot.Planned planned = slot == null ? null : slot.planned();
+    return cause == Cause.SWITCHOVER && planned != null && planned.isFor(target)
+        ? planned.actor()
+        : null;
+  }
+
+  private static @Nullable Actor drainedBy(ClusterState state, Group group, String id) {
+    DrainRecord own = group.info().operating().drained().get(id);
+    Member member = group.member(id);
+    HostDrain host = member == null ? null : state.hostDrains().get(member.site().host());
+    return own != null ? own.actor() : host == null ? null : host.drain().actor();
+  }
+}

@@ -1,0 +1,54 @@
+package io.baton.coordinator.state.decision;
+
+import io.baton.coordinator.state.Event;
+import io.baton.coordinator.state.ReleaseEvent;
+import io.baton.coordinator.state.model.AbortReason;
+import io.baton.coordinator.state.model.Cause;
+import io.baton.coordinator.state.model.Lease;
+import io.baton.coordinator.state.model.Member;
+import io.baton.coordinator.state.policy.GroupRules;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * Withdraws release requests of automatic moves that should no longer happen. Each condition also
+ * rules out a new request for the same reason, so a withdrawal is never followed by the same
+ * request.
+ */
+public final class ObsoleteReleases {
+  private ObsoleteReleases() {}
+
+  /** The withdrawals of requests whose reason is gone. */
+  static List<Event> withoutReason(GroupRules rules) {
+    List<Event> events = new ArrayList<>();
+    for (Lease lease : rules.releasing()) {
+      Member holder = rules.group().holder(lease);
+      Cause cause = lease.leavingCause();
+      if (holder != null && cause == Cause.DRAINED && !rules.members().drained(holder)) {
+        events.add(new ReleaseEvent.ReleaseAborted(lease, AbortReason.UNDRAINED));
+      } else if (holder != null
+          && cause == Cause.SPEC_CHANGED
+          && !rules.isSurplus(lease.slot())
+          && rules.preference().priority(holder) >= 0) {
+        events.add(new ReleaseEvent.ReleaseAborted(lease, AbortReason.SPEC_CHANGED));
+      }
+    }
+    return events;
+  }
+
+  /**
+   * The withdrawals that keep a group active after its last candidate has gone. The holder could
+   * not take these slots back by itself, as it can after a switchover or a failback.
+   */
+  public static Stream<Event> withoutSuccessor(GroupRules rules) {
+    return rules.releasing().stream()
+        .filter(ObsoleteReleases::needsSuccessor)
+        .map(lease -> new ReleaseEvent.ReleaseAborted(lease, AbortReason.NO_SUCCESSOR));
+  }
+
+  private static boolean needsSuccessor(Lease lease) {
+    Cause cause = lease.leavingCause();
+    return cause == Cause.DRAINED || cause == Cause.SPEC_CHANGED || cause == Cause.REBALANCED;
+  }
+}

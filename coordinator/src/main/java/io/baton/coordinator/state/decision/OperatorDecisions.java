@@ -1,0 +1,467 @@
+package io.baton.coordinator.state.decision;
+
+import io.baton.coordinator.state.AgreementEvent;
+import io.baton.coordinator.state.ClusterEvent;
+import io.baton.coordinator.state.ClusterState;
+import io.baton.coordinator.state.Event;
+import io.baton.coordinator.state.Group;
+import io.baton.coordinator.state.GroupEvent;
+import io.baton.coordinator.state.LeaseEvent;
+import io.baton.coordinator.state.MemberEvent;
+import io.baton.coordinator.state.StateRestorer;
+import io.baton.coordinator.state.command.OperatorCommand;
+import io.baton.coordinator.state.command.Outcome;
+import io.baton.coordinator.state.command.Outcome.Code;
+import io.baton.coordinator.state.model.Cause;
+import io.baton.coordinator.state.model.FailoverRule;
+import io.baton.coordinator.state.model.GracefulRelease;
+import io.baton.coordinator.state.model.Lease;
+import io.baton.coordinator.state.model.Member;
+import io.baton.coordinator.state.model.PeerAgreement;
+import io.baton.coordinator.state.model.Readiness;
+import io.baton.coordinator.state.model.Slot;
+import io.baton.coordinator.state.policy.GroupRules;
+import io.baton.coordinator.state.policy.Placement;
+import io.baton.coordinator.state.spec.GroupMode;
+import io.baton.coordinator.state.spec.InputValidation;
+import io.baton.coordinator.state.spec.StateLimits;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Decides what operators order. Reads the state, changes nothing. Long, since it has a method for
+ * each order.
+ */
+public final class OperatorDecisions implements OperatorCommand.Handler<Decision> {
+  private final ClusterState state;
+
+  public OperatorDecisions(ClusterState state) {
+    this.state = state;
+  }
+
+  // ------------------------------------------------------------------ one lease
+
+  @Override
+  public Decision switchover(OperatorCommand.Switchover command) {
+    if (state.group(command.group()) != null && StateRestorer.isOldCopy(state, command.group())) {
+      return Decision.refuse(Code.PRECONDITION, "group", FailoverRule.OLD_COPY.text());
+    }
+    Decision noSlot = noSlot(command.group(), command.slot());
+    if (noSlot != null) {
+      return noSlot;
+    }
+    if (command.waitMillis() > StateLimits.MAX_POLICY_MILLIS) {
+      return Decision.refuse(
+          Code.INVALID,
+          "wait_millis",
+          command.waitMillis() + " is more than " + StateLimits.MAX_POLICY_MILLIS);
+    }
+    Group group = state.groupThatExists(command.group());
+    Decision notByHand = notByHand(group, "group");
+    if (notByHand != null) {
+      return notByHand;
+    }
+    Lease lease = group.lease(command.slot());
+    if (lease == null) {
+      return precondition("group", "group " + command.group() + " has no active to switch from");
+    }
+    if (command.slot() >= group.info().spec().slots()) {
+      return precondition(
+          "slot",
+          "slot %d goes when enough others are active: the group's slots are %d now"
+              .formatted(command.slot(), group.info().spec().slots()));
+    }
+    Decision wrongHolder = wrongHolder(lease, command.from());
+    if (wrongHolder != null) {
+      return wrongHolder;
+    }
+    GracefulRelease release = lease.release();
+    if (release != null && !release.followsAbort()) {
+      if (!command.force()) {
+        return precondition(
+            "group",
+            "a handover is waiting for "
+                + lease.member()
+                + " to finish its work; wait for it, force it or abort it");
+      }
+      if (command.to().isEmpty() || command.to().equals(release.target())) {
+        return handover(
+            lease,
+            release.target(),
+            LeaseTerminations.revokeReleasing(lease, release, Cause.REQUESTED));
+      }
+    }
+    GroupRules rules = new GroupRules(state, group);
+    Decision wrongTarget = wrongTarget(rules, command, lease);
+    if (wrongTarget != null) {
+      return wrongTarget;
+    }
+    Member best = new Placement(rules).bestToSpare(command.slot());
+    Member target = command.to().isEmpty() ? best : group.member(command.to());
+    if (best == null || target == null || !rules.members().fit(target)) {
+      if (release != null) {
+        return precondition(
+            "to",
+            lease.member() + " is already stopping, so the switchover cannot wait for a candidate");
+      }
+      return handover(
+          lease,
+          command.to(),
+          new LeaseEvent.SwitchoverPlanned(
+              lease.group(),
+              lease.slot(),
+              lease.member(),
+              lease.epoch(),
+              command.to(),
+              command.waitMillis(),
+              command.force()));
+    }
+    List<Event> events = new ArrayList<>();
+    Slot.Planned planned = slotThatExists(group, command.slot()).planned();
+    if (planned != null) {
+      events.add(
+          new LeaseEvent.SwitchoverDropped(
+              lease.group(), lease.slot(), planned.to(), Cause.SWITCHOVER));
+    }
+    events.addAll(LeaseTerminations.switchover(group, lease, target, command.force()));
+    return handover(lease, target.id(), events);
+  }
+
+  private static @Nullable Decision notByHand(Group group, String field) {
+    GroupMode mode = group.info().spec().mode();
+    return mode.sharesOut() || mode.growsWithMembers()
+        ? precondition(
+            field,
+            "slots of a group of mode "
+                + mode
+                + " have the place that its members' weights and health give them: drain a member,"
+                + " or change its weight")
+        : null;
+  }
+
+  private static @Nullable Decision wrongHolder(Lease lease, String from) {
+    if (lease.revoked()) {
+      return precondition(
+          "group", "a handover from " + lease.member() + " is under way; wait for its end");
+    }
+    return from.isEmpty() || from.equals(lease.member())
+        ? null
+        : precondition("from", "the active is " + lease.member() + ", not " + from);
+  }
+
+  private static @Nullable Decision wrongTarget(
+      GroupRules rules, OperatorCommand.Switchover command, Lease lease) {
+    Group group = rules.group();
+    boolean waits = command.waitMillis() > 0;
+    if (command.to().isEmpty()) {
+      if (waits) {
+        return null;
+      }
+      return rules.members().candidates() == 0
+          ? precondition("to", "no other member of " + command.group() + " is ready to take over")
+          : nobodyToSpare(rules, command) ? allAreNeeded(command) : null;
+    }
+    if (command.to().equals(lease.member())) {
+      return precondition("to", command.to() + " is the active already");
+    }
+    Member target = group.member(command.to());
+    if (target == null) {
+      return noMember("to", command.group(), command.to());
+    }
+    if (rules.targetsBut(command.slot()).contains(command.to())) {
+      return precondition("to", command.to() + " is about to take over another slot");
+    }
+    FailoverRule never = rules.members().excludedWhateverHappens(target);
+    FailoverRule why = rules.members().excluded(target);
+    boolean mayBecomeFit = never == null || never == FailoverRule.SYNCING;
+    if (why != null && !(waits && mayBecomeFit)) {
+      return precondition("to", command.to() + " is no candidate: " + why.text());
+    }
+    return !waits && nobodyToSpare(rules, command) ? allAreNeeded(command) : null;
+  }
+
+  /** Whether who could have the slot has to take over another one that is on the move. */
+  private static boolean nobodyToSpare(GroupRules rules, OperatorCommand.Switchover command) {
+    return new Placement(rules).bestToSpare(command.slot()) == null;
+  }
+
+  private static Decision allAreNeeded(OperatorCommand.Switchover command) {
+    return precondition(
+        "to",
+        "every member of "
+            + command.group()
+            + " that could have it is about to take over another slot");
+  }
+
+  /** Ends a wait for an operator, or a lease whose holder is unhealthy. */
+  @Override
+  public Decision failover(OperatorCommand.Failover command) {
+    List<Event> vouched = vouched(command);
+    Decision noSlot = noSlot(command.group(), command.slot());
+    if (noSlot != null) {
+      return vouched.isEmpty() ? noSlot : Decision.accept(Outcome.Done.DONE, vouched);
+    }
+    Group group = state.groupThatExists(command.group());
+    GroupRules rules =
+        vouched.isEmpty() ? new GroupRules(state, group) : GroupRules.ofNoAgreement(state, group);
+    Decision wrongTarget = command.to().isEmpty() ? null : wrongTarget(rules, command.to());
+    if (wrongTarget != null) {
+      return wrongTarget;
+    }
+    Slot slot = slotThatExists(group, command.slot());
+    Lease lease = slot.lease();
+    if (lease == null) {
+      if (command.to().isEmpty() && new Placement(rules).chooseFreely(slot).chosen() == null) {
+        return nobody(group);
+      }
+      List<Event> events = new ArrayList<>(vouched);
+      events.add(new LeaseEvent.FailoverApproved(command.group(), command.slot(), command.to()));
+      return Decision.accept(Outcome.Done.DONE, events);
+    }
+    Member holder = group.member(lease.member());
+    if (holder != null && holder.readiness() != Readiness.UNHEALTHY) {
+      return precondition(
+          "group",
+          lease.member()
+              + " is active and does not say that it is unhealthy: use switchover, or revoke");
+    }
+    if (command.to().isEmpty() && rules.members().candidates() == 0) {
+      return nobody(group);
+    }
+    Decision wrongHolder = wrongHolder(lease, "");
+    return wrongHolder != null
+        ? wrongHolder
+        : handover(
+            lease,
+            command.to(),
+            LeaseTerminations.revoke(
+                lease,
+                Cause.FAILOVER,
+                command.to(),
+                holder == null ? "" : holder.readinessDetail()));
+  }
+
+  /**
+   * The operator knows of the last holder what the cluster can't know; its group may be gone, or
+   * have no such slot any more.
+   */
+  private List<Event> vouched(OperatorCommand.Failover command) {
+    PeerAgreement agreement = state.agreement(command.group());
+    Group group = state.group(command.group());
+    boolean open =
+        agreement != null && (group == null ? agreement.binds() : agreement.isOpen(group));
+    return command.holderIsDead() && agreement != null && open
+        ? List.of(
+            new AgreementEvent.AgreementEnded(
+                command.group(), agreement.holder().member(), Cause.FAILOVER))
+        : List.of();
+  }
+
+  private static Decision nobody(Group group) {
+    Decision notByHand = notByHand(group, "group");
+    return notByHand != null
+        ? notByHand
+        : precondition("to", "nobody is a candidate; name who is to have it all the same");
+  }
+
+  private static @Nullable Decision wrongTarget(GroupRules rules, String to) {
+    Decision notByHand = notByHand(rules.group(), "to");
+    if (notByHand != null) {
+      return notByHand;
+    }
+    Member target = rules.group().member(to);
+    if (target == null) {
+      return noMember("to", rules.group().info().name(), to);
+    }
+    FailoverRule never = rules.members().excludedWhateverHappens(target);
+    return never == null ? null : precondition("to", to + " is no candidate: " + never.text());
+  }
+
+  @Override
+  public Decision revoke(OperatorCommand.Revoke command) {
+    Decision noSlot = noSlot(command.group(), command.slot());
+    if (noSlot != null) {
+      return noSlot;
+    }
+    Group group = state.groupThatExists(command.group());
+    Decision notByHand = notByHand(group, "group");
+    if (notByHand != null) {
+      return notByHand;
+    }
+    Lease lease = group.lease(command.slot());
+    if (lease == null) {
+      return precondition("group", "group " + command.group() + " has no active to revoke");
+    }
+    Decision wrongHolder = wrongHolder(lease, command.from());
+    return wrongHolder != null
+        ? wrongHolder
+        : handover(lease, "", LeaseTerminations.revoke(lease, Cause.REVOKED, "", ""));
+  }
+
+  private Decision handover(Lease lease, String to, Event event) {
+    return handover(lease, to, List.of(event));
+  }
+
+  /** The last event begins it. */
+  private Decision handover(Lease lease, String to, List<Event> events) {
+    long revision = state.revision() + events.size();
+    return Decision.accept(
+        new Outcome.HandoverBegun(revision, lease.member(), to, lease.epoch()), events);
+  }
+
+  // ------------------------------------------------------------------ members and hosts
+
+  @Override
+  public Decision drainMember(OperatorCommand.DrainMember command) {
+    Outcome.Rejected name = InputValidation.name("member", command.member());
+    if (name != null) {
+      return new Decision.Refuse(name);
+    }
+    Decision noGroup = noGroup(command.group());
+    if (noGroup != null) {
+      return noGroup;
+    }
+    Group group = state.groupThatExists(command.group());
+    boolean drained = group.info().operating().drained().containsKey(command.member());
+    if (drained
+        && command.drained()
+        && hasPinnedLease(group, holder -> holder.id().equals(command.member()))) {
+      return Decision.accept(new MemberEvent.MemberDrained(command.group(), command.member()));
+    }
+    if (drained == command.drained()) {
+      return Decision.nothing();
+    }
+    if (!command.drained()) {
+      return Decision.accept(new MemberEvent.MemberUndrained(command.group(), command.member()));
+    }
+    if (group.member(command.member()) == null && group.goneMember(command.member()) == null) {
+      return noMember("member", command.group(), command.member());
+    }
+    return group.info().operating().drained().size() >= StateLimits.MAX_DRAINED
+        ? precondition("member", "more than " + StateLimits.MAX_DRAINED + " members are drained")
+        : Decision.accept(new MemberEvent.MemberDrained(command.group(), command.member()));
+  }
+
+  @Override
+  public Decision drainHost(OperatorCommand.DrainHost command) {
+    Outcome.Rejected wrong = InputValidation.host("host", command.host());
+    if (wrong != null) {
+      return new Decision.Refuse(wrong);
+    }
+    boolean drained = state.hostDrains().containsKey(command.host());
+    if (drained
+        && command.drained()
+        && state.groups().values().stream()
+            .anyMatch(
+                group ->
+                    hasPinnedLease(group, holder -> holder.site().host().equals(command.host())))) {
+      return Decision.accept(new ClusterEvent.HostDrained(command.host()));
+    }
+    if (drained == command.drained()) {
+      return Decision.nothing();
+    }
+    if (!command.drained()) {
+      return Decision.accept(new ClusterEvent.HostUndrained(command.host()));
+    }
+    return state.hostDrains().size() >= StateLimits.MAX_DRAINED
+        ? precondition("host", "more than " + StateLimits.MAX_DRAINED + " hosts are drained")
+        : Decision.accept(new ClusterEvent.HostDrained(command.host()));
+  }
+
+  /** Whether repeating a drain has something to try again, because a handover was aborted. */
+  private static boolean hasPinnedLease(Group group, Predicate<Member> holders) {
+    return HandoverDecisions.leasesOf(group, holders).anyMatch(Lease::pinned);
+  }
+
+  @Override
+  public Decision forceHandover(OperatorCommand.ForceHandover command) {
+    return new HandoverDecisions(state).force(command.selector());
+  }
+
+  @Override
+  public Decision abortHandover(OperatorCommand.AbortHandover command) {
+    return new HandoverDecisions(state).abort(command.selector());
+  }
+
+  // ------------------------------------------------------------------ groups and the cluster
+
+  @Override
+  public Decision pause(OperatorCommand.Pause command) {
+    if (command.millis() > StateLimits.MAX_PAUSE_MILLIS) {
+      return Decision.refuse(
+          Code.INVALID,
+          "millis",
+          command.millis() + " is more than " + StateLimits.MAX_PAUSE_MILLIS);
+    }
+    if (command.group().isEmpty()) {
+      return Decision.accept(new ClusterEvent.ClusterPaused(command.millis()));
+    }
+    Decision noGroup = noGroup(command.group());
+    return noGroup != null
+        ? noGroup
+        : Decision.accept(new GroupEvent.GroupPaused(command.group(), command.millis()));
+  }
+
+  @Override
+  public Decision resume(OperatorCommand.Resume command) {
+    if (command.group().isEmpty()) {
+      return state.cluster().pause() == null
+          ? Decision.nothing()
+          : Decision.accept(new ClusterEvent.ClusterResumed(Cause.REQUESTED));
+    }
+    Decision noGroup = noGroup(command.group());
+    if (noGroup != null) {
+      return noGroup;
+    }
+    return state.groupThatExists(command.group()).info().operating().pause() == null
+        ? Decision.nothing()
+        : Decision.accept(new GroupEvent.GroupResumed(command.group(), Cause.REQUESTED));
+  }
+
+  @Override
+  public Decision acknowledge(OperatorCommand.Acknowledge command) {
+    Decision noGroup = noGroup(command.group());
+    if (noGroup != null) {
+      return noGroup;
+    }
+    return state.groupThatExists(command.group()).info().operating().flapping()
+            || StateRestorer.isOldCopy(state, command.group())
+        ? Decision.accept(new GroupEvent.GroupAcknowledged(command.group()))
+        : Decision.nothing();
+  }
+
+  // ------------------------------------------------------------------ what there is not
+
+  private @Nullable Decision noGroup(String name) {
+    Group group = state.group(name);
+    return group == null || group.info().deleting() ? GroupDecisions.noGroup("group", name) : null;
+  }
+
+  private @Nullable Decision noSlot(String group, int slot) {
+    Decision noGroup = noGroup(group);
+    if (noGroup != null) {
+      return noGroup;
+    }
+    return state.groupThatExists(group).slots().containsKey(slot)
+        ? null
+        : Decision.refuse(Code.NOT_FOUND, "slot", "group " + group + " has no slot " + slot);
+  }
+
+  private static Slot slotThatExists(Group group, int index) {
+    Slot slot = group.slots().get(index);
+    if (slot == null) {
+      throw new IllegalStateException("no slot " + index);
+    }
+    return slot;
+  }
+
+  private static Decision noMember(String field, String group, String member) {
+    return Decision.refuse(Code.NOT_FOUND, field, "group " + group + " has no member " + member);
+  }
+
+  private static Decision precondition(String field, String message) {
+    return Decision.refuse(Code.PRECONDITION, field, message);
+  }
+}

@@ -1,0 +1,130 @@
+package io.baton.coordinator.state.decision;
+
+import io.baton.coordinator.state.ClusterState;
+import io.baton.coordinator.state.Event;
+import io.baton.coordinator.state.Group;
+import io.baton.coordinator.state.LeaseEvent;
+import io.baton.coordinator.state.ReleaseEvent;
+import io.baton.coordinator.state.StateRestorer;
+import io.baton.coordinator.state.command.AgentCommand;
+import io.baton.coordinator.state.command.LeaderCommand;
+import io.baton.coordinator.state.command.Outcome;
+import io.baton.coordinator.state.model.AbortReason;
+import io.baton.coordinator.state.model.Candidate;
+import io.baton.coordinator.state.model.Cause;
+import io.baton.coordinator.state.model.FailoverRule;
+import io.baton.coordinator.state.model.GracefulRelease;
+import io.baton.coordinator.state.model.Lease;
+import io.baton.coordinator.state.model.Member;
+import io.baton.coordinator.state.model.PendingDelay;
+import io.baton.coordinator.state.model.Readiness;
+import io.baton.coordinator.state.model.StopRecord;
+import io.baton.coordinator.state.spec.OnDemoteDeadline;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Decides how a graceful {@link GracefulRelease} proceeds: what the holder reports about it, and
+ * what happens at its deadline. Reads the state, changes nothing.
+ */
+final class ReleaseDecisions {
+  private final ClusterState state;
+
+  ReleaseDecisions(ClusterState state) {
+    this.state = state;
+  }
+
+  /** A pending request takes precedence over the holder's own reasons: it names the successor. */
+  Decision releasing(Lease lease, AgentCommand.Releasing command) {
+    if (!GracefulRelease.isVoluntary(command.cause())
+        && command.cause() != Cause.HANDOVER_ABORTED) {
+      return Decision.refuse(
+          Outcome.Code.INVALID,
+          "cause",
+          command.cause() + " is not a reason for a holder to release a lease");
+    }
+    return lease.acceptsRelease(command.cause())
+        ? Decision.accept(
+            new ReleaseEvent.ReleaseBegun(lease, command.cause(), "", command.detail()))
+        : Decision.nothing();
+  }
+
+  /**
+   * Ends a lease whose holder has stopped. A release is first turned into a revocation, by which
+   * released clients follow a move. After an abort, the former holder gets a new epoch.
+   */
+  List<Event> stopped(Lease lease, @Nullable StopRecord report) {
+    List<Event> events = new ArrayList<>();
+    GracefulRelease release = lease.pendingRelease();
+    boolean unannounced = lease.withdrawn() && !lease.leaving();
+    if (release != null) {
+      events.add(LeaseTerminations.revokeReleasing(lease, release, Cause.STOPPED));
+    } else if (unannounced) {
+      events.add(
+          new LeaseEvent.LeaseRevoked(
+              lease.group(),
+              lease.slot(),
+              lease.member(),
+              lease.epoch(),
+              Cause.HANDOVER_ABORTED,
+              "",
+              "",
+              Cause.STOPPED));
+    }
+    events.add(
+        LeaseTerminations.ended(lease, Cause.STOPPED, 0, StopClassifier.reported(lease, report)));
+    if (unannounced || lease.leavingCause() == Cause.HANDOVER_ABORTED) {
+      regain(lease).ifPresent(events::add);
+    }
+    return events;
+  }
+
+  /**
+   * The former holder need not be a candidate: it may be drained, or fail its checks because it has
+   * just stopped. Only a member that reports itself as not ready to start is left out.
+   */
+  private Optional<Event> regain(Lease lease) {
+    Member holder = state.groupThatExists(lease.group()).holder(lease);
+    if (holder == null
+        || holder.readiness() == Readiness.SYNCING
+        || StateRestorer.holdingBack(state, lease.group()) != null) {
+      return Optional.empty();
+    }
+    long position = state.sessionThatExists(lease.session()).progress(lease.group()).position();
+    List<Candidate> chosen =
+        List.of(new Candidate(holder.id(), FailoverRule.FORMER_HOLDER, position));
+    return Optional.of(
+        new LeaseEvent.LeaseGranted(
+            lease.group(),
+            lease.slot(),
+            holder.id(),
+            holder.id(),
+            Cause.HANDOVER_ABORTED,
+            chosen,
+            0,
+            lease));
+  }
+
+  Decision overdue(LeaderCommand.ReleaseOverdue command) {
+    PendingDelay wait =
+        state.waitOf(
+            PendingDelay.keyOf(command.group(), PendingDelay.Kind.RELEASE, command.slot()));
+    Group group = state.group(command.group());
+    Lease lease = group == null ? null : group.lease(command.slot());
+    GracefulRelease release = lease == null ? null : lease.pendingRelease();
+    if (wait == null
+        || group == null
+        || lease == null
+        || release == null
+        || wait.revision() != command.waitRevision()
+        || group.info().specRevision() != command.specRevision()) {
+      return Decision.overtaken("the release is over, or the spec has changed");
+    }
+    return Decision.accept(
+        release.isRequest() && OnDemoteDeadline.of(group.info().spec()) == OnDemoteDeadline.ABORT
+            ? new ReleaseEvent.ReleaseAborted(lease, AbortReason.DEADLINE)
+            : LeaseTerminations.revokeReleasing(lease, release, Cause.DEADLINE_PASSED));
+  }
+}

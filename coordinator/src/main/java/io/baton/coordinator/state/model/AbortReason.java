@@ -1,0 +1,37 @@
+package io.baton.coordinator.state.model;
+
+import java.util.Locale;
+
+/** Why a release request was withdrawn. */
+public enum AbortReason {
+  /** {@code demote-deadline} passed, and the group's policy is to abort. */
+  DEADLINE(Cause.DEADLINE_PASSED),
+  /** An operator aborted the handover. */
+  OPERATOR(Cause.REQUESTED),
+  /** The holder is no longer drained. */
+  UNDRAINED(Cause.REQUESTED),
+  /** The change of the spec that required the move was reverted. */
+  SPEC_CHANGED(Cause.SPEC_CHANGED),
+  /** No member is left to take over, and the group would have too few active members. */
+  NO_SUCCESSOR(Cause.HANDOVER_ABORTED);
+
+  private final Cause cause;
+
+  AbortReason(Cause cause) {
+    this.cause = cause;
+  }
+
+  public Cause cause() {
+    return cause;
+  }
+
+  /** Whether the reason for the move remains, so that it would be requested again at once. */
+  public boolean pinsLease() {
+    return this == DEADLINE || this == OPERATOR;
+  }
+
+  /** The name of this reason in events and metrics. */
+  public String label() {
+    return name().toLowerCase(Locale.ROOT);
+  }
+}

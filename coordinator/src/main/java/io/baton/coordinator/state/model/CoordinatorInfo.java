@@ -1,0 +1,29 @@
+package io.baton.coordinator.state.model;
+
+/**
+ * A coordinator that is or was registered. Its id is never given to another directory.
+ *
+ * @param directory random id of its data directory
+ * @param retired it has lost its vote
+ */
+public record CoordinatorInfo(
+    String id,
+    String directory,
+    String apiAddress,
+    String raftAddress,
+    String httpAddress,
+    boolean retired)
+    implements Entity {
+  @Override
+  public Key key() {
+    return keyOf(id);
+  }
+
+  static Key keyOf(String id) {
+    return new Key(Kind.COORDINATOR, id, "", 0);
+  }
+
+  public CoordinatorInfo retire() {
+    return new CoordinatorInfo(id, directory, apiAddress, raftAddress, httpAddress, true);
+  }
+}

@@ -1,0 +1,219 @@
+package io.baton.coordinator.state.policy;
+
+import io.baton.coordinator.state.Event;
+import io.baton.coordinator.state.GroupEvent;
+import io.baton.coordinator.state.decision.ObsoleteReleases;
+import io.baton.coordinator.state.model.Cause;
+import io.baton.coordinator.state.model.Lease;
+import io.baton.coordinator.state.model.Member;
+import io.baton.coordinator.state.model.Slot;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What a sharded group does next: grants what is free at once, and moves what is unevenly shared, a
+ * bounded number at a time. A move is two-phase: the holder is told to give the slot up, and only
+ * what it gave up is granted to another. Derived from the state each time, so that no lost message
+ * strands a slot.
+ */
+public final class ShardRebalancer {
+  /** The plan lets a member keep its first slots, so those that cannot move must come first. */
+  private static final Comparator<Slot> PINNED_FIRST =
+      Comparator.comparing(slot -> slot.lease() == null || !slot.lease().pinned());
+
+  private final GroupRules rules;
+  private final List<Member> members = new ArrayList<>();
+  private final Map<String, Integer> places = new HashMap<>();
+  private final SlotReleases releases;
+
+  public ShardRebalancer(GroupRules rules) {
+    this.rules = rules;
+    for (Member member : fit()) {
+      places.put(member.id(), members.size());
+      members.add(member);
+    }
+    releases = new SlotReleases(rules);
+  }
+
+  /** From level 2 on who is active elsewhere comes last where equals can't have equal shares. */
+  private List<Member> fit() {
+    List<Member> all = new ArrayList<>(rules.group().members().values());
+    if (rules.members().looksFurther()) {
+      all.sort(Comparator.comparingInt(rules.members()::activeElsewhere));
+    }
+    List<Member> fit = all.stream().filter(rules.members()::fit).toList();
+    return !fit.isEmpty() || rules.members().anyoneMayBecomeFit()
+        ? fit
+        : all.stream().filter(rules.members()::isBetterThanNobody).toList();
+  }
+
+  /** All that can be done now, in the order of slots. */
+  public List<Event> next() {
+    List<Slot> pool = new ArrayList<>();
+    List<Event> events = new ArrayList<>();
+    for (Slot slot : rules.group().slots().values()) {
+      Event held = heldBack(slot);
+      if (held instanceof GroupEvent.GroupFlapping) {
+        return List.of(held);
+      } else if (held != null) {
+        events.add(held);
+      } else if (isInPool(slot)) {
+        pool.add(slot);
+      }
+    }
+    events.addAll(observed());
+    if (!events.isEmpty()) {
+      return events;
+    }
+    if (members.isEmpty()) {
+      return ObsoleteReleases.withoutSuccessor(rules).toList();
+    }
+    pool.sort(PINNED_FIRST);
+    int[] plan = plan(pool.stream().mapToInt(this::owner));
+    List<Event> grants = grants(pool, plan);
+    return grants.isEmpty() ? moves(pool, plan) : grants;
+  }
+
+  private int[] plan(IntStream owners) {
+    int[] weights = members.stream().mapToInt(m -> rules.preference().weight(m)).toArray();
+    return ShardPlan.plan(owners.toArray(), weights);
+  }
+
+  /** Where failover is only observed: slots that would have left who is unhealthy, once each. */
+  private List<Event> observed() {
+    List<Slot> slots = new ArrayList<>(rules.group().slots().values());
+    if (slots.stream().noneMatch(releases::isToBeWithheld)) {
+      return List.of();
+    }
+    slots.removeIf(slot -> !isInPool(slot) && !releases.isToBeWithheld(slot));
+    int[] plan = plan(slots.stream().mapToInt(this::owner));
+    Placement placement = new Placement(rules);
+    List<Event> events = new ArrayList<>();
+    for (int i = 0; i < plan.length; i++) {
+      Lease lease = slots.get(i).lease();
+      if (lease != null && releases.isToBeWithheld(slots.get(i))) {
+        Placement.Choice choice = placement.shared(slots.get(i), members.get(plan[i]));
+        events.add(SlotGrant.withheld(slots.get(i), lease.member(), Cause.UNHEALTHY, choice));
+        placement = new Placement(rules, 1);
+      }
+    }
+    return events;
+  }
+
+  /**
+   * One failover after the other, each as a whole: what it counts decides about the next. All its
+   * slots have the same candidates, which the first of its grants names.
+   */
+  private List<Event> grants(List<Slot> pool, int[] plan) {
+    List<Event> grants = new ArrayList<>();
+    Placement onlyChosen = new Placement(rules, 1);
+    boolean named = false;
+    long failing = 0;
+    for (int i = 0; i < plan.length; i++) {
+      Slot slot = pool.get(i);
+      if (slot.lease() != null) {
+        continue;
+      }
+      long session = rules.isUncounted(slot) ? slot.failedSession() : 0;
+      if (session != 0 && failing == 0) {
+        if (rules.wouldFlap(slot)) {
+          return List.of(new GroupEvent.GroupFlapping(slot.group()));
+        }
+        failing = session;
+      }
+      if (session == 0 || session == failing) {
+        boolean names = !named && slot.countsAsFailover();
+        named |= names;
+        Placement placement = names ? new Placement(rules) : onlyChosen;
+        Member owner = members.get(plan[i]);
+        grants.add(SlotGrant.granted(slot, owner, placement.shared(slot, owner)));
+      }
+    }
+    return grants;
+  }
+
+  /** Asked for when nothing is free any more: a grant may have begun a cool-down. */
+  private List<Event> moves(List<Slot> pool, int[] plan) {
+    if (rules.group().slots().values().stream().anyMatch(releases::stopsGroup)) {
+      return List.of(new GroupEvent.GroupFlapping(rules.group().info().name()));
+    }
+    List<Event> events = new ArrayList<>();
+    int moves = rules.spec().maxMoves() - rules.onTheMove();
+    for (int i = 0; i < plan.length; i++) {
+      Slot slot = pool.get(i);
+      Lease lease = slot.lease();
+      Member owner = members.get(plan[i]);
+      // Graceful releases can take hours, so they do not count against moves for ill health.
+      boolean mayMove =
+          lease != null
+              && !lease.leaving()
+              && (moves > 0 || (moves + rules.releasing().size() > 0 && releases.isUrgent(lease)));
+      if (lease != null && mayMove && !lease.member().equals(owner.id())) {
+        Event release = releases.release(lease, owner.id());
+        if (release != null) {
+          events.add(release);
+          moves--;
+        }
+      }
+    }
+    return events;
+  }
+
+  /** What a slot that is held back gets all the same: its former holder, or a line in history. */
+  private @Nullable Event heldBack(Slot slot) {
+    if (slot.lease() != null || rules.heldBack(slot) == null) {
+      return null;
+    }
+    return SlotGrant.of(rules, new Placement(rules), slot);
+  }
+
+  private boolean isInPool(Slot slot) {
+    Lease lease = slot.lease();
+    if (lease == null) {
+      return rules.heldBack(slot) == null;
+    }
+    return lease.goesToAnother() || places.containsKey(lease.member()) || releases.allows(lease);
+  }
+
+  private int owner(Slot slot) {
+    Lease lease = slot.lease();
+    if (lease != null && !lease.goesToAnother()) {
+      return place(lease.member());
+    }
+    return place(slot.target().isEmpty() ? restarted(slot) : slot.target());
+  }
+
+  /** From level 2 on a process that died and is back goes on with what it had; or empty. */
+  private String restarted(Slot slot) {
+    Slot.Handover handover = slot.handover();
+    if (handover == null || !rules.members().looksFurther()) {
+      return "";
+    }
+    Cause cause = handover.cause();
+    return cause == Cause.PROVEN_DEAD || cause == Cause.SUPERSEDED ? handover.from() : "";
+  }
+
+  private int place(String member) {
+    return places.getOrDefault(member, ShardPlan.NOBODY);
+  }
+
+  /** Whom the plan gives a slot if it were free now, or null: there is nobody. */
+  @Nullable Member nextOwner(Slot free) {
+    if (members.isEmpty()) {
+      return null;
+    }
+    List<Slot> pool =
+        rules.group().slots().values().stream()
+            .filter(s -> s.index() == free.index() || isInPool(s))
+            .sorted(PINNED_FIRST)
+            .toList();
+    int[] plan =
+        plan(pool.stream().mapToInt(s -> s.index() == free.index() ? place(s.target()) : owner(s)));
+    return members.get(plan[pool.indexOf(free)]);
+  }
+}

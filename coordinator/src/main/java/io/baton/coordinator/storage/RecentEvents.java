@@ -1,0 +1,70 @@
+package io.baton.coordinator.storage;
+
+import io.baton.coordinator.state.model.HistoryEvent;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.List;
+import java.util.function.Predicate;
+
+/** The newest events of a history, in memory and in the order of their revisions. */
+final class RecentEvents {
+  private final ArrayDeque<HistoryEvent> events = new ArrayDeque<>();
+
+  void add(HistoryEvent event) {
+    events.addLast(event);
+  }
+
+  int size() {
+    return events.size();
+  }
+
+  /** Revision of the oldest one: what is older is elsewhere. */
+  long begin() {
+    HistoryEvent oldest = events.peekFirst();
+    return oldest == null ? Long.MAX_VALUE : oldest.revision();
+  }
+
+  void dropUntil(long revision) {
+    while (begin() <= revision) {
+      events.removeFirst();
+    }
+  }
+
+  void removeIf(Predicate<HistoryEvent> needless) {
+    events.removeIf(needless);
+  }
+
+  List<HistoryEvent> all() {
+    return List.copyOf(events);
+  }
+
+  /** Ascending, from a revision on. */
+  List<HistoryEvent> from(long first, Predicate<HistoryEvent> wanted, int limit) {
+    ArrayDeque<HistoryEvent> found = new ArrayDeque<>();
+    for (Iterator<HistoryEvent> newestFirst = events.descendingIterator();
+        newestFirst.hasNext(); ) {
+      HistoryEvent event = newestFirst.next();
+      if (event.revision() < first) {
+        break;
+      }
+      if (wanted.test(event)) {
+        found.addFirst(event);
+      }
+    }
+    return new ArrayList<>(found).subList(0, Math.min(limit, found.size()));
+  }
+
+  /** Descending, from a revision down. */
+  List<HistoryEvent> backFrom(long last, Predicate<HistoryEvent> wanted, int limit) {
+    List<HistoryEvent> found = new ArrayList<>();
+    for (Iterator<HistoryEvent> newestFirst = events.descendingIterator();
+        newestFirst.hasNext() && found.size() < limit; ) {
+      HistoryEvent event = newestFirst.next();
+      if (event.revision() <= last && wanted.test(event)) {
+        found.add(event);
+      }
+    }
+    return found;
+  }
+}

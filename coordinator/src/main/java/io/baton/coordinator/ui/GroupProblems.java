@@ -1,0 +1,161 @@
+package io.baton.coordinator.ui;
+
+import io.baton.proto.v1.Group;
+import io.baton.proto.v1.HeldBack;
+import io.baton.proto.v1.Lease;
+import io.baton.proto.v1.Member;
+import io.baton.proto.v1.Presence;
+import io.baton.proto.v1.Readiness;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * What is wrong with a group, the worst first. It comes to the health that {@code baton status}
+ * tells; a test of the command compares the two. Pure.
+ */
+public final class GroupProblems {
+  private final Group group;
+  private final List<Member> members;
+  private final List<Problem> found = new ArrayList<>();
+
+  private GroupProblems(Group group, List<Member> members) {
+    this.group = group;
+    this.members = members;
+  }
+
+  /** Of a group with these members, at that time of the wall clock. */
+  public static List<Problem> of(Group group, List<Member> members, long atMillis) {
+    GroupProblems concerns = new GroupProblems(group, members);
+    if (!group.getDeleting()) {
+      concerns.ofSlots(atMillis);
+      concerns.ofOperators();
+      concerns.ofMembers();
+      group.getWarningsList().forEach(text -> concerns.warn(text, "group describe"));
+    }
+    return List.copyOf(concerns.found);
+  }
+
+  /** How many slots should be held. */
+  static int wanted(Group group) {
+    return switch (group.getSpec().getMode()) {
+      case MODE_N_ACTIVE, MODE_SHARDED -> Math.max(1, group.getSpec().getSlots());
+      case MODE_ALL_ACTIVE -> group.getLeasesCount() + group.getCandidates();
+      default -> 1;
+    };
+  }
+
+  /** How many slots have a holder that has started. */
+  static int started(Group group) {
+    return (int) group.getLeasesList().stream().filter(Lease::getStarted).count();
+  }
+
+  private void ofSlots(long atMillis) {
+    int held = started(group);
+    if (held == 0) {
+      found.add(new Problem(true, "no active: " + whyNone(), command("explain")));
+      return;
+    }
+    if (held < wanted(group)) {
+      warn("only " + held + " of " + wanted(group) + " slots have an active", "status");
+    }
+    if (standBys() < 1) {
+      warn("no stand-by could take over", "explain");
+    }
+    some(
+        group.getLeasesList().stream()
+            .filter(lease -> lease.hasRelease() && lease.getRevokedAtRevision() == 0)
+            .map(Lease::getMember)
+            .distinct()
+            .toList(),
+        "finishing work for a handover",
+        "leases");
+    long late = atMillis - group.getSpec().getPromoteMillis() / 2;
+    some(
+        group.getLeasesList().stream()
+            .filter(lease -> !lease.getStarted() && lease.getRevokedAtRevision() == 0)
+            .filter(lease -> lease.getGrantedAtMillis() < late)
+            .map(Lease::getMember)
+            .distinct()
+            .toList(),
+        "slow to become active",
+        "history");
+  }
+
+  /** Where all are active, or have a share, the others stand by for one. */
+  private int standBys() {
+    return switch (group.getSpec().getMode()) {
+      case MODE_SHARDED -> group.getCandidates() - 1;
+      case MODE_ALL_ACTIVE -> wanted(group) - 1;
+      default -> group.getCandidates();
+    };
+  }
+
+  private String whyNone() {
+    if (group.getMembersPresent() == 0) {
+      return "no member is present";
+    }
+    if (group.getLeasesCount() > 0) {
+      Lease lease = group.getLeases(0);
+      return lease.getRevokedAtRevision() == 0
+          ? lease.getMember() + " is still starting"
+          : "a handover is under way";
+    }
+    if (group.getHeldBackCount() > 0) {
+      return "held back by " + group.getHeldBack(0).getRule();
+    }
+    return group.getCandidates() == 0 ? "no member is a candidate" : "a handover is under way";
+  }
+
+  private void ofOperators() {
+    if (group.getHeldBackList().stream()
+        .map(HeldBack::getRule)
+        .anyMatch(List.of("MANUAL", "OBSERVE")::contains)) {
+      warn("waits for an operator to fail it over", "failover");
+    }
+    if (group.getFlappingSinceRevision() != 0) {
+      warn("has used up its flap budget", "ack");
+    }
+    if (group.getAgreement().getOpen()) {
+      warn(group.getAgreement().getHolder() + " may be active still, by its peers' word", "status");
+    }
+    if (group.hasPaused()) {
+      warn("paused" + ClusterProblems.by(group.getPaused()), "resume");
+    }
+  }
+
+  private void ofMembers() {
+    some(
+        members.stream()
+            .filter(member -> member.getPresence() == Presence.PRESENCE_PRESENT)
+            .filter(member -> member.getReadiness() == Readiness.READINESS_UNHEALTHY)
+            .map(Member::getId)
+            .toList(),
+        "unhealthy",
+        "members");
+    List<String> drained = group.getDrainedList();
+    if (!drained.isEmpty()) {
+      found.add(
+          Problem.warning(are(drained, "drained"), command("undrain") + " " + drained.get(0)));
+    }
+  }
+
+  private void some(List<String> ids, String what, String verb) {
+    if (!ids.isEmpty()) {
+      warn(are(ids, what), verb);
+    }
+  }
+
+  private static String are(List<String> ids, String what) {
+    return ids.get(0)
+        + (ids.size() == 1 ? " is " : " and " + (ids.size() - 1) + " more are ")
+        + what;
+  }
+
+  private void warn(String text, String verb) {
+    found.add(Problem.warning(text, command(verb)));
+  }
+
+  private String command(String verb) {
+    return "baton " + verb + " " + group.getName();
+  }
+}

@@ -1,0 +1,54 @@
+package io.baton.coordinator.ui;
+
+import com.google.gson.JsonObject;
+import io.baton.http.RouteResponse;
+import io.grpc.Status;
+import java.util.Objects;
+
+/** What went wrong, as an HTTP status with a reason for people. Pure. */
+final class HttpErrors {
+  private HttpErrors() {}
+
+  static RouteResponse of(int status, String reason) {
+    RouteResponse reply = RouteResponse.json(status, json(status, reason) + "\n");
+    return status == 401 ? reply.with("www-authenticate", "Bearer") : reply;
+  }
+
+  static RouteResponse of(Status status) {
+    return of(code(status), reason(status));
+  }
+
+  static RouteResponse only(String methods) {
+    return of(405, "this takes " + methods).with("allow", methods);
+  }
+
+  static JsonObject json(Status status) {
+    return json(code(status), reason(status));
+  }
+
+  private static JsonObject json(int status, String reason) {
+    JsonObject body = new JsonObject();
+    body.addProperty("status", status);
+    body.addProperty("reason", reason);
+    return body;
+  }
+
+  private static String reason(Status status) {
+    return Objects.requireNonNullElse(status.getDescription(), status.getCode().name());
+  }
+
+  /** From 500 on, a change may have been made. */
+  private static int code(Status status) {
+    return switch (status.getCode()) {
+      case INVALID_ARGUMENT, OUT_OF_RANGE -> 400;
+      case UNAUTHENTICATED -> 401;
+      case PERMISSION_DENIED -> 403;
+      case NOT_FOUND -> 404;
+      case ALREADY_EXISTS, FAILED_PRECONDITION, ABORTED -> 409;
+      case RESOURCE_EXHAUSTED -> 429;
+      case UNAVAILABLE -> 503;
+      case DEADLINE_EXCEEDED -> 504;
+      default -> 500;
+    };
+  }
+}

@@ -1,0 +1,67 @@
+package io.baton.coordinator.ui;
+
+import io.baton.coordinator.rpc.InProcessApi.Pass;
+import io.baton.http.ResponseStream;
+import io.grpc.Status;
+import java.util.Iterator;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.Executor;
+
+/**
+ * One open page. It is sent one event at a time; a slow one skips frames, and nothing is queued for
+ * it. Thread-safe.
+ */
+final class SseSubscriber {
+  private final Pass pass;
+  private final ResponseStream outlet;
+  private final Executor writer;
+  private PageState known = PageState.NONE;
+  private boolean busy;
+
+  SseSubscriber(Pass pass, ResponseStream outlet, Executor writer) {
+    this.pass = pass;
+    this.outlet = outlet;
+    this.writer = writer;
+  }
+
+  /**
+   * Brings the page to that frame, unless it is on its way to an earlier one.
+   *
+   * @param tls whether the cluster has it, so that one could sign in
+   */
+  synchronized void show(PageState frame, boolean tls) {
+    if (busy) {
+      return;
+    }
+    busy = true;
+    String visitor =
+        PageJson.of(Map.of("name", pass.who(), "mayOperate", pass.mayOperate(), "tls", tls));
+    Iterator<String> events = frame.since(known, visitor);
+    known = frame;
+    writer.execute(() -> send(events));
+  }
+
+  private synchronized void send(Iterator<String> events) {
+    Optional<Status> withdrawn = pass.withdrawn();
+    if (withdrawn.isPresent()) {
+      String why = PageState.event("refused", HttpErrors.json(withdrawn.get()).toString());
+      var unused = outlet.write(why).thenRun(outlet::end);
+    } else if (events.hasNext()) {
+      var unused =
+          outlet
+              .write(events.next())
+              .thenAcceptAsync(
+                  sent -> {
+                    if (sent) {
+                      send(events);
+                    } else {
+                      outlet.end();
+                    }
+                  },
+                  writer);
+    } else {
+      busy = false;
+    }
+  }
+}

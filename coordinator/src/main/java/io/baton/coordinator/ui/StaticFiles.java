@@ -1,0 +1,47 @@
+package io.baton.coordinator.ui;
+
+import io.baton.http.RouteResponse;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** The page's files, from the jar. They tell nothing of the cluster, and are for anybody. */
+final class StaticFiles {
+  private static final Pattern FILE = Pattern.compile("/ui/([a-z-]+\\.([a-z]+))");
+  private static final Map<String, String> TYPES =
+      Map.of(
+          "html", "text/html; charset=utf-8",
+          "css", "text/css; charset=utf-8",
+          "js", "text/javascript; charset=utf-8",
+          "svg", "image/svg+xml");
+
+  private StaticFiles() {}
+
+  /** Blocks for the disk. */
+  static RouteResponse answer(String method, String path) {
+    if (!method.equals("GET") && !method.equals("HEAD")) {
+      return HttpErrors.only("GET, HEAD");
+    }
+    if (path.equals("/ui")) {
+      // Relative, as all of the page's links are: a proxy may have put it below a path of its own.
+      return RouteResponse.of(302, "text/plain", new byte[0]).with("location", "ui/");
+    }
+    Matcher file = FILE.matcher(path.equals("/ui/") ? "/ui/index.html" : path);
+    String type = file.matches() ? TYPES.get(file.group(2)) : null;
+    if (type == null) {
+      return missing();
+    }
+    try (InputStream bytes = StaticFiles.class.getResourceAsStream(file.group(1))) {
+      return bytes == null ? missing() : RouteResponse.of(200, type, bytes.readAllBytes());
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  private static RouteResponse missing() {
+    return HttpErrors.of(404, "no such file");
+  }
+}

@@ -1,0 +1,82 @@
+package io.baton.coordinator;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
+import io.baton.coordinator.state.model.Actor;
+import io.baton.coordinator.state.model.Cause;
+import io.baton.coordinator.state.model.HistoryEvent;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.slf4j.LoggerFactory;
+
+class EventLoggerTest {
+  private final AtomicLong nanos = new AtomicLong();
+  private final ListAppender<ILoggingEvent> log = new ListAppender<>();
+  private final Logger logger = (Logger) LoggerFactory.getLogger("baton");
+
+  @BeforeEach
+  void listen() {
+    logger.setLevel(Level.INFO);
+    logger.setAdditive(false);
+    log.start();
+    logger.addAppender(log);
+  }
+
+  @AfterEach
+  void stopListening() {
+    logger.detachAppender(log);
+    logger.setAdditive(true);
+    logger.setLevel(null);
+  }
+
+  @Test
+  void ofAFloodOfChangesTheLogHasTheBeginAndSaysWhereTheRestIs() {
+    EventLogger journal = new EventLogger(nanos::get);
+
+    LongStream.rangeClosed(1, 1_000).mapToObj(this::event).forEach(journal::changed);
+    nanos.addAndGet(TimeUnit.SECONDS.toNanos(1));
+    journal.changed(event(1_001));
+
+    assertThat(log.list).hasSize(202);
+    assertThat(log.list.get(199).getFormattedMessage()).contains("rev=200 ");
+    assertThat(log.list.get(200).getFormattedMessage())
+        .isEqualTo("more changes follow at once, from rev=201 on: see baton events");
+    assertThat(log.list.get(201).getFormattedMessage()).contains("rev=1001 ");
+  }
+
+  @Test
+  void aChangeIsOneLineOfPairs() {
+    assertThat(EventLogger.line(EventLogger.fields(event(9))))
+        .isEqualTo(
+            "event=LEASE_REVOKED rev=9 group=orders slot=0 member=db-1 epoch=7 cause=SWITCHOVER"
+                + " target=db-2 actor=ann reason=\"a \\\"new\\\" line=1\""
+                + " at=2027-01-15T08:00:00.000Z");
+  }
+
+  private HistoryEvent event(long revision) {
+    return new HistoryEvent(
+        revision,
+        1_800_000_000_000L,
+        HistoryEvent.Type.LEASE_REVOKED,
+        "orders",
+        "db-1",
+        0,
+        7,
+        0,
+        Cause.SWITCHOVER,
+        new Actor("ann", "a \"new\"\nline=1"),
+        List.of(),
+        0,
+        Map.of("target", "db-2"));
+  }
+}

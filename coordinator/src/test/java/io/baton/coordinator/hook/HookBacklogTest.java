@@ -1,0 +1,98 @@
+package io.baton.coordinator.hook;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.baton.coordinator.state.model.Cause;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Test;
+
+final class HookBacklogTest {
+  private static final long SECOND = TimeUnit.SECONDS.toNanos(1);
+
+  private final List<String> warnings = new ArrayList<>();
+  private final HookBacklog backlog = new HookBacklog(warnings::add);
+  private final FailoverNotification first = Notices.of("web", 100);
+  private final FailoverNotification second = Notices.of("web", 200);
+
+  @Test
+  void theLeaderCallsOnceForAFailover() {
+    backlog.add(first, 0);
+
+    assertThat(backlog.begin(true, 0)).containsExactly(first);
+    assertThat(backlog.begin(true, SECOND)).isEmpty();
+    backlog.succeeded(first);
+    assertThat(backlog.isEmpty()).isTrue();
+  }
+
+  @Test
+  void aFollowerThatComesToLeadCallsForTheLastMinute() {
+    backlog.add(first, 0);
+    backlog.add(second, 30 * SECOND);
+
+    assertThat(backlog.begin(false, 61 * SECOND)).isEmpty();
+    assertThat(backlog.begin(true, 62 * SECOND)).containsExactly(second);
+  }
+
+  @Test
+  void theLeaderForgetsNothingThatOnlyHadToWait() {
+    backlog.add(first, 0);
+
+    assertThat(backlog.begin(true, 600 * SECOND)).containsExactly(first);
+  }
+
+  @Test
+  void aGroupsFailoversGoInOrderAndHoldNoOtherGroupUp() {
+    FailoverNotification other = Notices.of("mail", 300);
+    List.of(first, second, other).forEach(notice -> backlog.add(notice, 0));
+
+    assertThat(backlog.begin(true, 0)).containsExactly(first, other);
+    backlog.failed(first, "down", 0);
+    assertThat(backlog.begin(true, SECOND - 1)).isEmpty();
+    assertThat(backlog.begin(true, SECOND)).containsExactly(first);
+    backlog.succeeded(first);
+    assertThat(backlog.begin(true, SECOND)).containsExactly(second);
+  }
+
+  @Test
+  void aHookThatFailsIsTriedLessAndLessOftenForAMinute() {
+    backlog.add(first, 0);
+    List<Long> tried = new ArrayList<>();
+
+    for (long second = 0; second < 300; second++) {
+      for (FailoverNotification notice : backlog.begin(true, second * SECOND)) {
+        tried.add(second);
+        backlog.failed(notice, "down", second * SECOND);
+      }
+    }
+
+    assertThat(tried).containsExactly(0L, 1L, 3L, 7L, 15L, 31L, 63L);
+    assertThat(warnings)
+        .last()
+        .isEqualTo("failed for group=web epoch=100, for the last time: down");
+    assertThat(backlog.isEmpty()).isTrue();
+  }
+
+  @Test
+  void theSlotsThatAMemberLostTogetherAreOneFailover() {
+    backlog.add(first, 0);
+    backlog.begin(true, 0).forEach(backlog::succeeded);
+
+    backlog.add(Notices.of(Notices.event("web", 1, 100, Cause.SESSION_EXPIRED)), 0);
+
+    assertThat(backlog.isEmpty()).isTrue();
+  }
+
+  @Test
+  void callsAndWhatWaitsForThemHaveBounds() {
+    for (int group = 0; group <= HookBacklog.MOST; group++) {
+      backlog.add(Notices.of("g" + group, 100), 0);
+    }
+
+    assertThat(backlog.begin(true, 0)).hasSize(HookBacklog.AT_ONCE);
+    assertThat(backlog.begin(true, 0)).isEmpty();
+    assertThat(warnings)
+        .containsExactly("is not called for group=g10000 epoch=100: 10000 others wait");
+  }
+}

@@ -1,0 +1,76 @@
+package io.baton.coordinator.raft;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class FastElectionTest {
+  @TempDir Path root;
+  private TestCluster cluster;
+
+  @BeforeEach
+  void prepare() throws Exception {
+    cluster = new TestCluster(root, TestCluster.tiny());
+    cluster.list("n1", "n2", "n3");
+    cluster.start("n1");
+    cluster.startTrusting("n2");
+    cluster.startTrusting("n3");
+  }
+
+  @AfterEach
+  void stop() throws Exception {
+    cluster.close();
+  }
+
+  @Test
+  void aDeadLeaderIsFollowedThoughNoTimeoutHasPassed() throws Exception {
+    assertThat(cluster.leader().config.self()).isEqualTo("n1");
+    cluster.createGroups("before-", 3);
+    cluster.awaitEqualStates();
+
+    cluster.stop("n1");
+
+    assertThat(cluster.leader().config.self()).isNotEqualTo("n1");
+    cluster.createGroups("after-", 3);
+    cluster.awaitEqualStates();
+  }
+
+  @Test
+  void aLivingLeaderIsNotDeclaredDead() {
+    TestNode leader = cluster.leader();
+
+    assertThat(cluster.follower().log.testify(leader.config.self()).getEnded()).isFalse();
+  }
+
+  /** Whoever is alone with its view has to wait for the timeout. */
+  @Test
+  void onlyAMajorityOfAllMayDeclareALeaderDead() {
+    LogEnd own = new LogEnd("n1", 2, 8);
+    LogEnd second = new LogEnd("n2", 2, 8);
+    LogEnd third = new LogEnd("n3", 2, 8);
+
+    assertThat(own.isMajorityWith(List.of(), 2)).isFalse();
+    assertThat(own.isMajorityWith(List.of(), 3)).isFalse();
+    assertThat(own.isMajorityWith(List.of(second), 3)).isTrue();
+    assertThat(own.isMajorityWith(List.of(second), 4)).isFalse();
+    assertThat(own.isMajorityWith(List.of(second, third), 5)).isTrue();
+  }
+
+  @Test
+  void theNewestLogGoesFirstAndEqualOnesByName() {
+    LogEnd newerTerm = new LogEnd("n5", 3, 7);
+    LogEnd longer = new LogEnd("n4", 2, 9);
+    LogEnd first = new LogEnd("n1", 2, 8);
+    LogEnd second = new LogEnd("n2", 2, 8);
+
+    assertThat(newerTerm.turnAmong(List.of(longer, first, second))).isZero();
+    assertThat(longer.turnAmong(List.of(newerTerm, first, second))).isEqualTo(1);
+    assertThat(first.turnAmong(List.of(newerTerm, longer, second))).isEqualTo(2);
+    assertThat(second.turnAmong(List.of(newerTerm, longer, first))).isEqualTo(3);
+  }
+}

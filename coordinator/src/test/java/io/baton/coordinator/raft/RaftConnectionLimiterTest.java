@@ -1,0 +1,133 @@
+package io.baton.coordinator.raft;
+
+import static java.nio.charset.StandardCharsets.US_ASCII;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.baton.coordinator.security.TlsMode;
+import io.baton.coordinator.security.TrustSettings;
+import io.baton.tls.Audit;
+import io.baton.tls.Credentials;
+import io.baton.tls.TlsOrPlain;
+import io.baton.tls.authority.Authority;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.net.SocketException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.apache.ratis.thirdparty.io.grpc.Server;
+import org.apache.ratis.thirdparty.io.grpc.netty.NettyServerBuilder;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Who reaches the Raft port can't use up the process's descriptors. */
+class RaftConnectionLimiterTest {
+  private static final Duration PATIENCE = Duration.ofSeconds(30);
+  private static final Duration NEVER = Duration.ofHours(1);
+  private static final int LIMIT = 2;
+
+  private final List<String> audit = new CopyOnWriteArrayList<>();
+  private final Deque<AutoCloseable> opened = new ArrayDeque<>();
+  private final Path directory;
+  private int port;
+
+  RaftConnectionLimiterTest(@TempDir Path directory) {
+    this.directory = directory;
+  }
+
+  @AfterEach
+  void stop() throws Exception {
+    for (AutoCloseable each : opened) {
+      each.close();
+    }
+  }
+
+  @Test
+  void withoutTlsAnAddressHasItsLimitAndGetsBackWhatItCloses() throws IOException {
+    start(TrustSettings.NONE, NEVER);
+    List<Socket> served = new ArrayList<>();
+    for (int i = 0; i < LIMIT + RaftConnectionLimiter.SURPLUS; i++) {
+      served.add(connect());
+      assertThat(served.get(i).getInputStream().read()).isNotNegative();
+    }
+    assertThat(audit).isEmpty();
+
+    awaitEnd(connect());
+    assertThat(audit).singleElement().asString().contains("limits.connections");
+
+    served.get(0).close();
+    await().atMost(PATIENCE).until(this::isServed);
+  }
+
+  @Test
+  void plaintextIsClosedWhereTlsIsRequired() throws Exception {
+    start(required(), NEVER);
+    Socket plain = connect();
+    plain.getOutputStream().write("PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n".getBytes(US_ASCII));
+
+    awaitEnd(plain);
+    assertThat(audit).singleElement().asString().contains("it speaks plaintext");
+  }
+
+  @Test
+  void aHandshakeThatDoesNotBeginOrEndIsClosed() throws Exception {
+    start(required(), Duration.ofMillis(200));
+    Socket silent = connect();
+    Socket slow = connect();
+    slow.getOutputStream().write(TlsOrPlain.HANDSHAKE);
+
+    awaitEnd(silent);
+    awaitEnd(slow);
+    assertThat(audit).hasSize(2).allMatch(line -> line.contains("no TLS handshake within"));
+  }
+
+  private TrustSettings required() throws Exception {
+    Instant tomorrow = Instant.now().plus(Duration.ofDays(1));
+    Path own = directory.resolve("own");
+    Authority.create(directory.resolve("ca"), tomorrow)
+        .issue("coordinator-n1", List.of("127.0.0.1"), tomorrow, own);
+    return new TrustSettings(Credentials.in(own), TlsMode.REQUIRE, List.of("coordinator-*"));
+  }
+
+  private void start(TrustSettings trust, Duration handshake) throws IOException {
+    RaftConnectionLimiter connections =
+        new RaftConnectionLimiter(trust, LIMIT, handshake, new Audit(audit::add));
+    Server server =
+        NettyServerBuilder.forAddress(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))
+            .protocolNegotiator(new RaftNegotiator(trust.credentials(), connections))
+            .build()
+            .start();
+    opened.push(server::shutdownNow);
+    port = server.getPort();
+  }
+
+  private Socket connect() throws IOException {
+    Socket socket = new Socket(InetAddress.getLoopbackAddress(), port);
+    opened.push(socket);
+    socket.setSoTimeout((int) PATIENCE.toMillis());
+    return socket;
+  }
+
+  /** A refusal is written before the port says anything. */
+  private boolean isServed() throws IOException {
+    int refusals = audit.size();
+    return connect().getInputStream().read() >= 0 && audit.size() == refusals;
+  }
+
+  private static void awaitEnd(Socket socket) throws IOException {
+    try {
+      var unused = socket.getInputStream().readAllBytes();
+    } catch (SocketException reset) {
+      // An end as well.
+    }
+  }
+}

@@ -1,0 +1,94 @@
+package io.baton.coordinator.raft;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+class SnapshotPolicyTest {
+  private static final long NEVER = Long.MAX_VALUE / 8;
+
+  @Test
+  void coordinatorsTakeTurnsByEntries() {
+    RaftConfig.Retention retention =
+        new RaftConfig.Retention(300, Duration.ofNanos(NEVER), NEVER, 0, 1);
+
+    assertThat(takenAt("n1", retention)).containsExactly(300L, 600L, 900L);
+    assertThat(takenAt("n2", retention)).containsExactly(200L, 500L, 800L);
+    assertThat(takenAt("n3", retention)).containsExactly(100L, 400L, 700L, 1_000L);
+  }
+
+  @Test
+  void coordinatorsTakeTurnsByTime() {
+    RaftConfig.Retention retention =
+        new RaftConfig.Retention(NEVER, Duration.ofNanos(300), NEVER, 0, 1);
+
+    assertThat(takenAt("n1", retention)).containsExactly(300L, 600L, 900L);
+    assertThat(takenAt("n2", retention)).containsExactly(200L, 500L, 800L);
+  }
+
+  @Test
+  void coordinatorsTakeTurnsByTheLogsGrowth() {
+    RaftConfig.Retention retention =
+        new RaftConfig.Retention(NEVER, Duration.ofNanos(NEVER), 300, 0, 1);
+
+    assertThat(takenAt("n1", retention)).containsExactly(300L, 600L, 900L);
+    assertThat(takenAt("n2", retention)).containsExactly(200L, 500L, 800L);
+  }
+
+  @Test
+  void aLargeStateLetsAsMuchOfTheLogComeTogether() {
+    SnapshotPolicy turns =
+        new SnapshotPolicy(
+            config("n1", new RaftConfig.Retention(NEVER, Duration.ofNanos(NEVER), 300, 0, 1)), 0);
+
+    assertThat(turns.isDue(-1, 1, 500, 501, 1)).isFalse();
+    assertThat(turns.isDue(-1, 1, 501, 501, 1)).isTrue();
+  }
+
+  @Test
+  void oneThatFailedIsNotTriedAgainAtOnce() {
+    SnapshotPolicy turns =
+        new SnapshotPolicy(
+            config("n1", new RaftConfig.Retention(300, Duration.ofNanos(NEVER), NEVER, 0, 1)), 0);
+
+    turns.failed(1_000);
+
+    assertThat(turns.isDue(-1, 300, 0, 0, 1_000)).isFalse();
+    assertThat(turns.isDue(-1, 300, 0, 0, Duration.ofSeconds(11).toNanos())).isTrue();
+  }
+
+  /** Of 1,000 entries, each a byte long and a nanosecond after the last. */
+  private static List<Long> takenAt(String self, RaftConfig.Retention retention) {
+    SnapshotPolicy turns = new SnapshotPolicy(config(self, retention), 0);
+    List<Long> taken = new ArrayList<>();
+    long newest = -1;
+    for (long index = 1; index <= 1_000; index++) {
+      if (turns.isDue(newest, index, index, 0, index)) {
+        turns.taken(index, index);
+        taken.add(index);
+        newest = index;
+      }
+    }
+    return taken;
+  }
+
+  private static RaftConfig config(String self, RaftConfig.Retention retention) {
+    return new RaftConfig(
+        "test",
+        self,
+        "",
+        0,
+        Stream.of("n3", "n1", "n2").map(id -> new RaftConfig.Addresses(id, "", "")).toList(),
+        Map.of(),
+        Map.of(),
+        Path.of(""),
+        RaftConfig.Elections.DEFAULT,
+        retention);
+  }
+}

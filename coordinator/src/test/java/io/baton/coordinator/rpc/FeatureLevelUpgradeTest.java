@@ -1,0 +1,70 @@
+package io.baton.coordinator.rpc;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.baton.coordinator.state.model.HistoryEvent;
+import io.baton.coordinator.state.spec.FeatureLevel;
+import io.baton.proto.v1.GetStatusRequest;
+import io.baton.proto.v1.GetStatusResponse;
+import io.baton.proto.v1.RaiseLevelRequest;
+import io.baton.proto.v1.RaiseLevelResponse;
+import io.grpc.Status;
+import java.util.Map;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
+
+/** The last step of an upgrade, by a client. */
+final class FeatureLevelUpgradeTest extends AdminTest {
+  private void know(Map<String, Integer> levels) {
+    membership.levels = new TreeMap<>(levels);
+  }
+
+  @Test
+  void theLevelIsRaisedOnceAllKnowTheNext() {
+    know(Map.of("n1", 3, "n2", 3, "n3", 3));
+
+    RaiseLevelResponse raised = admin.raiseLevel(RaiseLevelRequest.getDefaultInstance());
+
+    assertThat(raised.getLevel()).isEqualTo(FeatureLevel.LATEST);
+    assertThat(api.history.get(api.history.size() - 1).type())
+        .isEqualTo(HistoryEvent.Type.LEVEL_RAISED);
+    assertThat(admin.raiseLevel(RaiseLevelRequest.getDefaultInstance()).getLevel())
+        .as("raised again")
+        .isEqualTo(FeatureLevel.LATEST);
+  }
+
+  @Test
+  void whoDoesNotKnowTheNextLevelOrDoesNotAnswerIsNamed() {
+    know(Map.of("n1", 2, "n2", 1, "n3", 0));
+
+    Failure failure = failure(() -> admin.raiseLevel(RaiseLevelRequest.getDefaultInstance()));
+
+    assertThat(failure.status()).isEqualTo(Status.Code.FAILED_PRECONDITION);
+    assertThat(failure.description()).contains("n2 knows level 1", "n3 does not answer");
+    assertThat(api.state.cluster().featureLevel()).isEqualTo(FeatureLevel.FIRST);
+  }
+
+  @Test
+  void theLevelIsRaisedOnlyAsFarAsTheOldestCoordinatorKnows() {
+    know(Map.of("n1", 3, "n2", 2, "n3", 3));
+
+    admin.raiseLevel(RaiseLevelRequest.getDefaultInstance());
+
+    assertThat(api.state.cluster().featureLevel()).isEqualTo(FeatureLevel.SECOND);
+  }
+
+  @Test
+  void whoOnlyAsksChangesNothing() {
+    know(Map.of("n1", 2, "n2", 2));
+
+    RaiseLevelResponse answer =
+        admin.raiseLevel(RaiseLevelRequest.newBuilder().setValidateOnly(true).build());
+
+    assertThat(answer.getLevel()).isEqualTo(FeatureLevel.FIRST);
+    assertThat(answer.getPossible()).isEqualTo(2);
+    assertThat(answer.getCoordinatorsList()).hasSize(2);
+    GetStatusResponse status = admin.getStatus(GetStatusRequest.getDefaultInstance());
+    assertThat(status.getFeatureLevel()).isEqualTo(FeatureLevel.FIRST);
+    assertThat(status.getLatestLevel()).isEqualTo(FeatureLevel.LATEST);
+  }
+}

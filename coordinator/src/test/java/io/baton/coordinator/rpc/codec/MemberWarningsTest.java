@@ -1,0 +1,211 @@
+package io.baton.coordinator.rpc.codec;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.baton.coordinator.rpc.AdminTest;
+import io.baton.coordinator.state.command.AgentCommand;
+import io.baton.coordinator.state.command.ClusterCommand;
+import io.baton.coordinator.state.command.CommandRequest;
+import io.baton.coordinator.state.command.Outcome;
+import io.baton.coordinator.state.command.Renewal;
+import io.baton.coordinator.state.command.Round;
+import io.baton.coordinator.state.command.RoundId;
+import io.baton.coordinator.state.model.MemberLocation;
+import io.baton.coordinator.state.model.Readiness;
+import io.baton.coordinator.state.model.ReplicationProgress;
+import io.baton.coordinator.state.spec.FeatureLevel;
+import io.baton.proto.v1.ApplyGroupsRequest;
+import io.baton.proto.v1.CoordinatorLoss;
+import io.baton.proto.v1.FailoverPolicy;
+import io.baton.proto.v1.GetGroupRequest;
+import io.baton.proto.v1.GroupSpec;
+import io.baton.proto.v1.GroupToApply;
+import io.baton.proto.v1.MemberPreference;
+import io.baton.proto.v1.Mode;
+import io.baton.proto.v1.OnDemoteDeadline;
+import io.baton.proto.v1.Preference;
+import io.baton.proto.v1.Spread;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** Warnings about settings that the present members cannot satisfy. */
+final class MemberWarningsTest extends AdminTest {
+  private static final GroupSpec ZONES =
+      GroupSpec.newBuilder()
+          .setPreference(Preference.newBuilder().addZones("east").addZones("west"))
+          .build();
+
+  @BeforeEach
+  void createGroup() {
+    api.apply(CommandRequest.of(new ClusterCommand.RaiseLevel(FeatureLevel.THIRD, "0.3.0")));
+    admin.createGroup(create("g").build());
+  }
+
+  private long join(String group, String member, MemberLocation site, boolean current) {
+    long session =
+        ((Outcome.Applied) api.apply(CommandRequest.of(new AgentCommand.OpenSession(member))))
+            .revision();
+    api.apply(
+        CommandRequest.of(
+            new AgentCommand.Join(
+                session,
+                group,
+                member,
+                "i",
+                "",
+                List.of(),
+                "",
+                Map.of(),
+                site,
+                true,
+                true,
+                Readiness.READY,
+                0,
+                current)));
+    return session;
+  }
+
+  private List<String> warnings(GroupSpec spec) {
+    return admin
+        .updateGroup(update("g", spec).setReplace(true).build())
+        .getGroup()
+        .getWarningsList();
+  }
+
+  @Test
+  void neitherAnEmptyGroupNorTheDefaultsGetAWarning() {
+    assertThat(warnings(ZONES)).isEmpty();
+    join("g", "a", MemberLocation.UNKNOWN, false);
+    assertThat(warnings(GroupSpec.getDefaultInstance())).isEmpty();
+  }
+
+  @Test
+  void aZoneWithoutMembersIsNamedUnlessItsMemberHasFailed() {
+    join("g", "a", new MemberLocation("", "east", 1, ""), true);
+    assertThat(warnings(ZONES))
+        .singleElement()
+        .asString()
+        .startsWith("zones: no present member is in west;");
+
+    long west = join("g", "b", new MemberLocation("", "west", 1, ""), true);
+    assertThat(warnings(ZONES)).isEmpty();
+    api.apply(CommandRequest.of(new AgentCommand.CloseSession(west)));
+    assertThat(warnings(ZONES)).isEmpty();
+  }
+
+  @Test
+  void validationAndApplyWarnToo() {
+    join("g", "a", MemberLocation.UNKNOWN, true);
+
+    assertThat(
+            admin
+                .updateGroup(update("g", ZONES).setValidateOnly(true).build())
+                .getGroup()
+                .getWarningsList())
+        .singleElement()
+        .asString()
+        .contains("east, west");
+    ApplyGroupsRequest apply =
+        ApplyGroupsRequest.newBuilder()
+            .setId(id())
+            .addGroups(GroupToApply.newBuilder().setName("g").setSpec(ZONES))
+            .setValidateOnly(true)
+            .build();
+    assertThat(admin.applyGroups(apply).getGroups(0).getWarningsList())
+        .singleElement()
+        .asString()
+        .contains("east, west");
+  }
+
+  @Test
+  void spreadNeedsAMemberThatReportsTheAttribute() {
+    GroupSpec spread =
+        GroupSpec.newBuilder()
+            .setMode(Mode.MODE_N_ACTIVE)
+            .setSlots(2)
+            .setSpread(Spread.SPREAD_ZONE)
+            .build();
+    admin.createGroup(create("n").setSpec(spread).build());
+    GetGroupRequest get = GetGroupRequest.newBuilder().setName("n").build();
+
+    join("n", "a", new MemberLocation("host", "", 1, ""), true);
+    assertThat(admin.getGroup(get).getGroup().getWarningsList())
+        .containsExactly("spread has no effect: no present member reports its zone");
+    join("n", "b", new MemberLocation("", "east", 1, ""), true);
+    assertThat(admin.getGroup(get).getGroup().getWarningsList()).isEmpty();
+  }
+
+  @Test
+  void maxLagNeedsAPosition() {
+    GroupSpec lag =
+        GroupSpec.newBuilder().setPreference(Preference.newBuilder().setMaxLag(10)).build();
+    long session = join("g", "a", MemberLocation.UNKNOWN, true);
+    assertThat(warnings(lag))
+        .containsExactly("max-lag has no effect: no present member reports a position");
+
+    Renewal renewal = new Renewal(session, 1).with(Map.of("g", new ReplicationProgress(7, -1)));
+    api.state.apply(new Round(new RoundId(new UUID(0, 2), 1), 0, List.of(renewal), List.of()));
+    assertThat(warnings(lag)).isEmpty();
+  }
+
+  @Test
+  void membersWithoutAPeerAddressAreNamedUpToALimit() {
+    List.of("a", "b", "c", "d", "e").forEach(id -> join("g", id, MemberLocation.UNKNOWN, true));
+    join("g", "f", new MemberLocation("", "", 1, "f:1"), true);
+
+    assertThat(
+            warnings(
+                GroupSpec.newBuilder()
+                    .setFailover(
+                        FailoverPolicy.newBuilder()
+                            .setOnCoordinatorLoss(
+                                CoordinatorLoss.COORDINATOR_LOSS_HOLD_IF_PEERS_AGREE))
+                    .build()))
+        .singleElement()
+        .asString()
+        .endsWith("without a peer address: a, b, c and 2 more");
+  }
+
+  @Test
+  void preferencesMustNameAMemberAndLeaveACandidate() {
+    join("g", "a", MemberLocation.UNKNOWN, true);
+
+    assertThat(warnings(priority("x", 5))).singleElement().asString().endsWith("no member named x");
+    assertThat(warnings(priority("a", -1))).singleElement().asString().endsWith("priority below 0");
+    assertThat(warnings(priority("a", 5))).isEmpty();
+  }
+
+  private static GroupSpec priority(String member, int priority) {
+    return GroupSpec.newBuilder()
+        .setPreference(
+            Preference.newBuilder()
+                .putMembers(member, MemberPreference.newBuilder().setPriority(priority).build()))
+        .build();
+  }
+
+  @Test
+  void aLongDeadlineAndAbortNeedCurrentAgents() {
+    GroupSpec slow = GroupSpec.newBuilder().setDemoteMillis(300_000).build();
+    GroupSpec abort =
+        GroupSpec.newBuilder()
+            .setOnDemoteDeadline(OnDemoteDeadline.ON_DEMOTE_DEADLINE_ABORT)
+            .build();
+    join("g", "new", MemberLocation.UNKNOWN, true);
+    assertThat(warnings(slow)).isEmpty();
+
+    join("g", "old", MemberLocation.UNKNOWN, false);
+    assertThat(warnings(slow))
+        .singleElement()
+        .asString()
+        .startsWith("a demote-deadline above")
+        .endsWith(": old");
+    assertThat(warnings(abort))
+        .singleElement()
+        .asString()
+        .startsWith("on-demote-deadline: abort")
+        .endsWith(": old");
+  }
+}

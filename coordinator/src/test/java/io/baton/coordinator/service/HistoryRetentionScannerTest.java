@@ -1,0 +1,42 @@
+package io.baton.coordinator.service;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.baton.coordinator.state.ClusterState;
+import io.baton.coordinator.state.command.LeaderCommand;
+import io.baton.coordinator.state.model.Entity;
+import io.baton.coordinator.state.model.HistoryRetention;
+import io.baton.coordinator.state.spec.GroupSetting;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+final class HistoryRetentionScannerTest {
+  private static final long KEPT = GroupSetting.HISTORY.otherwise();
+  private static final long MINUTE = TimeUnit.MINUTES.toNanos(1);
+
+  private final HistoryRetention gone = chronicle("gone", 0);
+  private final ClusterState state =
+      ClusterState.restore(Stream.<Entity>of(gone, chronicle("new", 1_000)));
+
+  private static HistoryRetention chronicle(String group, long lastMillis) {
+    return new HistoryRetention(group, List.of(new HistoryRetention.Page(7, 3, lastMillis)));
+  }
+
+  @Test
+  void aPageIsDueOnceItsLastEventIsTooOld() {
+    assertThat(new HistoryRetentionScanner(() -> KEPT).due(state, 0)).isEmpty();
+    assertThat(new HistoryRetentionScanner(() -> KEPT + 1).due(state, 0))
+        .containsExactly(new LeaderCommand.Forget("gone", 7));
+  }
+
+  @Test
+  void itLooksOnceAMinute() {
+    HistoryRetentionScanner old = new HistoryRetentionScanner(() -> KEPT + 1);
+
+    assertThat(old.due(state, 5)).hasSize(1);
+    assertThat(old.due(state, MINUTE)).isEmpty();
+    assertThat(old.due(state, 5 + MINUTE)).hasSize(1);
+  }
+}

@@ -1,0 +1,116 @@
+package io.baton.coordinator.state;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.baton.coordinator.state.command.ClusterCommand;
+import io.baton.coordinator.state.command.LeaderCommand;
+import io.baton.coordinator.state.command.OperatorCommand;
+import io.baton.coordinator.state.model.PendingDelay;
+import io.baton.coordinator.state.spec.FeatureLevel;
+import io.baton.coordinator.state.spec.GroupSpec;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Rule 20. */
+final class StateRestorerTest {
+  private static final long NOW = 1_800_000_000;
+
+  private final StateFixture old = new StateFixture();
+
+  StateRestorerTest() {
+    old.accept(new ClusterCommand.Found("c", 60_000, 5_000, List.of()));
+  }
+
+  private StateFixture restored(String setting) {
+    old.create("orders", SpecWords.spec(new ScenarioWords(setting), GroupSpec.DEFAULT));
+    old.member("a");
+    StateFixture next = new StateFixture(StateRestorer.seed(old.state()));
+    next.accept(new ClusterCommand.Restore("c", NOW, List.of()));
+    next.member("a");
+    return next;
+  }
+
+  private static void passWaits(StateFixture cluster) {
+    for (PendingDelay wait : List.copyOf(cluster.state().waits())) {
+      cluster.accept(
+          new LeaderCommand.WaitOver(wait.group(), wait.kind(), wait.number(), wait.revision()));
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"mode=active-passive", "mode=all-active"})
+  void nothingIsGrantedBeforeTheLongestTtlHasPassedNotEvenByOrder(String mode) {
+    StateFixture cluster = restored(mode);
+    var unused = cluster.send(new OperatorCommand.Failover("orders", 0, "a", true));
+    assertThat(cluster.holder("orders")).isEmpty();
+    assertThat(cluster.state().waits())
+        .anyMatch(wait -> wait.kind() == PendingDelay.Kind.RESTORE && wait.millis() == 60_600);
+
+    passWaits(cluster);
+
+    assertThat(cluster.lease("orders").epoch()).isGreaterThan(NOW << 20);
+    assertThat(cluster.state().sessions()).hasSize(1);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"failover=manual", "on-loss=hold-if-fenced"})
+  void anOperatorIsAwaitedWhereTimeProvesNothing(String setting) {
+    StateFixture cluster = restored(setting);
+    passWaits(cluster);
+    assertThat(cluster.holder("orders")).isEmpty();
+
+    cluster.accept(new OperatorCommand.Failover("orders", 0, "a", false));
+
+    assertThat(cluster.holder("orders")).isEqualTo("a");
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {FeatureLevel.SECOND, FeatureLevel.THIRD})
+  void aRestoreKeepsTheFeatureLevel(int level) {
+    StateFixture old = new StateFixture();
+    old.accept(new ClusterCommand.RaiseLevel(level, FeatureLevel.version(level)));
+
+    assertThat(StateRestorer.seed(old.state()).cluster().featureLevel()).isEqualTo(level);
+  }
+
+  @Test
+  void theRevisionLeapsWhateverTheClockSays() {
+    assertThat(StateRestorer.firstRevision(NOW << 20, 0)).isEqualTo((NOW << 20) + (1L << 32));
+  }
+
+  @Test
+  void restoresThatFollowEachOtherCloselyBeginEverHigher() {
+    long saved = StateRestorer.firstRevision(7, NOW) + 100;
+    assertThat(
+            List.of(
+                saved,
+                StateRestorer.firstRevision(saved, NOW + 10),
+                StateRestorer.firstRevision(saved, NOW + 20),
+                StateRestorer.firstRevision(7, NOW + 30)))
+        .isSorted()
+        .doesNotHaveDuplicates();
+  }
+
+  @Test
+  void aGroupThatTheOlderCopyLacksIsHeldBackToo() {
+    old.accept(new ClusterCommand.Witness(1_000, List.of("*")));
+    old.create("orders");
+    old.member("a");
+
+    assertThat(old.holder("orders")).isEmpty();
+  }
+
+  @Test
+  void anOlderCopyGrantsNothingUntilAnOperatorSaysOtherwise() {
+    old.create("orders");
+    old.accept(new ClusterCommand.Witness(1_000, List.of("o*")));
+    old.member("a");
+    assertThat(old.holder("orders")).isEmpty();
+
+    old.accept(new OperatorCommand.Acknowledge("orders"));
+
+    assertThat(old.holder("orders")).isEqualTo("a");
+  }
+}

@@ -1,0 +1,133 @@
+package io.baton.coordinator.ui;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.google.gson.JsonObject;
+import com.google.gson.JsonParser;
+import io.baton.coordinator.rpc.FakeCoordinator;
+import io.baton.coordinator.rpc.InProcessApi;
+import io.baton.coordinator.security.ClientLimits;
+import io.baton.coordinator.security.TrustSettings;
+import io.baton.coordinator.state.command.AgentCommand;
+import io.baton.coordinator.state.command.GroupCommand;
+import io.baton.coordinator.state.model.MemberLocation;
+import io.baton.coordinator.state.model.Readiness;
+import io.baton.coordinator.state.spec.GroupSpec;
+import io.baton.http.RouteRequest;
+import java.io.IOException;
+import java.net.URI;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/** What the page's calls add to the API's: short lists, and no late orders. */
+final class PageApiHandlerTest {
+  /** None, one that the API allows, and the largest that can be written. */
+  private static final List<String> LARGE_LIMITS = List.of("0", "1000", "4294967295");
+
+  private final FakeCoordinator coordinator;
+  private final PageApiHandler calls;
+
+  PageApiHandlerTest() throws IOException {
+    coordinator = new FakeCoordinator("n1", TrustSettings.NONE, ClientLimits.DEFAULT);
+    InProcessApi api = coordinator.server.inProcess();
+    LeaderForwarder relay =
+        new LeaderForwarder(
+            api,
+            (id, address) -> {
+              throw new AssertionError("there is no other coordinator");
+            },
+            TrustSettings.NONE);
+    calls = new PageApiHandler(api, relay);
+  }
+
+  @AfterEach
+  void stop() {
+    coordinator.close();
+  }
+
+  @Test
+  void eventsComeInShortPagesWhateverIsAskedFor() {
+    groupsWithAMemberEach(LocalStateReader.PAGE + 1);
+
+    for (String limit : LARGE_LIMITS) {
+      JsonObject page = ask("ListEvents", "{limit:" + limit + "}", System.nanoTime());
+      assertThat(page.getAsJsonArray("events").size()).as(limit).isEqualTo(LocalStateReader.PAGE);
+      assertThat(page.keySet()).contains("nextRevision");
+    }
+    assertThat(ask("ListEvents", "{limit:3}", System.nanoTime()).getAsJsonArray("events"))
+        .hasSize(3);
+  }
+
+  @Test
+  void membersComeInShortPagesWhateverIsAskedFor() {
+    groupsWithAMemberEach(LocalStateReader.PAGE + 1);
+
+    for (String limit : LARGE_LIMITS) {
+      JsonObject page = members("limit:" + limit);
+      assertThat(page.getAsJsonArray("members").size()).as(limit).isEqualTo(LocalStateReader.PAGE);
+      assertThat(members("token:" + page.get("next")).getAsJsonArray("members")).hasSize(1);
+    }
+    assertThat(members("limit:3").getAsJsonArray("members")).hasSize(3);
+  }
+
+  @Test
+  void anOrderThatHasWaitedTooLongIsNotCarriedOut() {
+    String order = "{id:{client:'%s',sequence:1},host:'app-1'}".formatted(UUID.randomUUID());
+    long longAgo = System.nanoTime() - TimeUnit.MILLISECONDS.toNanos(ApiTimeouts.MILLIS + 1);
+
+    assertThatThrownBy(() -> ask("Drain", order, longAgo))
+        .hasMessageContainingAll("UNAVAILABLE", "nothing was done");
+    assertThat(coordinator.api.submitted).isEmpty();
+
+    assertThat(ask("Drain", order, System.nanoTime()).keySet()).contains("revision");
+    assertThat(coordinator.api.submitted).hasSize(1);
+  }
+
+  private void groupsWithAMemberEach(int count) {
+    for (int i = 0; i < count; i++) {
+      coordinator.apply(new GroupCommand.CreateGroup("g" + i, GroupSpec.DEFAULT));
+      coordinator.apply(new AgentCommand.OpenSession("agent-" + i));
+      coordinator.apply(
+          new AgentCommand.Join(
+              coordinator.api.state.revision(),
+              "g" + i,
+              "a",
+              "i-" + i,
+              "",
+              List.of(),
+              "",
+              Map.of(),
+              new MemberLocation("", "", 1, ""),
+              true,
+              true,
+              Readiness.READY,
+              0));
+    }
+  }
+
+  private JsonObject members(String page) {
+    return ask("ListMembers", "{page:{" + page + "}}", System.nanoTime());
+  }
+
+  /** The JSON may leave out quotes. */
+  private JsonObject ask(String call, String json, long arrivedNanos) {
+    RouteRequest request =
+        new RouteRequest(
+            "POST",
+            URI.create("/ui/api/" + call),
+            Map.of("content-type", "application/json"),
+            JsonParser.parseString(json).toString(),
+            "127.0.0.1",
+            true,
+            Optional.of("on-call"));
+    InProcessApi.Visitor visitor = new InProcessApi.Visitor("127.0.0.1", Optional.empty(), "");
+    return JsonParser.parseString(calls.answer(call, request, visitor, arrivedNanos).text())
+        .getAsJsonObject();
+  }
+}

@@ -1,0 +1,47 @@
+package io.baton.coordinator.ui;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
+
+final class PageStateTest {
+  private static PageState frame(Map<String, String> rows, Map<Long, String> handovers) {
+    return new PageState("{}", new TreeMap<>(rows), new TreeMap<>(handovers), "[]", true);
+  }
+
+  private static List<String> between(PageState known, PageState now) {
+    List<String> events = new ArrayList<>();
+    now.since(known, "{}").forEachRemaining(events::add);
+    assertThat(events.remove(events.size() - 1)).startsWith("event: tick\n");
+    return events;
+  }
+
+  @Test
+  void onlyWhatDiffersIsSent() {
+    PageState known = frame(Map.of("a", "1", "b", "2", "c", "3"), Map.of(7L, "70"));
+    PageState now = frame(Map.of("a", "1", "b", "4", "d", "5"), Map.of(7L, "70", 9L, "90"));
+
+    assertThat(between(now, now)).isEmpty();
+    assertThat(between(known, now))
+        .containsExactly(
+            "event: removed\ndata: [\"c\"]\n\n",
+            "event: groups\ndata: [4,5]\n\n",
+            "event: handovers\ndata: [90]\n\n");
+  }
+
+  @Test
+  void manyGroupsComeInParts() {
+    Map<String, String> rows = new TreeMap<>();
+    for (int i = 0; i <= 2 * PageState.PART; i++) {
+      rows.put("g" + i, "0");
+    }
+
+    assertThat(between(PageState.NONE, frame(rows, Map.of())))
+        .extracting(event -> event.split(",", -1).length)
+        .containsExactly(PageState.PART, PageState.PART, 1);
+  }
+}

@@ -1,0 +1,267 @@
+package io.baton.jepsen.addresses;
+
+import io.baton.jepsen.cluster.Await;
+import io.baton.jepsen.cluster.ChildProcess;
+import io.baton.jepsen.cluster.ClusterPlan;
+import io.baton.jepsen.cluster.FreePorts;
+import io.baton.jepsen.cluster.LocalCluster;
+import io.baton.jepsen.cluster.ProcessLocation;
+import io.baton.jepsen.cluster.TemporaryDirectories;
+import io.baton.jepsen.supervised.SupervisorProcess;
+import io.baton.proto.v1.CreateGroupRequest;
+import io.baton.proto.v1.GetStatusResponse;
+import io.baton.proto.v1.GroupSpec;
+import io.baton.proto.v1.HelloRequest;
+import io.baton.proto.v1.Lease;
+import io.baton.proto.v1.Member;
+import io.baton.proto.v1.Presence;
+import io.baton.proto.v1.Readiness;
+import io.baton.proto.v1.RequestId;
+import io.baton.proto.v1.SwitchoverRequest;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.InetAddress;
+import java.net.Socket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.function.IntFunction;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** Three coordinators, a service on two nodes under {@code baton run}, and ways to it. */
+public final class RoutingCluster implements AutoCloseable {
+  private static final Duration PATIENCE = Duration.ofSeconds(60);
+
+  /** As the configuration that is shipped has them. */
+  private static final String GROUP = "jobs";
+
+  private static final List<String> MEMBERS = List.of("node-a", "node-b");
+
+  private final Path directory = TemporaryDirectories.temporary("baton-addresses.");
+  private final ClusterPlan plan = ClusterPlan.of(3);
+  private final LocalCluster cluster;
+  private final Map<String, SupervisorProcess> nodes = new LinkedHashMap<>();
+  private final Map<String, Integer> services = new LinkedHashMap<>();
+  private final Map<String, Integer> roles = new LinkedHashMap<>();
+  private final List<ChildProcess> ways = new ArrayList<>();
+
+  private RoutingCluster(IntFunction<List<String>> service) throws InterruptedException {
+    cluster = LocalCluster.started(plan, directory);
+    createGroup();
+    List<Integer> ports = FreePorts.free(2 * MEMBERS.size());
+    for (int i = 0; i < MEMBERS.size(); i++) {
+      services.put(MEMBERS.get(i), ports.get(2 * i));
+      roles.put(MEMBERS.get(i), ports.get(2 * i + 1));
+      nodes.put(MEMBERS.get(i), start(MEMBERS.get(i), service));
+    }
+  }
+
+  /**
+   * Builds it up.
+   *
+   * @param service options of {@code baton run}, and behind {@code --} the command, for one that
+   *     listens on that port
+   */
+  public static RoutingCluster open(IntFunction<List<String>> service) throws InterruptedException {
+    return new RoutingCluster(service);
+  }
+
+  private void createGroup() throws InterruptedException {
+    var admin = cluster.admin(cluster.awaitLeader(PATIENCE), PATIENCE);
+    var unused =
+        admin.createGroup(
+            CreateGroupRequest.newBuilder()
+                .setId(request())
+                .setName(GROUP)
+                .setSpec(GroupSpec.getDefaultInstance())
+                .build());
+  }
+
+  private RequestId request() throws InterruptedException {
+    return RequestId.newBuilder()
+        .setClient(UUID.randomUUID().toString())
+        .setSequence(1)
+        .setBaseRevision(
+            cluster
+                .admin(cluster.awaitLeader(PATIENCE), PATIENCE)
+                .hello(HelloRequest.getDefaultInstance())
+                .getRevision())
+        .build();
+  }
+
+  private SupervisorProcess start(String member, IntFunction<List<String>> service) {
+    int port = Objects.requireNonNull(services.get(member));
+    List<String> options = new ArrayList<>(List.of(GROUP, "--endpoints", endpoints()));
+    options.addAll(List.of("--member", member, "--address", "127.0.0.1:" + port));
+    options.addAll(List.of("--http", "127.0.0.1:" + roles.get(member)));
+    options.addAll(service.apply(port));
+    return SupervisorProcess.start(
+        plan.home(),
+        ProcessLocation.loopback(),
+        member,
+        options,
+        directory.resolve(member + ".log"));
+  }
+
+  private String endpoints() {
+    return String.join(",", cluster.endpoints());
+  }
+
+  // ------------------------------------------------------------------ ways
+
+  /** Opens a port that leads to the active in that way; it goes with the stage. */
+  public int lead(RoutingMethod way) throws InterruptedException {
+    int port = FreePorts.free(1).get(0);
+    if (way == RoutingMethod.PROXY) {
+      ways.add(baton(way, "proxy", GROUP, "--listen", "127.0.0.1:" + port));
+    } else {
+      Path socket = directory.resolve(way.name());
+      ways.add(
+          begin(way + ", HAProxy", List.of(haproxy(), "-db", "-f", configure(way, port, socket))));
+      Await.until("HAProxy's socket", PATIENCE, () -> Files.exists(socket));
+      if (way == RoutingMethod.PUSHED) {
+        ways.add(baton(way, "lb", "haproxy", GROUP, "--socket", socket.toString()));
+      }
+    }
+    Await.until("the port of " + way, PATIENCE, () -> isOpen(port));
+    return port;
+  }
+
+  private static String haproxy() {
+    return Files.isExecutable(Path.of("/usr/sbin/haproxy")) ? "/usr/sbin/haproxy" : "haproxy";
+  }
+
+  /** The configuration that is shipped, with the ports of this stage. */
+  private String configure(RoutingMethod way, int port, Path socket) {
+    try {
+      String text = Files.readString(plan.home().resolve("examples/haproxy.cfg"));
+      text = text.replace("bind :8080", "bind 127.0.0.1:" + port);
+      text = text.replace("/run/haproxy/baton.sock", socket.toString());
+      for (String member : MEMBERS) {
+        text =
+            text.replaceAll(
+                "server " + member + " \\S+ check port \\d+",
+                "server "
+                    + member
+                    + " 127.0.0.1:"
+                    + services.get(member)
+                    + " check port "
+                    + roles.get(member));
+      }
+      Path file = directory.resolve(way.name() + ".cfg");
+      Files.writeString(file, text);
+      return file.toString();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  private ChildProcess baton(RoutingMethod way, String... arguments) {
+    List<String> line = new ArrayList<>(List.of(plan.home().resolve("bin/baton").toString()));
+    line.addAll(List.of(arguments));
+    line.addAll(List.of("--endpoints", endpoints()));
+    return begin(way + ", baton", line);
+  }
+
+  private ChildProcess begin(String name, List<String> line) {
+    return ChildProcess.start(
+        name,
+        new ProcessBuilder(line)
+            .redirectErrorStream(true)
+            .redirectOutput(
+                ProcessBuilder.Redirect.appendTo(directory.resolve("ways.log").toFile())));
+  }
+
+  private static boolean isOpen(int port) {
+    try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
+      return socket.isConnected();
+    } catch (IOException notYet) {
+      return false;
+    }
+  }
+
+  // ------------------------------------------------------------------ events
+
+  /** Blocks until one is active and the other could be; returns the active. */
+  public String settle() throws InterruptedException {
+    Await.until(
+        "a standby",
+        PATIENCE,
+        () ->
+            statuses()
+                .anyMatch(
+                    status ->
+                        status.getMembersList().stream().filter(RoutingCluster::isCandidate).count()
+                            == MEMBERS.size()));
+    return Await.value("an active", PATIENCE, this::active);
+  }
+
+  private static boolean isCandidate(Member member) {
+    return member.getPresence() == Presence.PRESENCE_PRESENT
+        && member.getReadiness() == Readiness.READINESS_READY;
+  }
+
+  /** An operator has the other one be active. */
+  public void switchover() throws InterruptedException {
+    SwitchoverRequest order =
+        SwitchoverRequest.newBuilder().setId(request()).setGroup(GROUP).build();
+    var unused = cluster.admin(cluster.awaitLeader(PATIENCE), PATIENCE).switchover(order);
+  }
+
+  /** The service's own process dies where it is active. */
+  public void kill(String active) throws InterruptedException {
+    List<ProcessHandle> node = Objects.requireNonNull(nodes.get(active)).node();
+    ProcessHandle guard = Objects.requireNonNull(nodes.get(active)).guard();
+    ProcessHandle supervisor = Objects.requireNonNull(nodes.get(active)).supervisor();
+    node.stream()
+        .filter(process -> !process.equals(guard) && !process.equals(supervisor))
+        .forEach(ProcessHandle::destroyForcibly);
+  }
+
+  /** Its whole node stands still until somebody else is active, and goes on. */
+  public void freeze(String active) throws InterruptedException {
+    List<ProcessHandle> node = Objects.requireNonNull(nodes.get(active)).node();
+    SupervisorProcess.signal("STOP", node);
+    try {
+      Await.until("another active", PATIENCE, () -> !active().orElse(active).equals(active));
+    } finally {
+      SupervisorProcess.signal("CONT", node);
+    }
+  }
+
+  private Optional<String> active() {
+    return statuses()
+        .flatMap(status -> status.getGroupsList().stream())
+        .flatMap(group -> group.getLeasesList().stream())
+        .filter(Lease::getStarted)
+        .map(Lease::getMember)
+        .findFirst();
+  }
+
+  private Stream<GetStatusResponse> statuses() {
+    return IntStream.range(0, cluster.size())
+        .mapToObj(cluster::localStatus)
+        .flatMap(Optional::stream);
+  }
+
+  /** Leaves logs behind. */
+  public Path keepFiles() {
+    cluster.keepFiles();
+    return directory;
+  }
+
+  @Override
+  public void close() {
+    ways.forEach(ChildProcess::kill9);
+    nodes.values().forEach(SupervisorProcess::close);
+    cluster.close();
+  }
+}

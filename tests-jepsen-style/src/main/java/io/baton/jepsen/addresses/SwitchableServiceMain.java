@@ -1,0 +1,74 @@
+package io.baton.jepsen.addresses;
+
+import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpServer;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.Executors;
+
+/**
+ * A service that knows nothing of Baton: it answers requests only after a POST to {@code /on}, and
+ * until one to {@code /off}.
+ */
+public final class SwitchableServiceMain {
+  private static final int BACKLOG = 1_024;
+  private static final int OK = 200;
+  private static final int NO_CONTENT = 204;
+  private static final int UNAVAILABLE = 503;
+
+  private static volatile boolean active;
+
+  private SwitchableServiceMain() {}
+
+  /** How {@code baton run} has it, on that port. */
+  public static List<String> supervised(int port) {
+    String url = "http://127.0.0.1:" + port;
+    return List.of(
+        "--warm",
+        "--on-active",
+        url + "/on",
+        "--on-passive",
+        url + "/off",
+        "--restarts",
+        "0",
+        "--restart-window",
+        "1s",
+        "--",
+        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+        "-XX:TieredStopAtLevel=1",
+        "-XX:+UseSerialGC",
+        "-Xmx64m",
+        "-Dsun.net.httpserver.nodelay=true",
+        "-cp",
+        System.getProperty("java.class.path"),
+        SwitchableServiceMain.class.getName(),
+        Integer.toString(port));
+  }
+
+  /** The port. */
+  public static void main(String[] arguments) throws IOException {
+    HttpServer server =
+        HttpServer.create(
+            new InetSocketAddress(InetAddress.getLoopbackAddress(), Integer.parseInt(arguments[0])),
+            BACKLOG);
+    server.createContext("/", exchange -> end(exchange, active ? OK : UNAVAILABLE));
+    server.createContext("/on", exchange -> turn(exchange, true));
+    server.createContext("/off", exchange -> turn(exchange, false));
+    server.setExecutor(Executors.newFixedThreadPool(4));
+    server.start();
+  }
+
+  private static void turn(HttpExchange exchange, boolean on) throws IOException {
+    active = on;
+    end(exchange, NO_CONTENT);
+  }
+
+  private static void end(HttpExchange exchange, int status) throws IOException {
+    exchange.getResponseHeaders().set("Connection", "close");
+    exchange.sendResponseHeaders(status, -1);
+    exchange.close();
+  }
+}

@@ -1,0 +1,33 @@
+package io.baton.jepsen.bench;
+
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicReference;
+
+/** Many that join, a few at a time, as they do where a fleet is started. */
+public final class BulkJoin {
+  private static final int AT_ONCE = 256;
+
+  private BulkJoin() {}
+
+  /** Blocks until all have joined. */
+  public static void all(SessionSet crowd) throws InterruptedException {
+    Semaphore room = new Semaphore(AT_ONCE);
+    AtomicReference<Throwable> failed = new AtomicReference<>();
+    for (int i = 0; i < crowd.size() && failed.get() == null; i++) {
+      room.acquire();
+      var unused =
+          crowd
+              .join(i)
+              .whenComplete(
+                  (answer, failure) -> {
+                    failed.compareAndSet(null, failure);
+                    room.release();
+                  });
+    }
+    room.acquire(AT_ONCE);
+    if (failed.get() != null) {
+      throw new CompletionException(failed.get());
+    }
+  }
+}

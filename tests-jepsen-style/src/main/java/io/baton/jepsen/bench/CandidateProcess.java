@@ -1,0 +1,56 @@
+package io.baton.jepsen.bench;
+
+import io.baton.jepsen.cluster.ChildProcess;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+
+/** A process of {@link CandidateMain}. */
+final class CandidateProcess {
+  private final ChildProcess process;
+  private final BufferedReader output;
+
+  /**
+   * Starts it.
+   *
+   * @param role what {@link SystemUnderTest#role} says
+   */
+  CandidateProcess(List<String> role, String name) {
+    List<String> command =
+        new ArrayList<>(
+            List.of(
+                ServerProcesses.java(),
+                "-XX:+UseSerialGC",
+                "-XX:TieredStopAtLevel=1",
+                "-Dslf4j.provider=org.slf4j.helpers.NOP_FallbackServiceProvider",
+                "-cp",
+                System.getProperty("java.class.path"),
+                CandidateMain.class.getName()));
+    command.addAll(role);
+    command.add(name);
+    process =
+        ChildProcess.start(
+            name, new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.DISCARD));
+    output = process.process().inputReader(StandardCharsets.UTF_8);
+  }
+
+  /** Blocks until it has the role; when that was, as {@link System#nanoTime} says. */
+  long awaitRole() {
+    try {
+      String line = output.readLine();
+      if (line == null) {
+        throw new IllegalStateException("a candidate has ended");
+      }
+      return Long.parseLong(line);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  void kill() {
+    process.kill9();
+  }
+}

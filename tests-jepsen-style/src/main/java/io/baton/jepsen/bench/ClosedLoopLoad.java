@@ -1,0 +1,67 @@
+package io.baton.jepsen.bench;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.function.IntFunction;
+
+/**
+ * Clients that each ask again as soon as they have an answer, so that as many requests wait as
+ * there are clients. What fails is asked again a little later, and doesn't count.
+ */
+final class ClosedLoopLoad {
+  private static final Executor SOON = CompletableFuture.delayedExecutor(10, TimeUnit.MILLISECONDS);
+
+  private final IntFunction<CompletableFuture<?>> request;
+  private final Queue<Latencies.Sample> answers = new ConcurrentLinkedQueue<>();
+  private final long begunNanos = System.nanoTime();
+  private volatile boolean ended;
+
+  private ClosedLoopLoad(IntFunction<CompletableFuture<?>> request) {
+    this.request = request;
+  }
+
+  /** Lets that many clients ask for so long; blocks until the last of them has its answer. */
+  static Latencies run(IntFunction<CompletableFuture<?>> request, int clients, Duration time)
+      throws InterruptedException {
+    ClosedLoopLoad loop = new ClosedLoopLoad(request);
+    List<CompletableFuture<Void>> ends = new ArrayList<>();
+    for (int i = 0; i < clients; i++) {
+      CompletableFuture<Void> end = new CompletableFuture<>();
+      ends.add(end);
+      loop.ask(i, end);
+    }
+    TimeUnit.NANOSECONDS.sleep(time.toNanos());
+    loop.ended = true;
+    List<Latencies.Sample> answered = List.copyOf(loop.answers);
+    double seconds = (System.nanoTime() - loop.begunNanos) / 1e9;
+    ends.forEach(CompletableFuture::join);
+    return new Latencies(answered, seconds);
+  }
+
+  private void ask(int client, CompletableFuture<Void> end) {
+    long sent = System.nanoTime();
+    var unused =
+        request
+            .apply(client)
+            .whenComplete(
+                (answer, failure) -> {
+                  if (failure == null) {
+                    long now = System.nanoTime();
+                    answers.add(new Latencies.Sample(now - begunNanos, now - sent));
+                  }
+                  if (ended) {
+                    end.complete(null);
+                  } else if (failure == null) {
+                    ask(client, end);
+                  } else {
+                    SOON.execute(() -> ask(client, end));
+                  }
+                });
+  }
+}

@@ -1,0 +1,36 @@
+package io.baton.jepsen.bench;
+
+import java.util.List;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLongArray;
+import java.util.stream.IntStream;
+
+/** When each of some watchers heard of one change; only the first time counts. Any thread. */
+public final class EventArrivals {
+  private static final int PATIENCE_SECONDS = 30;
+
+  private final long begunNanos = System.nanoTime();
+  private final AtomicLongArray heard;
+  private final CountDownLatch missing;
+
+  /** From now on. */
+  public EventArrivals(int watchers) {
+    heard = new AtomicLongArray(watchers);
+    missing = new CountDownLatch(watchers);
+  }
+
+  public void heard(int watcher) {
+    if (heard.compareAndSet(watcher, 0, System.nanoTime() - begunNanos)) {
+      missing.countDown();
+    }
+  }
+
+  /** Blocks until all have heard; how long each of them took. */
+  public List<Long> await() throws InterruptedException {
+    if (!missing.await(PATIENCE_SECONDS, TimeUnit.SECONDS)) {
+      throw new IllegalStateException(missing.getCount() + " watchers never heard of a change");
+    }
+    return IntStream.range(0, heard.length()).mapToObj(heard::get).toList();
+  }
+}

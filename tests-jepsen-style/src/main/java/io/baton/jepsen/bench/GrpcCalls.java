@@ -1,0 +1,42 @@
+package io.baton.jepsen.bench;
+
+import com.google.common.util.concurrent.FutureCallback;
+import com.google.common.util.concurrent.Futures;
+import com.google.common.util.concurrent.ListenableFuture;
+import com.google.common.util.concurrent.MoreExecutors;
+import io.baton.tls.Credentials;
+import io.baton.tls.Dialer;
+import io.grpc.ManagedChannel;
+import io.grpc.netty.shaded.io.grpc.netty.NettyChannelBuilder;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+
+/** gRPC in the words of the JDK. */
+public final class GrpcCalls {
+  private GrpcCalls() {}
+
+  public static ManagedChannel channel(String address) {
+    return new Dialer(Credentials.ofThisProcess())
+        .open(NettyChannelBuilder.forTarget(address).directExecutor());
+  }
+
+  public static <T> CompletableFuture<T> answer(ListenableFuture<T> call) {
+    CompletableFuture<T> answer = new CompletableFuture<>();
+    Futures.addCallback(
+        call,
+        new FutureCallback<T>() {
+          @Override
+          public void onSuccess(@Nullable T value) {
+            answer.complete(Objects.requireNonNull(value));
+          }
+
+          @Override
+          public void onFailure(Throwable why) {
+            answer.completeExceptionally(why);
+          }
+        },
+        MoreExecutors.directExecutor());
+    return answer;
+  }
+}

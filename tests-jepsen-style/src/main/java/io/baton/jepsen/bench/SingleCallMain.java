@@ -1,0 +1,67 @@
+package io.baton.jepsen.bench;
+
+import io.baton.proto.v1.AdminServiceGrpc;
+import io.baton.proto.v1.GetGroupRequest;
+import io.grpc.ManagedChannel;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.jar.JarEntry;
+import java.util.jar.JarOutputStream;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The least that a command can be which asks a server something by gRPC: a JVM that makes one call,
+ * with its classes in an archive, as Baton's are.
+ */
+public final class SingleCallMain {
+  private SingleCallMain() {}
+
+  /** The server's address. */
+  public static void main(String[] arguments) {
+    ManagedChannel channel = GrpcCalls.channel(arguments[0]);
+    var unused =
+        AdminServiceGrpc.newBlockingStub(channel).getGroup(GetGroupRequest.getDefaultInstance());
+    channel.shutdownNow();
+  }
+
+  /**
+   * What it takes.
+   *
+   * @param directory for the archive, which holds classes from jars only
+   */
+  public static double cpuSeconds(Path directory, String server)
+      throws IOException, InterruptedException {
+    Path own = directory.resolve("one-call.jar");
+    try (JarOutputStream jar = new JarOutputStream(Files.newOutputStream(own))) {
+      for (Class<?> part : List.of(SingleCallMain.class, GrpcCalls.class)) {
+        String name = part.getName().replace('.', '/') + ".class";
+        jar.putNextEntry(new JarEntry(name));
+        jar.write(part.getResourceAsStream("/" + name).readAllBytes());
+      }
+    }
+    String libraries =
+        Stream.of(System.getProperty("java.class.path").split(":"))
+            .filter(entry -> entry.endsWith(".jar"))
+            .collect(Collectors.joining(":"));
+    String archive = directory.resolve("one-call.jsa").toString();
+    List<String> line =
+        new ArrayList<>(
+            List.of(
+                ServerProcesses.java(),
+                "-XX:ArchiveClassesAtExit=" + archive,
+                "-XX:TieredStopAtLevel=1",
+                "-XX:+UseSerialGC",
+                "-Dio.grpc.netty.shaded.io.netty.transport.noNative=true",
+                "-cp",
+                own + ":" + libraries,
+                SingleCallMain.class.getName(),
+                server));
+    int unused = CommandCost.start(line).process().waitFor();
+    line.set(1, "-XX:SharedArchiveFile=" + archive);
+    return CommandCost.cpuSeconds(line);
+  }
+}

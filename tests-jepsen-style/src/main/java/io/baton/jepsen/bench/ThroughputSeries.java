@@ -1,0 +1,42 @@
+package io.baton.jepsen.bench;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+
+/** The load between cold and warm, one course a round: durable commands of many clients at once. */
+final class ThroughputSeries {
+  private final Map<String, List<Load>> rounds = new LinkedHashMap<>();
+
+  /**
+   * One load.
+   *
+   * @param eachSecond commands in each second
+   * @param millis within how many milliseconds no percent, one percent, ... all were answered
+   */
+  record Load(List<Integer> eachSecond, List<Double> millis) {
+    Load {
+      eachSecond = List.copyOf(eachSecond);
+      millis = List.copyOf(millis);
+    }
+  }
+
+  void add(String contender, Latencies load) {
+    List<Double> sorted =
+        load.answers().stream().map(answer -> answer.tookNanos() / 1e6).sorted().toList();
+    List<Double> millis =
+        IntStream.rangeClosed(0, 100)
+            .mapToObj(percent -> sorted.get((sorted.size() - 1) * percent / 100))
+            .toList();
+    rounds
+        .computeIfAbsent(contender, unused -> new ArrayList<>())
+        .add(new Load(load.eachSecond(), millis));
+  }
+
+  Map<String, List<Load>> rounds() {
+    return Collections.unmodifiableMap(rounds);
+  }
+}

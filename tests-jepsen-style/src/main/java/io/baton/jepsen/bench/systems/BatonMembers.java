@@ -1,0 +1,66 @@
+package io.baton.jepsen.bench.systems;
+
+import io.baton.agent.Agent;
+import io.baton.agent.runtime.AgentRuntime;
+import io.baton.jepsen.bench.IdleMembers;
+import io.baton.jepsen.cluster.Await;
+import io.baton.proto.v1.ListEventsRequest;
+import io.baton.proto.v1.ListEventsResponse;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Agents of one group, on shared threads and connections. */
+final class BatonMembers implements IdleMembers {
+  private static final int PAGE = 1_000;
+
+  private final BatonNodes nodes;
+  private final AgentRuntime runtime = new AgentRuntime();
+  private final List<Agent> agents = new ArrayList<>();
+  private final String group;
+  private final long joinedRevision;
+
+  /** Blocks until all have joined. */
+  BatonMembers(BatonNodes nodes, int members) throws InterruptedException {
+    this.nodes = nodes;
+    this.group = nodes.group();
+    for (int i = 0; i < members; i++) {
+      agents.add(nodes.agent(group, "m" + i, runtime, lease -> {}));
+    }
+    Await.until(
+        members + " members",
+        BatonNodes.PATIENCE,
+        () -> agents.stream().allMatch(Agent::isConnected));
+    joinedRevision = nodes.revision();
+  }
+
+  @Override
+  public int lost() throws InterruptedException {
+    int lost = 0;
+    long next = joinedRevision + 1;
+    while (next != 0) {
+      ListEventsResponse page =
+          nodes
+              .cluster()
+              .admin(nodes.leader(), BatonNodes.PATIENCE)
+              .listEvents(
+                  ListEventsRequest.newBuilder()
+                      .setGroup(group)
+                      .setFromRevision(next)
+                      .setLimit(PAGE)
+                      .build());
+      lost +=
+          (int)
+              page.getEventsList().stream()
+                  .filter(event -> event.getType().equals("MEMBER_GONE"))
+                  .count();
+      next = page.getNextRevision();
+    }
+    return lost;
+  }
+
+  @Override
+  public void close() {
+    agents.parallelStream().forEach(Agent::close);
+    runtime.close();
+  }
+}

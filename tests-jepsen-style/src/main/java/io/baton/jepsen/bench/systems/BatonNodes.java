@@ -1,0 +1,258 @@
+package io.baton.jepsen.bench.systems;
+
+import io.baton.agent.Agent;
+import io.baton.agent.Cause;
+import io.baton.agent.Lease;
+import io.baton.agent.Readiness;
+import io.baton.agent.RoleListener;
+import io.baton.agent.runtime.AgentRuntime;
+import io.baton.jepsen.bench.BatonCliBenchmark;
+import io.baton.jepsen.bench.BenchmarkMetric;
+import io.baton.jepsen.bench.ElectionPair;
+import io.baton.jepsen.bench.IdleMembers;
+import io.baton.jepsen.bench.LoadClients;
+import io.baton.jepsen.bench.SessionSet;
+import io.baton.jepsen.bench.SystemUnderTest;
+import io.baton.jepsen.bench.WatcherSet;
+import io.baton.jepsen.cluster.ClusterPlan;
+import io.baton.jepsen.cluster.CoordinatorPlacement;
+import io.baton.jepsen.cluster.LocalCluster;
+import io.baton.jepsen.cluster.ProcessSuspension;
+import io.baton.proto.v1.AdminServiceGrpc.AdminServiceBlockingStub;
+import io.baton.proto.v1.CreateGroupRequest;
+import io.baton.proto.v1.GetGroupRequest;
+import io.baton.proto.v1.GroupSpec;
+import io.baton.proto.v1.HelloRequest;
+import io.baton.proto.v1.RequestId;
+import io.baton.proto.v1.UpdateGroupRequest;
+import io.baton.proto.v1.WatchRequest;
+import io.grpc.StatusRuntimeException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.UUID;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
+
+/** Baton, from an unpacked distribution. */
+public final class BatonNodes implements SystemUnderTest {
+  static final Duration PATIENCE = Duration.ofSeconds(30);
+  private static final Duration ATTEMPT = Duration.ofSeconds(10);
+  private static final int SHORTEST_TTL_MILLIS = 1_000;
+  private static final int PROMOTE_MILLIS = 20_000;
+
+  private final String name;
+  private final LocalCluster cluster;
+
+  private final Path home;
+
+  /** Nothing runs yet. BATON_JAVA_OPTS counts for all three. */
+  public BatonNodes(String name, Path home) {
+    this(name, new ClusterPlan(3, home, List.of(), options(), CoordinatorPlacement.LOOPBACK));
+  }
+
+  BatonNodes(String name, ClusterPlan plan) {
+    this.name = name;
+    this.home = plan.home();
+    this.cluster = LocalCluster.prepared(plan);
+  }
+
+  static List<String> options() {
+    String more = System.getenv().getOrDefault("BATON_JAVA_OPTS", "").strip();
+    return more.isEmpty() ? List.of() : List.of(more.split("\\s+"));
+  }
+
+  @Override
+  public String name() {
+    return name;
+  }
+
+  @Override
+  public void start() {
+    cluster.startAll();
+  }
+
+  @Override
+  public void kill() {
+    IntStream.range(0, cluster.size()).filter(cluster::isRunning).forEach(cluster::kill9);
+  }
+
+  @Override
+  public void kill(int node) {
+    cluster.kill9(node);
+  }
+
+  @Override
+  public ProcessSuspension hold(int node) {
+    return cluster.hold(node);
+  }
+
+  @Override
+  public boolean serves(int node) {
+    return cluster.localStatus(node).isPresent();
+  }
+
+  @Override
+  public List<Long> pids() {
+    return IntStream.range(0, cluster.size())
+        .filter(cluster::isRunning)
+        .mapToObj(cluster::pid)
+        .toList();
+  }
+
+  @Override
+  public boolean takesWrites() {
+    return IntStream.range(0, cluster.size())
+        .anyMatch(node -> takesWrites(cluster.admin(node, ATTEMPT)));
+  }
+
+  /** Whether a coordinator creates a group. */
+  public static boolean takesWrites(AdminServiceBlockingStub admin) {
+    try {
+      long base = admin.hello(HelloRequest.getDefaultInstance()).getRevision();
+      var unused = admin.createGroup(newGroup(base, GroupSpec.getDefaultInstance()));
+      return true;
+    } catch (StatusRuntimeException notUpOrNotLeading) {
+      return false;
+    }
+  }
+
+  @Override
+  public List<String> role() throws InterruptedException {
+    String group = group(SHORTEST_TTL_MILLIS);
+    return List.of(name, String.join(",", cluster.harnessEndpoints()), group);
+  }
+
+  /** A group that was not there before. */
+  String group() throws InterruptedException {
+    return group(GroupSpec.getDefaultInstance());
+  }
+
+  String group(int ttlMillis) throws InterruptedException {
+    return group(GroupSpec.newBuilder().setTtlMillis(ttlMillis).build());
+  }
+
+  private String group(GroupSpec spec) throws InterruptedException {
+    CreateGroupRequest request = newGroup(revision(), spec);
+    var unused = cluster.admin(leader(), PATIENCE).createGroup(request);
+    return request.getName();
+  }
+
+  /** Of a name that was not there before. */
+  static CreateGroupRequest newGroup(long baseRevision, GroupSpec spec) {
+    return CreateGroupRequest.newBuilder()
+        .setId(request(baseRevision))
+        .setName("g-" + UUID.randomUUID())
+        .setSpec(spec)
+        .build();
+  }
+
+  static RequestId request(long baseRevision) {
+    return RequestId.newBuilder()
+        .setClient(UUID.randomUUID().toString())
+        .setSequence(1)
+        .setBaseRevision(baseRevision)
+        .build();
+  }
+
+  long revision() throws InterruptedException {
+    return cluster.admin(leader(), PATIENCE).hello(HelloRequest.getDefaultInstance()).getRevision();
+  }
+
+  @Override
+  public int leader() throws InterruptedException {
+    return cluster.awaitLeader(PATIENCE);
+  }
+
+  public LocalCluster cluster() {
+    return cluster;
+  }
+
+  @Override
+  public LoadClients connect(int count, Duration attempt) throws InterruptedException {
+    return new BatonClients(this, count, attempt);
+  }
+
+  @Override
+  public WatcherSet gather(int watchers) throws InterruptedException {
+    String group = group();
+    AdminServiceBlockingStub leader = cluster.admin(leader(), PATIENCE);
+    AtomicInteger changes = new AtomicInteger(PROMOTE_MILLIS);
+    long base = revision();
+    return new BatonWatchers(
+        cluster.harnessEndpoints(),
+        WatchRequest.newBuilder().setGroup(group).setFromRevision(base + 1).build(),
+        watchers,
+        () -> {
+          var unused =
+              leader.updateGroup(
+                  UpdateGroupRequest.newBuilder()
+                      .setId(request(base))
+                      .setName(group)
+                      .setSpec(GroupSpec.newBuilder().setPromoteMillis(changes.incrementAndGet()))
+                      .build());
+        });
+  }
+
+  @Override
+  public ElectionPair contest() throws InterruptedException {
+    return new BatonElection(this);
+  }
+
+  @Override
+  public IdleMembers join(int members) throws InterruptedException {
+    return new BatonMembers(this, members);
+  }
+
+  @Override
+  public SessionSet crowd(int size) throws InterruptedException {
+    String group = group(BatonSessions.TTL_MILLIS);
+    return new BatonSessions(
+        cluster.harnessEndpoints().get(leader()), group, size, () -> present(group, size));
+  }
+
+  private int present(String group, int unknown) throws InterruptedException {
+    try {
+      return cluster
+          .admin(leader(), PATIENCE)
+          .getGroup(GetGroupRequest.newBuilder().setName(group).build())
+          .getGroup()
+          .getMembersPresent();
+    } catch (StatusRuntimeException anotherLeads) {
+      return unknown;
+    }
+  }
+
+  @Override
+  public void measureAlone(BiConsumer<BenchmarkMetric, Double> figures)
+      throws InterruptedException {
+    new BatonCliBenchmark(home, this, figures).run();
+  }
+
+  Agent agent(String group, String member, AgentRuntime runtime, Consumer<Lease> active) {
+    return Agent.builder()
+        .endpoints(cluster.harnessEndpoints().toArray(new String[0]))
+        .group(group)
+        .member(member)
+        .readiness(Readiness.READY)
+        .runtime(runtime)
+        .listener(
+            new RoleListener() {
+              @Override
+              public void onActive(Lease lease) {
+                active.accept(lease);
+              }
+
+              @Override
+              public void onPassive(Cause cause) {}
+            })
+        .start();
+  }
+
+  @Override
+  public void close() {
+    cluster.close();
+  }
+}

@@ -1,0 +1,167 @@
+package io.baton.jepsen.bench.systems;
+
+import io.baton.jepsen.bench.GrpcCalls;
+import io.baton.jepsen.bench.SessionSet;
+import io.baton.proto.v1.AgentMessage;
+import io.baton.proto.v1.CoordinatorMessage;
+import io.baton.proto.v1.Join;
+import io.baton.proto.v1.KeepAlive;
+import io.baton.proto.v1.Open;
+import io.baton.proto.v1.Readiness;
+import io.baton.proto.v1.SessionServiceGrpc;
+import io.grpc.ManagedChannel;
+import io.grpc.stub.StreamObserver;
+import java.util.List;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Members that are never ready: a stream each, on some connections to one server that speaks
+ * Baton's protocol.
+ */
+final class BatonSessions implements SessionSet {
+  private static final int CONNECTIONS = 16;
+  static final int TTL_MILLIS = 3_000;
+
+  private final String group;
+  private final Count left;
+  private final List<ManagedChannel> channels;
+  private final List<SessionCall> members;
+
+  /** Of how many the servers know. */
+  interface Count {
+    int now() throws InterruptedException;
+  }
+
+  BatonSessions(String server, String group, int size, Count left) {
+    this.group = group;
+    this.left = left;
+    channels = Stream.generate(() -> GrpcCalls.channel(server)).limit(CONNECTIONS).toList();
+    members = IntStream.range(0, size).mapToObj(SessionCall::new).toList();
+  }
+
+  private final class SessionCall implements StreamObserver<CoordinatorMessage> {
+    private final int number;
+    private final CompletableFuture<Void> joined = new CompletableFuture<>();
+    private final AtomicLong keepalives = new AtomicLong();
+    private volatile CompletableFuture<Void> renewed = CompletableFuture.completedFuture(null);
+    private StreamObserver<AgentMessage> stream = new Unopened();
+    private volatile @Nullable Throwable end;
+
+    SessionCall(int number) {
+      this.number = number;
+    }
+
+    CompletableFuture<?> open() {
+      stream = SessionServiceGrpc.newStub(channels.get(number % CONNECTIONS)).session(this);
+      Open open =
+          Open.newBuilder()
+              .setProtocolMin(1)
+              .setProtocolMax(1)
+              .setAgentId(UUID.randomUUID().toString())
+              .setStreamNumber(1)
+              .build();
+      stream.onNext(AgentMessage.newBuilder().setOpen(open).build());
+      return joined;
+    }
+
+    private void join() {
+      Join join =
+          Join.newBuilder()
+              .setJoinId(1)
+              .setGroup(group)
+              .setMember("m" + number)
+              .setIncarnation(UUID.randomUUID().toString())
+              .setReadiness(Readiness.READINESS_SYNCING)
+              .build();
+      stream.onNext(AgentMessage.newBuilder().setJoin(join).build());
+    }
+
+    CompletableFuture<?> renew() {
+      if (!joined.isDone()) {
+        return joined;
+      }
+      CompletableFuture<Void> answer = new CompletableFuture<>();
+      renewed = answer;
+      Throwable ended = end;
+      if (ended != null) {
+        answer.completeExceptionally(ended);
+        return answer;
+      }
+      KeepAlive keepalive = KeepAlive.newBuilder().setNumber(keepalives.incrementAndGet()).build();
+      synchronized (this) {
+        stream.onNext(AgentMessage.newBuilder().setKeepAlive(keepalive).build());
+      }
+      return answer;
+    }
+
+    @Override
+    public void onNext(CoordinatorMessage message) {
+      if (message.hasWelcome()) {
+        join();
+      } else if (message.hasJoinAnswer()) {
+        joined.complete(null);
+      } else if (message.hasAck() && message.getAck().getNumber() == keepalives.get()) {
+        renewed.complete(null);
+      } else if (message.hasSessionGone()) {
+        onError(new IllegalStateException("the session has lapsed"));
+      }
+    }
+
+    @Override
+    public void onError(Throwable why) {
+      end = why;
+      joined.completeExceptionally(why);
+      renewed.completeExceptionally(why);
+    }
+
+    @Override
+    public void onCompleted() {}
+  }
+
+  /** So that a member always has a stream. */
+  private static final class Unopened implements StreamObserver<AgentMessage> {
+    @Override
+    public void onNext(AgentMessage message) {}
+
+    @Override
+    public void onError(Throwable end) {}
+
+    @Override
+    public void onCompleted() {}
+  }
+
+  @Override
+  public int size() {
+    return members.size();
+  }
+
+  @Override
+  public long ttlMillis() {
+    return TTL_MILLIS;
+  }
+
+  @Override
+  public CompletableFuture<?> join(int session) {
+    return members.get(session).open();
+  }
+
+  @Override
+  public CompletableFuture<?> renew(int session) {
+    return members.get(session).renew();
+  }
+
+  @Override
+  public int left() throws InterruptedException {
+    return left.now();
+  }
+
+  @Override
+  public void close() {
+    channels.forEach(ManagedChannel::shutdownNow);
+  }
+}

@@ -1,0 +1,78 @@
+package io.baton.jepsen.bench.systems;
+
+import io.baton.jepsen.bench.EventArrivals;
+import io.baton.jepsen.bench.GrpcCalls;
+import io.baton.jepsen.bench.WatcherSet;
+import io.baton.proto.v1.WatchRequest;
+import io.baton.proto.v1.WatchResponse;
+import io.baton.proto.v1.WatchServiceGrpc;
+import io.grpc.ManagedChannel;
+import io.grpc.stub.StreamObserver;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CountDownLatch;
+
+/**
+ * Watches of events in Baton's protocol, each over a connection of its own, spread over the
+ * servers.
+ */
+final class BatonWatchers implements WatcherSet {
+  private final List<ManagedChannel> channels = new ArrayList<>();
+  private final CountDownLatch unready;
+  private final Runnable change;
+  private volatile EventArrivals arrivals;
+
+  /**
+   * Blocks until all of them watch.
+   *
+   * @param change of what they watch; returns when it is made
+   */
+  BatonWatchers(List<String> addresses, WatchRequest request, int watchers, Runnable change)
+      throws InterruptedException {
+    this.unready = new CountDownLatch(watchers);
+    this.change = change;
+    // What is not of their making is none of theirs.
+    this.arrivals = new EventArrivals(watchers);
+    for (int i = 0; i < watchers; i++) {
+      ManagedChannel channel = GrpcCalls.channel(addresses.get(i % addresses.size()));
+      channels.add(channel);
+      WatchServiceGrpc.newStub(channel).watch(request, new Listener(i));
+    }
+    unready.await();
+  }
+
+  private final class Listener implements StreamObserver<WatchResponse> {
+    private final int number;
+
+    Listener(int number) {
+      this.number = number;
+    }
+
+    @Override
+    public void onNext(WatchResponse response) {
+      if (response.getEventsCount() == 0) {
+        unready.countDown(); // a heartbeat: it is there
+      } else {
+        arrivals.heard(number);
+      }
+    }
+
+    @Override
+    public void onError(Throwable end) {}
+
+    @Override
+    public void onCompleted() {}
+  }
+
+  @Override
+  public List<Long> change() throws InterruptedException {
+    arrivals = new EventArrivals(channels.size());
+    change.run();
+    return arrivals.await();
+  }
+
+  @Override
+  public void close() {
+    channels.forEach(ManagedChannel::shutdownNow);
+  }
+}

@@ -1,0 +1,41 @@
+package io.baton.jepsen.bench.systems;
+
+import io.baton.jepsen.bench.BenchmarkSequence;
+import io.baton.jepsen.bench.SystemUnderTest;
+import io.baton.jepsen.cluster.ClusterPlan;
+import io.baton.jepsen.cluster.CoordinatorPlacement;
+import io.baton.jepsen.cluster.OperatorShell;
+import io.baton.jepsen.cluster.TemporaryDirectories;
+import io.baton.tls.Credentials;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Baton with mutual TLS on every connection, through the loads only. Meanwhile this process has
+ * credentials.
+ */
+public final class BatonWithTls {
+  public static final String NAME = "Baton with TLS";
+
+  private BatonWithTls() {}
+
+  public static void run(BenchmarkSequence course, Path home) throws InterruptedException {
+    Path keys = TemporaryDirectories.temporary("baton-keys.");
+    new OperatorShell(home, keys, Map.of())
+        .type(
+            "baton certs init; baton certs issue coordinator-any --host 127.0.0.1; baton certs"
+                + " issue client");
+    System.setProperty(Credentials.PROPERTY, keys.resolve("client").toString());
+    List<String> flags = OperatorShell.tlsFlags(keys.resolve("coordinator-any"), "require");
+    try (SystemUnderTest nodes =
+        new BatonNodes(
+            NAME,
+            new ClusterPlan(3, home, flags, BatonNodes.options(), CoordinatorPlacement.LOOPBACK))) {
+      course.runLoads(nodes);
+    } finally {
+      System.clearProperty(Credentials.PROPERTY);
+      TemporaryDirectories.delete(keys);
+    }
+  }
+}

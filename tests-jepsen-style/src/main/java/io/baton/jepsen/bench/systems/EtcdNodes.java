@@ -1,0 +1,230 @@
+package io.baton.jepsen.bench.systems;
+
+import com.google.protobuf.ByteString;
+import io.baton.jepsen.bench.ElectionPair;
+import io.baton.jepsen.bench.GrpcCalls;
+import io.baton.jepsen.bench.IdleMembers;
+import io.baton.jepsen.bench.LoadClients;
+import io.baton.jepsen.bench.ServerProcesses;
+import io.baton.jepsen.bench.SessionSet;
+import io.baton.jepsen.bench.SystemUnderTest;
+import io.baton.jepsen.bench.WatcherSet;
+import io.baton.jepsen.cluster.Await;
+import io.baton.jepsen.cluster.FreePorts;
+import io.baton.jepsen.cluster.ProcessSuspension;
+import io.baton.jepsen.cluster.TemporaryDirectories;
+import io.etcd.jetcd.api.KVGrpc;
+import io.etcd.jetcd.api.LeaseGrantRequest;
+import io.etcd.jetcd.api.LeaseGrpc;
+import io.etcd.jetcd.api.MaintenanceGrpc;
+import io.etcd.jetcd.api.PutRequest;
+import io.etcd.jetcd.api.StatusRequest;
+import io.etcd.jetcd.api.StatusResponse;
+import io.grpc.ManagedChannel;
+import io.grpc.StatusRuntimeException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/** etcd, from the program on the path, with its own defaults. */
+public final class EtcdNodes implements SystemUnderTest {
+  /** What a member's session lasts without a keepalive: Baton's default. */
+  static final long TTL_SECONDS = 5;
+
+  private static final int ATTEMPT_SECONDS = 10;
+  private static final Duration PATIENCE = Duration.ofSeconds(30);
+
+  private final Path directory = TemporaryDirectories.temporary("baton-etcd.");
+  private final List<Integer> ports = FreePorts.free(2 * ServerProcesses.COUNT);
+  private final ServerProcesses processes = new ServerProcesses("etcd", directory, this::command);
+
+  private List<String> command(int node) {
+    String peers =
+        IntStream.range(0, ServerProcesses.COUNT)
+            .mapToObj(i -> "n" + i + "=" + peerUrl(i))
+            .collect(Collectors.joining(","));
+    return List.of(
+        "etcd",
+        "--name=n" + node,
+        "--data-dir=" + directory.resolve("n" + node),
+        "--listen-client-urls=http://" + address(node),
+        "--advertise-client-urls=http://" + address(node),
+        "--listen-peer-urls=" + peerUrl(node),
+        "--initial-advertise-peer-urls=" + peerUrl(node),
+        "--initial-cluster=" + peers,
+        "--logger=zap",
+        "--log-level=error");
+  }
+
+  private String peerUrl(int node) {
+    return "http://127.0.0.1:" + ports.get(ServerProcesses.COUNT + node);
+  }
+
+  /** Where clients reach one of them. */
+  String address(int node) {
+    return "127.0.0.1:" + ports.get(node % ServerProcesses.COUNT);
+  }
+
+  @Override
+  public String name() {
+    return "etcd";
+  }
+
+  @Override
+  public void start() {
+    processes.start();
+  }
+
+  @Override
+  public void kill() {
+    processes.kill();
+  }
+
+  @Override
+  public void kill(int node) {
+    processes.kill(node);
+  }
+
+  @Override
+  public ProcessSuspension hold(int node) {
+    return processes.hold(node);
+  }
+
+  @Override
+  public int leader() throws InterruptedException {
+    return Await.value(
+        "etcd's leader",
+        PATIENCE,
+        () -> IntStream.range(0, ServerProcesses.COUNT).filter(this::leads).boxed().findFirst());
+  }
+
+  private boolean leads(int node) {
+    return asked(
+        node,
+        channel -> {
+          StatusResponse status =
+              MaintenanceGrpc.newBlockingStub(channel)
+                  .withDeadlineAfter(ATTEMPT_SECONDS, TimeUnit.SECONDS)
+                  .status(StatusRequest.getDefaultInstance());
+          return status.getLeader() == status.getHeader().getMemberId();
+        });
+  }
+
+  @Override
+  public List<Long> pids() {
+    return processes.pids();
+  }
+
+  @Override
+  public boolean takesWrites() {
+    return serves(0);
+  }
+
+  @Override
+  public boolean serves(int node) {
+    return asked(
+        node,
+        channel -> {
+          var unused =
+              KVGrpc.newBlockingStub(channel)
+                  .withDeadlineAfter(ATTEMPT_SECONDS, TimeUnit.SECONDS)
+                  .put(put(key(), 1));
+          return true;
+        });
+  }
+
+  private boolean asked(int node, Predicate<ManagedChannel> question) {
+    ManagedChannel channel = GrpcCalls.channel(address(node));
+    try {
+      return question.test(channel);
+    } catch (StatusRuntimeException notUp) {
+      return false;
+    } finally {
+      channel.shutdownNow();
+    }
+  }
+
+  static ByteString key() {
+    return bytes("k-" + UUID.randomUUID());
+  }
+
+  public static ByteString bytes(String text) {
+    return ByteString.copyFromUtf8(text);
+  }
+
+  static PutRequest put(ByteString key, long value) {
+    return PutRequest.newBuilder()
+        .setKey(key)
+        .setValue(ByteString.copyFromUtf8("value-" + value))
+        .build();
+  }
+
+  @Override
+  public LoadClients connect(int count, Duration attempt) {
+    return new EtcdClients(this, count, attempt);
+  }
+
+  @Override
+  public WatcherSet gather(int watchers) throws InterruptedException {
+    return new EtcdWatchers(this, watchers);
+  }
+
+  @Override
+  public List<String> role() {
+    return List.of(name(), address(0), "r-" + UUID.randomUUID());
+  }
+
+  @Override
+  public ElectionPair contest() {
+    return new EtcdElection(this);
+  }
+
+  /** Each with a connection, a lease, and a key that lasts as long. */
+  @Override
+  public IdleMembers join(int members) {
+    List<EtcdSession> sessions = new ArrayList<>();
+    List<CompletableFuture<?>> joined = new ArrayList<>();
+    for (int i = 0; i < members; i++) {
+      EtcdSession session = new EtcdSession(GrpcCalls.channel(address(i)), TTL_SECONDS);
+      sessions.add(session);
+      joined.add(session.join());
+    }
+    joined.forEach(CompletableFuture::join);
+    return new IdleMembers() {
+      @Override
+      public int lost() {
+        return (int) sessions.stream().filter(EtcdSession::isLost).count();
+      }
+
+      @Override
+      public void close() {
+        sessions.forEach(EtcdSession::close);
+      }
+    };
+  }
+
+  @Override
+  public SessionSet crowd(int size) {
+    return new EtcdSessions(this, size);
+  }
+
+  /** A new lease. */
+  static CompletableFuture<Long> lease(ManagedChannel channel, long ttlSeconds) {
+    return GrpcCalls.answer(
+            LeaseGrpc.newFutureStub(channel)
+                .leaseGrant(LeaseGrantRequest.newBuilder().setTTL(ttlSeconds).build()))
+        .thenApply(granted -> granted.getID());
+  }
+
+  @Override
+  public void close() {
+    processes.close();
+  }
+}

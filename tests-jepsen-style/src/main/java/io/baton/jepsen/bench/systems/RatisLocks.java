@@ -1,0 +1,30 @@
+package io.baton.jepsen.bench.systems;
+
+import io.baton.jepsen.bench.LoadClients;
+import io.baton.jepsen.bench.LockService;
+import io.baton.jepsen.cluster.Await;
+import java.util.Optional;
+
+/** The floor: one write to Ratis for a grant and one for its release, and nothing is decided. */
+public final class RatisLocks implements LockService {
+  private final RatisNodes nodes = new RatisNodes();
+  private final LoadClients clients;
+
+  public RatisLocks(int count) throws InterruptedException {
+    nodes.start();
+    Await.until("Ratis to take writes", BatonNodes.PATIENCE, nodes::takesWrites);
+    clients = nodes.connect(count, BatonNodes.PATIENCE);
+  }
+
+  @Override
+  public Optional<AutoCloseable> tryLock(int client, String name) {
+    clients.write(client).join();
+    return Optional.of(() -> clients.write(client).join());
+  }
+
+  @Override
+  public void close() {
+    clients.close();
+    nodes.close();
+  }
+}

@@ -1,0 +1,75 @@
+package io.baton.jepsen.bench.systems;
+
+import static java.util.concurrent.TimeUnit.MILLISECONDS;
+
+import java.io.File;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import org.apache.ratis.conf.RaftProperties;
+import org.apache.ratis.grpc.GrpcConfigKeys;
+import org.apache.ratis.protocol.Message;
+import org.apache.ratis.protocol.RaftGroup;
+import org.apache.ratis.protocol.RaftPeerId;
+import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.RaftServerConfigKeys;
+import org.apache.ratis.server.storage.RaftStorage;
+import org.apache.ratis.statemachine.TransactionContext;
+import org.apache.ratis.statemachine.impl.BaseStateMachine;
+import org.apache.ratis.util.TimeDuration;
+
+/**
+ * A server of Ratis alone: it agrees on what clients send, on disk, and does nothing with it but
+ * tell whoever waits ({@link RatisServices}). Its settings are the quickest of those that lose
+ * nothing, so what it takes nothing built on it can save.
+ */
+public final class RatisMain {
+  private RatisMain() {}
+
+  /** Its number, all ports of Ratis with commas between them, its port for clients, a directory. */
+  public static void main(String[] arguments) throws Exception {
+    int number = Integer.parseInt(arguments[0]);
+    List<Integer> ports = List.of(arguments[1].split(",")).stream().map(Integer::valueOf).toList();
+    File storage = new File(arguments[3]);
+    RaftProperties properties = new RaftProperties();
+    GrpcConfigKeys.Server.setPort(properties, ports.get(number));
+    GrpcConfigKeys.Server.setHost(properties, "127.0.0.1");
+    RaftServerConfigKeys.setStorageDir(properties, List.of(storage));
+    RaftServerConfigKeys.Log.setLogMetadataEnabled(properties, false);
+    RaftServerConfigKeys.Log.setAppendEntriesComposeEnabled(properties, false);
+    // Those of Baton's coordinators.
+    RaftServerConfigKeys.Rpc.setTimeoutMin(properties, TimeDuration.valueOf(300, MILLISECONDS));
+    RaftServerConfigKeys.Rpc.setTimeoutMax(properties, TimeDuration.valueOf(600, MILLISECONDS));
+    RaftGroup group = RatisClients.group(ports);
+    RatisServices services = new RatisServices(RaftPeerId.valueOf("n" + number), group);
+    RaftServer server =
+        RaftServer.newBuilder()
+            .setServerId(RaftPeerId.valueOf("n" + number))
+            .setGroup(group)
+            .setProperties(properties)
+            .setOption(
+                storage.exists()
+                    ? RaftStorage.StartupOption.RECOVER
+                    : RaftStorage.StartupOption.FORMAT)
+            .setStateMachine(new Nothing(services::changed))
+            .build();
+    server.start();
+    services.start(Integer.parseInt(arguments[2]), server::submitClientRequestAsync);
+    Thread.currentThread().join();
+  }
+
+  private static final class Nothing extends BaseStateMachine {
+    private final Runnable changed;
+
+    Nothing(Runnable changed) {
+      this.changed = changed;
+    }
+
+    @Override
+    public CompletableFuture<Message> applyTransaction(TransactionContext transaction) {
+      updateLastAppliedTermIndex(
+          transaction.getLogEntry().getTerm(), transaction.getLogEntry().getIndex());
+      changed.run();
+      return CompletableFuture.completedFuture(Message.EMPTY);
+    }
+  }
+}

@@ -1,0 +1,253 @@
+package io.baton.jepsen.bench.systems;
+
+import io.baton.jepsen.bench.BenchmarkMetric;
+import io.baton.jepsen.bench.BulkJoin;
+import io.baton.jepsen.bench.ElectionPair;
+import io.baton.jepsen.bench.GrpcCalls;
+import io.baton.jepsen.bench.IdleMembers;
+import io.baton.jepsen.bench.LoadClients;
+import io.baton.jepsen.bench.ServerProcesses;
+import io.baton.jepsen.bench.SessionRenewer;
+import io.baton.jepsen.bench.SessionSet;
+import io.baton.jepsen.bench.SingleCallMain;
+import io.baton.jepsen.bench.SystemUnderTest;
+import io.baton.jepsen.bench.WatcherSet;
+import io.baton.jepsen.cluster.FreePorts;
+import io.baton.jepsen.cluster.ProcessSuspension;
+import io.baton.jepsen.cluster.TemporaryDirectories;
+import io.baton.proto.v1.AdminServiceGrpc;
+import io.baton.proto.v1.GetGroupRequest;
+import io.baton.proto.v1.WatchRequest;
+import io.grpc.ManagedChannel;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
+import java.util.stream.Collectors;
+
+/**
+ * What Baton stands on, Ratis and gRPC, with nothing in between, in JVMs with the sizes and the
+ * compiler of Baton's coordinators; a class-data archive they have not.
+ */
+public final class RatisNodes implements SystemUnderTest {
+  public static final String NAME = "Ratis alone";
+
+  private static final int ATTEMPT_SECONDS = 10;
+
+  private final Path directory = TemporaryDirectories.temporary("baton-ratis.");
+  private final List<Integer> free = FreePorts.free(2 * ServerProcesses.COUNT);
+  private final List<Integer> peers = free.subList(0, ServerProcesses.COUNT);
+  private final List<Integer> ports = free.subList(ServerProcesses.COUNT, free.size());
+  private final ServerProcesses servers = new ServerProcesses("ratis", directory, this::command);
+
+  private List<String> command(int node) {
+    return List.of(
+        "env",
+        "MALLOC_ARENA_MAX=2",
+        ServerProcesses.java(),
+        "-XX:TieredStopAtLevel=1",
+        "-XX:Tier3InvocationThreshold=60",
+        "-XX:Tier3MinInvocationThreshold=30",
+        "-XX:Tier3CompileThreshold=600",
+        "-XX:+UseSerialGC",
+        "-Xmx512m",
+        "-Xms96m",
+        "-Xmn32m",
+        "-Dslf4j.provider=org.slf4j.helpers.NOP_FallbackServiceProvider",
+        "-cp",
+        System.getProperty("java.class.path"),
+        RatisMain.class.getName(),
+        String.valueOf(node),
+        peers.stream().map(String::valueOf).collect(Collectors.joining(",")),
+        String.valueOf(ports.get(node)),
+        directory.resolve("n" + node).toString());
+  }
+
+  @Override
+  public String name() {
+    return NAME;
+  }
+
+  @Override
+  public boolean grants() {
+    return false;
+  }
+
+  @Override
+  public void start() {
+    servers.start();
+  }
+
+  @Override
+  public void kill() {
+    servers.kill();
+  }
+
+  @Override
+  public void kill(int node) {
+    servers.kill(node);
+  }
+
+  @Override
+  public ProcessSuspension hold(int node) {
+    return servers.hold(node);
+  }
+
+  @Override
+  public List<Long> pids() {
+    return servers.pids();
+  }
+
+  @Override
+  public int leader() {
+    try (RatisClients client = new RatisClients(peers)) {
+      client.write().join();
+      return client.leader();
+    }
+  }
+
+  @Override
+  public boolean serves(int node) {
+    ManagedChannel channel = GrpcCalls.channel(address(node));
+    try {
+      GrpcCalls.answer(
+              AdminServiceGrpc.newFutureStub(channel)
+                  .getGroup(GetGroupRequest.getDefaultInstance()))
+          .join();
+      return true;
+    } catch (CompletionException notUp) {
+      return false;
+    } finally {
+      channel.shutdownNow();
+    }
+  }
+
+  @Override
+  public boolean takesWrites() {
+    try (RatisClients client = new RatisClients(peers)) {
+      client.write().orTimeout(ATTEMPT_SECONDS, TimeUnit.SECONDS).join();
+      return true;
+    } catch (CompletionException notUp) {
+      return false;
+    }
+  }
+
+  private String address(int node) {
+    return "127.0.0.1:" + ports.get(node);
+  }
+
+  @Override
+  public LoadClients connect(int count, Duration attempt) {
+    RatisClients writers = new RatisClients(peers);
+    ManagedChannel reader = GrpcCalls.channel(address(leader()));
+    return new LoadClients() {
+      @Override
+      public CompletableFuture<?> write(int client) {
+        return writers.write();
+      }
+
+      @Override
+      public CompletableFuture<?> read(int client) {
+        return GrpcCalls.answer(
+            AdminServiceGrpc.newFutureStub(reader).getGroup(GetGroupRequest.getDefaultInstance()));
+      }
+
+      @Override
+      public void close() {
+        writers.close();
+        reader.shutdownNow();
+      }
+    };
+  }
+
+  /** All of the leader: to others Ratis says only with the next heartbeat what is committed. */
+  @Override
+  public WatcherSet gather(int watchers) throws InterruptedException {
+    RatisClients writer = new RatisClients(peers);
+    WatcherSet audience =
+        new BatonWatchers(
+            List.of(address(leader())),
+            WatchRequest.getDefaultInstance(),
+            watchers,
+            () -> writer.write().join());
+    return new WatcherSet() {
+      @Override
+      public List<Long> change() throws InterruptedException {
+        return audience.change();
+      }
+
+      @Override
+      public void close() {
+        audience.close();
+        writer.close();
+      }
+    };
+  }
+
+  @Override
+  public List<String> role() {
+    throw new IllegalStateException("it grants nothing");
+  }
+
+  /** An entry, and a message to one who waits for it. */
+  @Override
+  public ElectionPair contest() throws InterruptedException {
+    WatcherSet next = gather(1);
+    return new ElectionPair() {
+      @Override
+      public long handOver() throws InterruptedException {
+        return next.change().get(0);
+      }
+
+      @Override
+      public void close() {
+        next.close();
+      }
+    };
+  }
+
+  @Override
+  public IdleMembers join(int members) throws InterruptedException {
+    SessionSet crowd = crowd(members);
+    BulkJoin.all(crowd);
+    SessionRenewer renewals = new SessionRenewer(crowd);
+    return new IdleMembers() {
+      @Override
+      public int lost() {
+        return 0;
+      }
+
+      @Override
+      public void close() {
+        renewals.close();
+        crowd.close();
+      }
+    };
+  }
+
+  @Override
+  public SessionSet crowd(int size) {
+    return new BatonSessions(address(leader()), "floor", size, () -> size);
+  }
+
+  @Override
+  public void measureAlone(BiConsumer<BenchmarkMetric, Double> figures)
+      throws InterruptedException {
+    try {
+      figures.accept(
+          BenchmarkMetric.STATUS, SingleCallMain.cpuSeconds(directory, address(leader())));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  @Override
+  public void close() {
+    servers.close();
+  }
+}

@@ -1,0 +1,51 @@
+package io.baton.jepsen.bench.systems;
+
+import com.zaxxer.hikari.HikariDataSource;
+import io.baton.jepsen.bench.LockService;
+import io.baton.jepsen.database.DatabaseServer;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+import net.javacrumbs.shedlock.core.LockConfiguration;
+import net.javacrumbs.shedlock.core.LockProvider;
+import net.javacrumbs.shedlock.provider.jdbctemplate.JdbcTemplateLockProvider;
+import org.springframework.jdbc.core.JdbcTemplate;
+
+/** ShedLock's JDBC provider, on one PostgreSQL without a replica. */
+public final class ShedLockLocks implements LockService {
+  private static final int CONNECTIONS = 20;
+
+  private final DatabaseServer server;
+  private final HikariDataSource pool = new HikariDataSource();
+  private final LockProvider provider;
+
+  public ShedLockLocks() throws InterruptedException {
+    server = DatabaseServer.start(DatabaseServer.Kind.POSTGRESQL);
+    pool.setJdbcUrl(server.url());
+    pool.setMaximumPoolSize(CONNECTIONS);
+    JdbcTemplate database = new JdbcTemplate(pool);
+    database.execute(
+        "create table shedlock (name varchar(64) primary key, lock_until timestamp not null,"
+            + " locked_at timestamp not null, locked_by varchar(255) not null)");
+    // One for all: it remembers which rows there are, and so saves each client its inserts.
+    provider =
+        new JdbcTemplateLockProvider(
+            JdbcTemplateLockProvider.Configuration.builder()
+                .withJdbcTemplate(database)
+                .usingDbTime()
+                .build());
+  }
+
+  @Override
+  public Optional<AutoCloseable> tryLock(int client, String name) {
+    return provider
+        .lock(new LockConfiguration(Instant.now(), name, Duration.ofMinutes(10), Duration.ZERO))
+        .map(lock -> lock::unlock);
+  }
+
+  @Override
+  public void close() {
+    pool.close();
+    server.close();
+  }
+}

@@ -1,0 +1,74 @@
+package io.baton.jepsen.bench.systems;
+
+import io.baton.jepsen.bench.EndpointRotation;
+import io.baton.jepsen.bench.LoadClients;
+import io.baton.jepsen.bench.ServerProcesses;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.IntStream;
+import org.apache.zookeeper.CreateMode;
+import org.apache.zookeeper.ZooKeeper;
+
+/** Each has a node; connections are spread over the servers, as ZooKeeper's own clients do it. */
+final class ZooKeeperClients implements LoadClients {
+  private final List<ZooKeeperSession> sessions;
+  private final List<String> paths;
+  private final AtomicLong value = new AtomicLong();
+  private final EndpointRotation turns;
+
+  ZooKeeperClients(ZooKeeperNodes nodes, int count, Duration attempt) {
+    turns = new EndpointRotation(count, ServerProcesses.COUNT, client -> client, attempt);
+    sessions =
+        IntStream.range(0, ServerProcesses.COUNT)
+            .mapToObj(i -> new ZooKeeperSession(nodes.address(i)))
+            .toList();
+    paths =
+        IntStream.range(0, count)
+            .mapToObj(i -> ZooKeeperNodes.create(handle(i), CreateMode.PERSISTENT))
+            .toList();
+  }
+
+  private ZooKeeper handle(int client) {
+    return sessions.get(client % sessions.size()).handle();
+  }
+
+  @Override
+  public CompletableFuture<?> write(int client) {
+    return turns.ask(client, node -> write(client, handle(node)));
+  }
+
+  private CompletableFuture<Object> write(int client, ZooKeeper handle) {
+    CompletableFuture<Object> answer = new CompletableFuture<>();
+    handle.setData(
+        paths.get(client),
+        ZooKeeperNodes.value(value.incrementAndGet()),
+        -1,
+        (code, path, context, stat) -> ZooKeeperSession.complete(answer, code, stat),
+        null);
+    return answer;
+  }
+
+  @Override
+  public CompletableFuture<?> read(int client) {
+    return turns.ask(client, node -> read(client, handle(node)));
+  }
+
+  /** A read alone may be stale; behind a sync, on the same connection, it is not. */
+  private CompletableFuture<Object> read(int client, ZooKeeper handle) {
+    CompletableFuture<Object> answer = new CompletableFuture<>();
+    handle.sync(paths.get(client), (code, path, context) -> {}, null);
+    handle.getData(
+        paths.get(client),
+        false,
+        (code, path, context, data, stat) -> ZooKeeperSession.complete(answer, code, data),
+        null);
+    return answer;
+  }
+
+  @Override
+  public void close() {
+    ZooKeeperSession.closeAll(sessions);
+  }
+}

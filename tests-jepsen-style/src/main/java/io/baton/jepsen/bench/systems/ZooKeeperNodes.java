@@ -1,0 +1,261 @@
+package io.baton.jepsen.bench.systems;
+
+import com.sun.management.UnixOperatingSystemMXBean;
+import io.baton.jepsen.bench.ElectionPair;
+import io.baton.jepsen.bench.IdleMembers;
+import io.baton.jepsen.bench.LoadClients;
+import io.baton.jepsen.bench.ServerProcesses;
+import io.baton.jepsen.bench.SessionSet;
+import io.baton.jepsen.bench.SystemUnderTest;
+import io.baton.jepsen.bench.WatcherSet;
+import io.baton.jepsen.cluster.Await;
+import io.baton.jepsen.cluster.FreePorts;
+import io.baton.jepsen.cluster.ProcessSuspension;
+import io.baton.jepsen.cluster.TemporaryDirectories;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.lang.management.ManagementFactory;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.apache.zookeeper.CreateMode;
+import org.apache.zookeeper.KeeperException;
+import org.apache.zookeeper.ZooDefs;
+import org.apache.zookeeper.ZooKeeper;
+
+/** ZooKeeper, from this program's own class path, with the heap that its scripts give it. */
+public final class ZooKeeperNodes implements SystemUnderTest {
+  private static final int OTHER_FILES = 1_000;
+  private static final int PORTS = 3;
+  private static final Duration PATIENCE = Duration.ofSeconds(30);
+
+  private final Path directory = TemporaryDirectories.temporary("baton-zookeeper.");
+  private final List<Integer> ports = FreePorts.free(PORTS * ServerProcesses.COUNT);
+  private final ServerProcesses processes =
+      new ServerProcesses("zookeeper", directory, this::command);
+
+  public ZooKeeperNodes() {
+    for (int i = 0; i < ServerProcesses.COUNT; i++) {
+      configure(i);
+    }
+  }
+
+  private void configure(int node) {
+    Path data = directory.resolve("n" + node);
+    String servers =
+        IntStream.range(0, ServerProcesses.COUNT)
+            .mapToObj(i -> "server.%d=127.0.0.1:%d:%d".formatted(i + 1, port(i, 1), port(i, 2)))
+            .collect(Collectors.joining("\n"));
+    String settings =
+        """
+        tickTime=2000
+        initLimit=10
+        syncLimit=5
+        maxClientCnxns=0
+        admin.enableServer=false
+        clientPortAddress=127.0.0.1
+        clientPort=%d
+        dataDir=%s
+        %s
+        """
+            .formatted(port(node, 0), data, servers);
+    try {
+      Files.createDirectories(data);
+      Files.writeString(data.resolve("myid"), String.valueOf(node + 1));
+      Files.writeString(settings(node), settings);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  private Path settings(int node) {
+    return directory.resolve("n" + node + ".cfg");
+  }
+
+  private int port(int node, int which) {
+    return ports.get(PORTS * node + which);
+  }
+
+  private List<String> command(int node) {
+    return List.of(
+        ServerProcesses.java(),
+        "-Xmx1000m",
+        "-Dslf4j.provider=org.slf4j.helpers.NOP_FallbackServiceProvider",
+        "-cp",
+        System.getProperty("java.class.path"),
+        "org.apache.zookeeper.server.quorum.QuorumPeerMain",
+        settings(node).toString());
+  }
+
+  /** Where clients reach one of them. */
+  String address(int node) {
+    return "127.0.0.1:" + port(node % ServerProcesses.COUNT, 0);
+  }
+
+  /** The same as a socket's address. */
+  InetSocketAddress socket(int node) {
+    return new InetSocketAddress(
+        InetAddress.getLoopbackAddress(), port(node % ServerProcesses.COUNT, 0));
+  }
+
+  /** All of them, as clients are told; they choose one at random. */
+  private String addresses() {
+    return IntStream.range(0, ServerProcesses.COUNT)
+        .mapToObj(this::address)
+        .collect(Collectors.joining(","));
+  }
+
+  @Override
+  public String name() {
+    return "ZooKeeper";
+  }
+
+  @Override
+  public void start() {
+    processes.start();
+  }
+
+  @Override
+  public void kill() {
+    processes.kill();
+  }
+
+  @Override
+  public void kill(int node) {
+    processes.kill(node);
+  }
+
+  @Override
+  public ProcessSuspension hold(int node) {
+    return processes.hold(node);
+  }
+
+  @Override
+  public int leader() throws InterruptedException {
+    return Await.value(
+        "ZooKeeper's leader",
+        PATIENCE,
+        () -> IntStream.range(0, ServerProcesses.COUNT).filter(this::leads).boxed().findFirst());
+  }
+
+  private boolean leads(int node) {
+    try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port(node, 0))) {
+      socket.getOutputStream().write("srvr".getBytes(StandardCharsets.US_ASCII));
+      socket.shutdownOutput();
+      String answer = new String(socket.getInputStream().readAllBytes(), StandardCharsets.US_ASCII);
+      return answer.contains("Mode: leader");
+    } catch (IOException notUp) {
+      return false;
+    }
+  }
+
+  @Override
+  public List<Long> pids() {
+    return processes.pids();
+  }
+
+  @Override
+  public boolean takesWrites() {
+    return serves(0);
+  }
+
+  @Override
+  public boolean serves(int node) {
+    try (ZooKeeperSession session = new ZooKeeperSession(address(node))) {
+      if (!session.connectsAtOnce()) {
+        return false;
+      }
+      String unused = create(session.handle(), CreateMode.PERSISTENT);
+      return true;
+    } catch (IllegalStateException notUp) {
+      return false;
+    }
+  }
+
+  /** A node that was not there before. */
+  static String create(ZooKeeper handle, CreateMode mode) {
+    try {
+      return handle.create("/k-" + UUID.randomUUID(), value(0), ZooDefs.Ids.OPEN_ACL_UNSAFE, mode);
+    } catch (KeeperException e) {
+      throw new IllegalStateException(e);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new IllegalStateException(e);
+    }
+  }
+
+  static byte[] value(long number) {
+    return ("value-" + number).getBytes(StandardCharsets.UTF_8);
+  }
+
+  @Override
+  public LoadClients connect(int count, Duration attempt) {
+    return new ZooKeeperClients(this, count, attempt);
+  }
+
+  @Override
+  public WatcherSet gather(int watchers) {
+    return new ZooKeeperWatchers(this, watchers);
+  }
+
+  @Override
+  public List<String> role() {
+    return List.of(name(), addresses(), "r-" + UUID.randomUUID());
+  }
+
+  @Override
+  public ElectionPair contest() throws InterruptedException {
+    return new ZooKeeperElection(this);
+  }
+
+  /** Each with a connection, and a node that lasts as long as its session. */
+  @Override
+  public IdleMembers join(int members) {
+    List<ZooKeeperSession> sessions = new ArrayList<>();
+    List<CompletableFuture<?>> joined = new ArrayList<>();
+    for (int i = 0; i < members; i++) {
+      ZooKeeperSession session = new ZooKeeperSession(addresses());
+      sessions.add(session);
+      joined.add(session.join());
+    }
+    joined.forEach(CompletableFuture::join);
+    return new IdleMembers() {
+      @Override
+      public int lost() {
+        return (int) sessions.stream().filter(ZooKeeperSession::isLost).count();
+      }
+
+      @Override
+      public void close() {
+        ZooKeeperSession.closeAll(sessions);
+      }
+    };
+  }
+
+  @Override
+  public SessionSet crowd(int size) {
+    return new ZooKeeperSessions(this, size);
+  }
+
+  /** Each takes a file descriptor. */
+  @Override
+  public boolean holds(int sessions) {
+    return ManagementFactory.getOperatingSystemMXBean() instanceof UnixOperatingSystemMXBean system
+        && system.getMaxFileDescriptorCount() > sessions + OTHER_FILES;
+  }
+
+  @Override
+  public void close() {
+    processes.close();
+  }
+}

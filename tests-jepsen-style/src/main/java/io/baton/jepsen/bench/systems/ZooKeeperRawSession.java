@@ -1,0 +1,132 @@
+package io.baton.jepsen.bench.systems;
+
+import java.io.ByteArrayOutputStream;
+import java.io.EOFException;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.SocketChannel;
+import java.util.ArrayDeque;
+import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
+import org.apache.jute.BinaryOutputArchive;
+import org.apache.jute.Record;
+import org.apache.zookeeper.CreateMode;
+import org.apache.zookeeper.ZooDefs;
+import org.apache.zookeeper.proto.ConnectRequest;
+import org.apache.zookeeper.proto.CreateRequest;
+import org.apache.zookeeper.proto.RequestHeader;
+
+/**
+ * One session of ZooKeeper's by its protocol, since its own client takes two threads for each. A
+ * frame is a length and records: the first answer is to the connecting, the second to the creating
+ * of the session's node, all others to pings.
+ */
+final class ZooKeeperRawSession {
+  private static final int PING = -2;
+  private static final int LONGEST_ANSWER = 4_096;
+
+  private final SocketChannel channel;
+  private final String path;
+  private final ByteBuffer heard = ByteBuffer.allocate(LONGEST_ANSWER);
+  private final CompletableFuture<Void> joined = new CompletableFuture<>();
+  private final Queue<CompletableFuture<Void>> pings = new ArrayDeque<>();
+  private int answers;
+
+  /** Connects; the session is there when {@link #joined} is done. */
+  ZooKeeperRawSession(SocketChannel channel, int timeoutMillis, String path) {
+    this.channel = channel;
+    this.path = path;
+    send(new ConnectRequest(0, 0, timeoutMillis, 0, new byte[16], false));
+  }
+
+  CompletableFuture<Void> joined() {
+    return joined;
+  }
+
+  /** Any thread. */
+  CompletableFuture<Void> ping() {
+    CompletableFuture<Void> answer = new CompletableFuture<>();
+    synchronized (this) {
+      pings.add(answer);
+      send(new RequestHeader(PING, ZooDefs.OpCode.ping));
+    }
+    return answer;
+  }
+
+  private void create() {
+    send(
+        new RequestHeader(1, ZooDefs.OpCode.create),
+        new CreateRequest(
+            path,
+            ZooKeeperNodes.value(1),
+            ZooDefs.Ids.OPEN_ACL_UNSAFE,
+            CreateMode.EPHEMERAL.toFlag()));
+  }
+
+  private synchronized void send(Record... records) {
+    ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+    try {
+      BinaryOutputArchive archive = BinaryOutputArchive.getArchive(bytes);
+      for (Record record : records) {
+        archive.writeRecord(record, "record");
+      }
+      ByteBuffer frame = ByteBuffer.allocate(Integer.BYTES + bytes.size());
+      frame.putInt(bytes.size()).put(bytes.toByteArray()).flip();
+      while (frame.hasRemaining()) {
+        int unused = channel.write(frame);
+      }
+    } catch (IOException e) {
+      fail(e);
+    }
+  }
+
+  private synchronized void fail(IOException why) {
+    joined.completeExceptionally(why);
+    pings.forEach(ping -> ping.completeExceptionally(why));
+    pings.clear();
+  }
+
+  /** Reads what has come; false: the connection has ended. */
+  boolean read() {
+    try {
+      if (channel.read(heard) < 0) {
+        throw new EOFException("the server has ended the connection");
+      }
+    } catch (IOException e) {
+      fail(e);
+      return false;
+    }
+    heard.flip();
+    while (heard.remaining() >= Integer.BYTES
+        && heard.remaining() >= Integer.BYTES + heard.getInt(heard.position())) {
+      heard.position(heard.position() + Integer.BYTES + heard.getInt(heard.position()));
+      answered();
+    }
+    heard.compact();
+    return true;
+  }
+
+  private void answered() {
+    answers++;
+    if (answers == 1) {
+      create();
+    } else if (answers == 2) {
+      joined.complete(null);
+    } else {
+      CompletableFuture<Void> ping;
+      synchronized (this) {
+        ping = pings.remove();
+      }
+      ping.complete(null);
+    }
+  }
+
+  void close() {
+    try {
+      channel.close();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+}

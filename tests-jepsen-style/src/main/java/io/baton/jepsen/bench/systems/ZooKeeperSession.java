@@ -1,0 +1,110 @@
+package io.baton.jepsen.bench.systems;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.List;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
+import org.apache.zookeeper.CreateMode;
+import org.apache.zookeeper.KeeperException;
+import org.apache.zookeeper.Watcher.Event.KeeperState;
+import org.apache.zookeeper.ZooDefs;
+import org.apache.zookeeper.ZooKeeper;
+
+/** One of ZooKeeper's own clients. */
+final class ZooKeeperSession implements AutoCloseable {
+  /** Baton's default TTL. */
+  static final int TIMEOUT_MILLIS = 5_000;
+
+  /** Its client waits for up to a second before it tries again. */
+  private static final int AT_ONCE_MILLIS = 200;
+
+  private static final int CLOSERS = 100;
+
+  private final CountDownLatch connected = new CountDownLatch(1);
+  private final ZooKeeper handle;
+  private volatile boolean lost;
+
+  ZooKeeperSession(String address) {
+    try {
+      handle =
+          new ZooKeeper(
+              address,
+              TIMEOUT_MILLIS,
+              event -> {
+                if (event.getState() == KeeperState.SyncConnected) {
+                  connected.countDown();
+                }
+                lost |= event.getState() == KeeperState.Expired;
+              });
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  /** It was told that it has run out. */
+  boolean isLost() {
+    return lost;
+  }
+
+  ZooKeeper handle() {
+    return handle;
+  }
+
+  boolean connectsAtOnce() {
+    try {
+      return connected.await(AT_ONCE_MILLIS, TimeUnit.MILLISECONDS);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      return false;
+    }
+  }
+
+  /** Its client sends this as soon as it is connected. */
+  CompletableFuture<?> join() {
+    CompletableFuture<String> joined = new CompletableFuture<>();
+    handle.create(
+        "/m-" + UUID.randomUUID(),
+        ZooKeeperNodes.value(1),
+        ZooDefs.Ids.OPEN_ACL_UNSAFE,
+        CreateMode.EPHEMERAL,
+        (code, path, context, name) -> complete(joined, code, name),
+        null);
+    return joined;
+  }
+
+  static <T> void complete(CompletableFuture<T> answer, int code, T value) {
+    if (code == KeeperException.Code.OK.intValue()) {
+      answer.complete(value);
+    } else {
+      answer.completeExceptionally(KeeperException.create(KeeperException.Code.get(code)));
+    }
+  }
+
+  /** At once: each close takes its client a tenth of a second. */
+  static void closeAll(List<ZooKeeperSession> sessions) {
+    ExecutorService threads = Executors.newFixedThreadPool(CLOSERS);
+    sessions.forEach(session -> threads.execute(session::close));
+    threads.shutdown();
+    try {
+      if (!threads.awaitTermination(1, TimeUnit.MINUTES)) {
+        throw new IllegalStateException("sessions don't end");
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  @Override
+  public void close() {
+    try {
+      handle.close();
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+  }
+}

@@ -1,0 +1,119 @@
+package io.baton.jepsen.bench.systems;
+
+import io.baton.jepsen.bench.SessionSet;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.channels.ClosedSelectorException;
+import java.nio.channels.SelectionKey;
+import java.nio.channels.Selector;
+import java.nio.channels.SocketChannel;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicReferenceArray;
+import org.apache.zookeeper.CreateMode;
+import org.apache.zookeeper.KeeperException;
+import org.jspecify.annotations.Nullable;
+
+/** Sessions with a node each; ZooKeeper's are connections. */
+final class ZooKeeperSessions implements SessionSet {
+  /** The least that ZooKeeper allows with its default tick. */
+  private static final int TTL_MILLIS = 4_000;
+
+  private final ZooKeeperNodes nodes;
+  private final ZooKeeperSession asking;
+  private final String parent;
+  private final AtomicReferenceArray<@Nullable ZooKeeperRawSession> sessions;
+  private final Selector selector;
+
+  ZooKeeperSessions(ZooKeeperNodes nodes, int size) {
+    this.nodes = nodes;
+    asking = new ZooKeeperSession(nodes.address(0));
+    parent = ZooKeeperNodes.create(asking.handle(), CreateMode.PERSISTENT);
+    sessions = new AtomicReferenceArray<>(size);
+    try {
+      selector = Selector.open();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+    Thread reading = new Thread(this::read, "zookeeper-crowd");
+    reading.setDaemon(true);
+    reading.start();
+  }
+
+  @Override
+  public CompletableFuture<?> join(int session) {
+    try {
+      SocketChannel channel = SocketChannel.open(nodes.socket(session));
+      ZooKeeperRawSession wire =
+          new ZooKeeperRawSession(channel, TTL_MILLIS, parent + "/" + session);
+      sessions.set(session, wire);
+      channel.configureBlocking(false);
+      channel.register(selector, SelectionKey.OP_READ, wire);
+      selector.wakeup();
+      return wire.joined();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  private void read() {
+    try {
+      while (selector.isOpen()) {
+        int unused =
+            selector.select(
+                key -> {
+                  if (!((ZooKeeperRawSession) key.attachment()).read()) {
+                    key.cancel();
+                  }
+                });
+      }
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    } catch (ClosedSelectorException closed) {
+      // As it is meant to end.
+    }
+  }
+
+  @Override
+  public int size() {
+    return sessions.length();
+  }
+
+  @Override
+  public long ttlMillis() {
+    return TTL_MILLIS;
+  }
+
+  @Override
+  public CompletableFuture<?> renew(int session) {
+    ZooKeeperRawSession wire = sessions.get(session);
+    return wire == null || !wire.joined().isDone()
+        ? CompletableFuture.completedFuture(null)
+        : wire.ping();
+  }
+
+  @Override
+  public int left() throws InterruptedException {
+    try {
+      return asking.handle().getAllChildrenNumber(parent);
+    } catch (KeeperException e) {
+      throw new IllegalStateException(e);
+    }
+  }
+
+  /** A session whose connection ends lives on for its timeout. */
+  @Override
+  public void close() {
+    try {
+      selector.close();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+    for (int i = 0; i < sessions.length(); i++) {
+      ZooKeeperRawSession wire = sessions.get(i);
+      if (wire != null) {
+        wire.close();
+      }
+    }
+    asking.close();
+  }
+}

@@ -1,0 +1,65 @@
+package io.baton.jepsen.checker;
+
+import io.baton.jepsen.cluster.AgentEvent;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+
+/**
+ * Compares the stops that the history records as clean with what the members' processes reported:
+ * onPassive must have run to its end without an interrupt. One thread.
+ */
+public final class CleanStopChecker {
+  private final Set<Long> clean = new HashSet<>();
+  private final Map<String, Integer> counts = new TreeMap<>();
+
+  /** Takes the next event of the history. */
+  public void happened(ObservedEvent change) {
+    switch (change.type()) {
+      case "LEASE_RELEASE_REQUESTED" -> count("requested");
+      case "LEASE_RELEASE_ABORTED" -> count("aborted");
+      case "LEASE_ENDED" -> {
+        String stop = change.details().getOrDefault("stop", "");
+        if (!stop.isEmpty()) {
+          count(stop + " stops");
+        }
+        if (stop.equals("clean")) {
+          clean.add(change.epoch());
+        }
+      }
+      default -> {}
+    }
+  }
+
+  private void count(String what) {
+    counts.merge(what, 1, Integer::sum);
+  }
+
+  /** The number of release requests, aborts, clean stops and forced stops, by name. */
+  public Map<String, Integer> counts() {
+    return new TreeMap<>(counts);
+  }
+
+  /** The number of stops that were recorded as clean. */
+  public int clean() {
+    return clean.size();
+  }
+
+  /** Describes each stop of these processes that was interrupted, but recorded as clean. */
+  public List<String> brokenIn(List<ProcessLifetime> lives) {
+    List<String> broken = new ArrayList<>();
+    for (ProcessLifetime life : lives) {
+      for (AgentEvent event : life.events()) {
+        if (!event.detail("interrupted").isEmpty() && clean.contains(event.epoch())) {
+          broken.add(
+              "onPassive of %s was interrupted under epoch %d, but the history records a clean stop"
+                  .formatted(life.member(), event.epoch()));
+        }
+      }
+    }
+    return broken;
+  }
+}

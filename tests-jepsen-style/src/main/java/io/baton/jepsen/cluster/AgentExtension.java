@@ -1,0 +1,22 @@
+package io.baton.jepsen.cluster;
+
+import io.baton.agent.Agent;
+import io.baton.agent.Lease;
+import java.util.List;
+
+/**
+ * Adds behaviour to {@link AgentMain} that needs a newer agent than release 0.1.0. The upgrade
+ * trial compiles {@code AgentMain} and everything that it references against that release.
+ */
+interface AgentExtension {
+  /** Adds nothing. */
+  AgentExtension NONE = new AgentExtension() {};
+
+  /** Runs a command from standard input; returns false if it is not one of this extension's. */
+  default boolean run(Agent agent, String[] words) {
+    return false;
+  }
+
+  /** Called from onPassive. */
+  default void stop(List<Lease> leases) throws InterruptedException {}
+}

@@ -1,0 +1,58 @@
+package io.baton.jepsen.cluster;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import java.util.function.LongConsumer;
+
+/**
+ * How far the data of a service for trials are: whoever is active is at the head of a stream that
+ * grows by one each millisecond of the machine's time, whoever sleeps; others follow closely, and
+ * now and then one stands still for seconds. A thread of its own.
+ */
+final class SimulatedReplica implements Runnable {
+  private static final Path UPTIME = Path.of("/proc/uptime");
+  private static final long EVERY_MILLIS = 200;
+  private static final int CLOSELY = 300;
+  private static final int SELDOM = 120;
+  private static final long LONGEST_STALL_MILLIS = 8_000;
+
+  private final BooleanSupplier active;
+  private final LongConsumer report;
+  private long position;
+
+  SimulatedReplica(BooleanSupplier active, LongConsumer report) {
+    this.active = active;
+    this.report = report;
+  }
+
+  @Override
+  public void run() {
+    ThreadLocalRandom random = ThreadLocalRandom.current();
+    try {
+      while (true) {
+        long head = bootMillis();
+        position =
+            Math.max(position, active.getAsBoolean() ? head : head - random.nextInt(CLOSELY));
+        report.accept(position);
+        boolean stalls = !active.getAsBoolean() && random.nextInt(SELDOM) == 0;
+        TimeUnit.MILLISECONDS.sleep(
+            EVERY_MILLIS + (stalls ? random.nextLong(LONGEST_STALL_MILLIS) : 0));
+      }
+    } catch (InterruptedException end) {
+      Thread.currentThread().interrupt();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  /** Monotonic time would stand still for a member that is suspended, and leave it behind. */
+  private static long bootMillis() throws IOException {
+    String uptime = Files.readString(UPTIME);
+    return (long) (Double.parseDouble(uptime.substring(0, uptime.indexOf(' '))) * 1_000);
+  }
+}

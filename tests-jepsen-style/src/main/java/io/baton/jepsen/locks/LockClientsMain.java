@@ -1,0 +1,50 @@
+package io.baton.jepsen.locks;
+
+import io.baton.agent.Agent;
+import io.baton.agent.Readiness;
+import io.baton.agent.runtime.AgentRuntime;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+
+/** A process of clients, which looks at all their locks every 20 ms until it is killed. */
+public final class LockClientsMain {
+  private static final long LOOK_MILLIS = 20;
+
+  private LockClientsMain() {}
+
+  /** The board's file, the number of this process, the endpoints, and the group. */
+  public static void main(String[] arguments) throws InterruptedException {
+    SharedLockBoard board = new SharedLockBoard(Path.of(arguments[0]));
+    int process = Integer.parseInt(arguments[1]);
+    AgentRuntime runtime = new AgentRuntime();
+    List<LockClient> takers = new ArrayList<>();
+    for (int i = 0; i < SharedLockBoard.CLIENTS_EACH; i++) {
+      int client = process * SharedLockBoard.CLIENTS_EACH + i;
+      Agent agent =
+          Agent.builder()
+              .endpoints(arguments[2])
+              .runtime(runtime)
+              .group(arguments[3])
+              .member("client-" + client)
+              .readiness(Readiness.READY)
+              .start();
+      LockClient taker = new LockClient(board, process, client, agent.locks());
+      takers.add(taker);
+      new Thread(() -> run(taker), "client-" + client).start();
+    }
+    while (true) {
+      takers.forEach(LockClient::look);
+      TimeUnit.MILLISECONDS.sleep(LOOK_MILLIS);
+    }
+  }
+
+  private static void run(LockClient taker) {
+    try {
+      taker.run();
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+  }
+}

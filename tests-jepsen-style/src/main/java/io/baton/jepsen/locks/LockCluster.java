@@ -1,0 +1,204 @@
+package io.baton.jepsen.locks;
+
+import io.baton.jepsen.cluster.Await;
+import io.baton.jepsen.cluster.ChildProcess;
+import io.baton.jepsen.cluster.ClusterPlan;
+import io.baton.jepsen.cluster.LocalCluster;
+import io.baton.jepsen.cluster.ProcessSuspension;
+import io.baton.jepsen.cluster.TemporaryDirectories;
+import io.baton.jepsen.net.FaultRepair;
+import io.baton.jepsen.net.ProxyNetwork;
+import io.baton.operator.internal.Pagination;
+import io.baton.proto.v1.AdminServiceGrpc.AdminServiceBlockingStub;
+import io.baton.proto.v1.CreateGroupRequest;
+import io.baton.proto.v1.GroupSpec;
+import io.baton.proto.v1.HelloRequest;
+import io.baton.proto.v1.ListLocksRequest;
+import io.baton.proto.v1.Mode;
+import io.baton.proto.v1.RequestId;
+import io.grpc.StatusRuntimeException;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+
+/** Three coordinators and the processes of their clients, each on a host of its own. One thread. */
+public final class LockCluster implements AutoCloseable {
+  private static final String GROUP = "tenants";
+  private static final Duration PATIENCE = Duration.ofMinutes(2);
+  private static final Pattern TOTAL = Pattern.compile("Total +[0-9]+ +([0-9]+)");
+
+  private final Path directory = TemporaryDirectories.temporary("baton-locks.");
+  private final ProxyNetwork network = new ProxyNetwork(directory);
+  private final SharedLockBoard board = new SharedLockBoard(directory.resolve("board"));
+  private final Map<Integer, ChildProcess> takers = new TreeMap<>();
+  private final LocalCluster cluster;
+
+  /**
+   * Starts the coordinators. Their logs are short: who comes back needs a snapshot, and no heap
+   * swings by more than a leak would take.
+   */
+  public LockCluster() throws InterruptedException {
+    cluster =
+        LocalCluster.started(
+            ClusterPlan.of(3)
+                .withFlags(
+                    "--advanced.snapshot-entries=3000",
+                    "--advanced.kept-entries=1000",
+                    "--advanced.segment-size=256KB")
+                .withPlacement(ids -> ids.stream().map(network::coordinator).toList()),
+            directory);
+  }
+
+  /** The coordinators. */
+  public LocalCluster cluster() {
+    return cluster;
+  }
+
+  /** What the clients have seen. */
+  public SharedLockBoard board() {
+    return board;
+  }
+
+  /** Makes the group whose locks they are. */
+  public void createGroup(Duration ttl) throws InterruptedException {
+    AdminServiceBlockingStub leader = cluster.admin(cluster.awaitLeader(PATIENCE), PATIENCE);
+    long base = leader.hello(HelloRequest.getDefaultInstance()).getRevision();
+    var unused =
+        leader.createGroup(
+            CreateGroupRequest.newBuilder()
+                .setId(
+                    RequestId.newBuilder()
+                        .setClient(UUID.randomUUID().toString())
+                        .setSequence(1)
+                        .setBaseRevision(base))
+                .setName(GROUP)
+                .setSpec(
+                    GroupSpec.newBuilder()
+                        .setMode(Mode.MODE_ALL_ACTIVE)
+                        .setTtlMillis(ttl.toMillis()))
+                .build());
+  }
+
+  /** How many the leader has; blocks until one has said so. */
+  public int claims() throws InterruptedException {
+    return Await.value("the leader's claims", PATIENCE, this::countClaims);
+  }
+
+  /** The same; empty while nobody leads. */
+  public Optional<Integer> countClaims() {
+    AdminServiceBlockingStub leader = cluster.admin(cluster.leader().orElse(0), PATIENCE);
+    AtomicInteger count = new AtomicInteger();
+    try {
+      Pagination.all(
+          page -> {
+            var reply = leader.listLocks(ListLocksRequest.newBuilder().setPage(page).build());
+            count.addAndGet(reply.getClaimsCount());
+            return reply.getNext();
+          });
+      return Optional.of(count.get());
+    } catch (StatusRuntimeException leadsNoMore) {
+      return Optional.empty();
+    }
+  }
+
+  /** Starts that process of clients, or a successor. */
+  public void start(int process) {
+    List<String> command =
+        new ArrayList<>(
+            List.of(tool("java"), "-Xmx128m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1"));
+    command.addAll(network.agent(host(process)).jvmOptions());
+    command.addAll(
+        List.of(
+            "-cp",
+            System.getProperty("java.class.path"),
+            LockClientsMain.class.getName(),
+            directory.resolve("board").toString(),
+            Integer.toString(process),
+            String.join(",", cluster.endpoints()),
+            GROUP));
+    ProcessBuilder builder =
+        new ProcessBuilder(command)
+            .redirectErrorStream(true)
+            .redirectOutput(
+                ProcessBuilder.Redirect.appendTo(
+                    directory.resolve(host(process) + ".log").toFile()));
+    takers.put(process, ChildProcess.start(host(process), builder));
+  }
+
+  /** That process of clients. */
+  public ChildProcess takers(int process) {
+    return Objects.requireNonNull(takers.get(process));
+  }
+
+  /** Nothing passes between it and any coordinator. */
+  public FaultRepair cutOff(int process) {
+    return network.partition(
+        List.of(host(process)), IntStream.range(0, cluster.size()).mapToObj(cluster::id).toList());
+  }
+
+  /** Nothing passes between that coordinator and its peers; clients still reach it. */
+  public FaultRepair isolate(int coordinator) {
+    return network.partition(
+        List.of(cluster.id(coordinator)),
+        IntStream.range(0, cluster.size())
+            .filter(other -> other != coordinator)
+            .mapToObj(cluster::id)
+            .toList());
+  }
+
+  /** Ends every connection of that coordinator. */
+  public FaultRepair reset(int coordinator) {
+    return network.reset(cluster.id(coordinator));
+  }
+
+  /** The end of a freeze. */
+  public static FaultRepair thaw(ProcessSuspension hold) {
+    return hold::release;
+  }
+
+  /** What that JVM's heap holds after a full collection. */
+  public static double liveMegabytes(long pid) throws InterruptedException {
+    try {
+      Process jcmd =
+          new ProcessBuilder(tool("jcmd"), Long.toString(pid), "GC.class_histogram")
+              .redirectErrorStream(true)
+              .start();
+      String said = new String(jcmd.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+      Matcher total = TOTAL.matcher(said);
+      if (jcmd.waitFor() != 0 || !total.find()) {
+        throw new IllegalStateException("jcmd says: " + said);
+      }
+      return Long.parseLong(total.group(1)) / 1e6;
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  private static String tool(String name) {
+    return Path.of(System.getProperty("java.home"), "bin", name).toString();
+  }
+
+  private static String host(int process) {
+    return "clients-" + process;
+  }
+
+  @Override
+  public void close() {
+    takers.values().stream().filter(ChildProcess::isAlive).forEach(ChildProcess::kill9);
+    cluster.close();
+    network.close();
+  }
+}

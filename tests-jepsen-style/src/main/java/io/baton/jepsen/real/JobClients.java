@@ -1,0 +1,108 @@
+package io.baton.jepsen.real;
+
+import java.io.IOException;
+import java.net.HttpURLConnection;
+import java.net.URI;
+import java.util.Set;
+import java.util.concurrent.ConcurrentSkipListSet;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
+
+/** They want jobs done, and ask again, for the same one, until somebody takes it. */
+final class JobClients implements AutoCloseable {
+  private static final int MANY = 16;
+  private static final int ACCEPTED = 202;
+  private static final int PATIENCE_MILLIS = 2_000;
+  private static final long PAUSE_MILLIS = 100;
+
+  private final String address;
+  private final ExecutorService threads = Executors.newFixedThreadPool(MANY);
+  private final Set<String> accepted = new ConcurrentSkipListSet<>();
+  private final AtomicInteger jobs = new AtomicInteger();
+  private final AtomicInteger refusals = new AtomicInteger();
+  private final AtomicLong lastNanos = new AtomicLong(System.nanoTime());
+  private final AtomicLong longestNanos = new AtomicLong();
+  private volatile boolean ended;
+
+  /** They begin at once. */
+  JobClients(int port) {
+    address = "http://127.0.0.1:" + port + "/";
+    for (int i = 0; i < MANY; i++) {
+      threads.execute(this::ask);
+    }
+  }
+
+  private void ask() {
+    try {
+      while (!ended) {
+        String job = "job-" + jobs.incrementAndGet();
+        while (!isAccepted(job)) {
+          int unused = refusals.incrementAndGet();
+          TimeUnit.MILLISECONDS.sleep(PAUSE_MILLIS);
+        }
+        accepted.add(job);
+        long now = System.nanoTime();
+        long pause = now - lastNanos.getAndSet(now);
+        long unused = longestNanos.accumulateAndGet(pause, Math::max);
+        TimeUnit.MILLISECONDS.sleep(PAUSE_MILLIS);
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  private boolean isAccepted(String job) {
+    HttpURLConnection connection = null;
+    try {
+      connection = (HttpURLConnection) URI.create(address + job).toURL().openConnection();
+      connection.setRequestMethod("POST");
+      connection.setConnectTimeout(PATIENCE_MILLIS);
+      connection.setReadTimeout(PATIENCE_MILLIS);
+      return connection.getResponseCode() == ACCEPTED;
+    } catch (IOException nobodyThere) {
+      return false;
+    } finally {
+      if (connection != null) {
+        connection.disconnect();
+      }
+    }
+  }
+
+  /** Those that somebody has promised to do. */
+  Set<String> accepted() {
+    return accepted;
+  }
+
+  /** Counts refusals and pauses from now on. */
+  void begin() {
+    refusals.set(0);
+    longestNanos.set(0);
+  }
+
+  int refusals() {
+    return refusals.get();
+  }
+
+  /** The longest time in which no job was accepted. */
+  double longestPauseMillis() {
+    return longestNanos.get() / 1e6;
+  }
+
+  /** Blocks until each has the answer that it waits for. */
+  @Override
+  public void close() {
+    ended = true;
+    threads.shutdown();
+    try {
+      if (!threads.awaitTermination(1, TimeUnit.MINUTES)) {
+        threads.shutdownNow();
+        throw new IllegalStateException("nobody takes jobs any more");
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+  }
+}

@@ -1,0 +1,81 @@
+package io.baton.jepsen.real;
+
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.Set;
+import java.util.TreeSet;
+
+/**
+ * What jobs leave in the database: a line each, in the order in which they were done. Nothing but
+ * the fence keeps two schedulers from doing the same job.
+ */
+final class JobLedger {
+  private JobLedger() {}
+
+  /** The scheduler's own table, as its documentation has it, and that of the jobs. */
+  static void open(Connection connection) throws SQLException {
+    try (Statement statement = connection.createStatement()) {
+      boolean unused =
+          statement.execute(
+              """
+              CREATE TABLE scheduled_tasks (
+                task_name TEXT NOT NULL, task_instance TEXT NOT NULL, task_data BYTEA,
+                execution_time TIMESTAMPTZ NOT NULL, picked BOOLEAN NOT NULL, picked_by TEXT,
+                last_success TIMESTAMPTZ, last_failure TIMESTAMPTZ, consecutive_failures INT,
+                last_heartbeat TIMESTAMPTZ, version BIGINT NOT NULL, priority SMALLINT,
+                PRIMARY KEY (task_name, task_instance));
+              CREATE INDEX ON scheduled_tasks (execution_time);
+              CREATE TABLE done (line BIGSERIAL PRIMARY KEY, job TEXT NOT NULL, epoch BIGINT NOT NULL);
+              CREATE INDEX ON done (job)
+              """);
+    }
+  }
+
+  /** Does one job, unless it was done by somebody who died before he could say so. */
+  static void enter(Connection connection, String job, long epoch) throws SQLException {
+    try (PreparedStatement entry =
+        connection.prepareStatement(
+            "INSERT INTO done (job, epoch) SELECT ?, ?"
+                + " WHERE NOT EXISTS (SELECT 1 FROM done WHERE job = ?)")) {
+      entry.setString(1, job);
+      entry.setLong(2, epoch);
+      entry.setString(3, job);
+      int unused = entry.executeUpdate();
+    }
+  }
+
+  static Set<String> done(Connection connection) throws SQLException {
+    Set<String> jobs = new TreeSet<>();
+    try (Statement statement = connection.createStatement();
+        ResultSet rows = statement.executeQuery("SELECT job FROM done")) {
+      while (rows.next()) {
+        jobs.add(rows.getString(1));
+      }
+    }
+    return jobs;
+  }
+
+  /** How often a job was done that had been done before. */
+  static long doubled(Connection connection) throws SQLException {
+    return number(connection, "SELECT count(*) - count(DISTINCT job) FROM done");
+  }
+
+  /** How many were done under an epoch after a newer one had done some. */
+  static long late(Connection connection) throws SQLException {
+    return number(
+        connection,
+        "SELECT count(*) FROM (SELECT epoch, max(epoch) OVER (ORDER BY line) AS newest FROM done)"
+            + " AS lines WHERE epoch < newest");
+  }
+
+  private static long number(Connection connection, String query) throws SQLException {
+    try (Statement statement = connection.createStatement();
+        ResultSet row = statement.executeQuery(query)) {
+      boolean unused = row.next();
+      return row.getLong(1);
+    }
+  }
+}

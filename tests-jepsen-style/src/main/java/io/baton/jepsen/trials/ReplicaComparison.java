@@ -1,0 +1,31 @@
+package io.baton.jepsen.trials;
+
+import io.baton.jepsen.cluster.LocalCluster;
+import io.baton.jepsen.cluster.ReplicaComparator;
+import io.baton.proto.v1.GetStatusResponse;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.List;
+
+/** Compares coordinators' states, and says what came of it. */
+public final class ReplicaComparison {
+  private ReplicaComparison() {}
+
+  /**
+   * Blocks until these coordinators have all applied the same entry; see {@link ReplicaComparator}.
+   *
+   * @throws IllegalStateException not in time
+   */
+  public static void compare(
+      LocalCluster cluster, Collection<Integer> nodes, Duration patience, TrialLog transcript)
+      throws InterruptedException {
+    List<GetStatusResponse> same = ReplicaComparator.atOneEntry(cluster, nodes, patience);
+    String summary = ReplicaComparator.words(same);
+    if (!ReplicaComparator.areEqual(same)) {
+      transcript.broken("states differ at entry %d: %s", same.get(0).getAppliedIndex(), summary);
+    }
+    transcript.say(
+        "  state hashes at entry %d, revision %d: %s",
+        same.get(0).getAppliedIndex(), same.get(0).getRevision(), summary);
+  }
+}

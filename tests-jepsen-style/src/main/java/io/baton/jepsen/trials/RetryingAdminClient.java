@@ -1,0 +1,115 @@
+package io.baton.jepsen.trials;
+
+import io.baton.operator.internal.ClusterClient;
+import io.baton.operator.internal.Endpoint;
+import io.baton.proto.v1.Actor;
+import io.baton.proto.v1.CreateGroupRequest;
+import io.baton.proto.v1.Event;
+import io.baton.proto.v1.Group;
+import io.baton.proto.v1.GroupSpec;
+import io.baton.proto.v1.ListEventsRequest;
+import io.baton.proto.v1.ListEventsResponse;
+import io.baton.proto.v1.ListGroupsRequest;
+import io.baton.proto.v1.ListGroupsResponse;
+import io.baton.proto.v1.Page;
+import io.baton.proto.v1.UpdateGroupRequest;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/**
+ * Commands and reads as an operator's client does them: it finds the leader, and repeats a command
+ * under its request id until the outcome is known, for a minute. One thread.
+ */
+public final class RetryingAdminClient implements AutoCloseable {
+  private static final Duration PATIENCE = Duration.ofMinutes(1);
+  private static final Actor ACTOR = Actor.newBuilder().setName("trials").build();
+
+  private final ClusterClient client;
+
+  public RetryingAdminClient(Collection<String> endpoints) {
+    this.client =
+        new ClusterClient(endpoints.stream().map(Endpoint::parse).toList(), PATIENCE, notice -> {});
+  }
+
+  /** Creates a group; its revision. */
+  public long create(String group, long ttlMillis) {
+    return create(group, GroupSpec.newBuilder().setTtlMillis(ttlMillis).build());
+  }
+
+  /** Creates a group; its revision. */
+  public long create(String group, GroupSpec spec) {
+    return client
+        .command(
+            (stub, id) ->
+                stub.createGroup(
+                    CreateGroupRequest.newBuilder()
+                        .setId(id)
+                        .setActor(ACTOR)
+                        .setName(group)
+                        .setSpec(spec)
+                        .build()))
+        .getRevision();
+  }
+
+  /** Changes a group without consequence; the revision of that. */
+  public long change(String group, long promoteMillis) {
+    return client
+        .command(
+            (stub, id) ->
+                stub.updateGroup(
+                    UpdateGroupRequest.newBuilder()
+                        .setId(id)
+                        .setActor(ACTOR)
+                        .setName(group)
+                        .setSpec(GroupSpec.newBuilder().setPromoteMillis(promoteMillis))
+                        .build()))
+        .getRevision();
+  }
+
+  /** Every group, by name; linearizable, page by page. */
+  public Map<String, Group> groups() {
+    Map<String, Group> groups = new TreeMap<>();
+    String next = "";
+    do {
+      String token = next;
+      ListGroupsResponse page =
+          client.read(
+              false,
+              stub ->
+                  stub.listGroups(
+                      ListGroupsRequest.newBuilder()
+                          .setPage(Page.newBuilder().setToken(token))
+                          .build()));
+      page.getGroupsList().forEach(group -> groups.put(group.getName(), group));
+      next = page.getNext();
+    } while (!next.isEmpty());
+    return groups;
+  }
+
+  /** Every event from that revision on, or from the oldest that is kept; linearizable. */
+  public List<Event> events(long fromRevision) {
+    List<Event> events = new ArrayList<>();
+    long next = fromRevision;
+    do {
+      ListEventsRequest request = ListEventsRequest.newBuilder().setFromRevision(next).build();
+      ListEventsResponse page = client.read(false, stub -> stub.listEvents(request));
+      events.addAll(page.getEventsList());
+      next = page.getNextRevision();
+    } while (next != 0);
+    return events;
+  }
+
+  /** For anything else. */
+  public ClusterClient client() {
+    return client;
+  }
+
+  @Override
+  public void close() {
+    client.close();
+  }
+}

@@ -1,0 +1,182 @@
+package io.baton.jepsen.trials.coordinator;
+
+import io.baton.jepsen.cluster.Await;
+import io.baton.jepsen.cluster.ClusterPlan;
+import io.baton.jepsen.cluster.CpuShare;
+import io.baton.jepsen.cluster.LocalCluster;
+import io.baton.jepsen.trials.Experiment;
+import io.baton.jepsen.trials.TrialLog;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.nio.file.Files;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * All coordinators start, each held to a fifth of a core; then the leader is killed, and the others
+ * before the next trial. Either time one that stays must lead within ten seconds: of the leader's
+ * death, and of the moment when two can be reached, before which there is nobody to elect.
+ */
+public final class CpuStarvationTrial {
+  private static final int PERCENT = 20;
+  private static final int COORDINATORS = 3;
+  private static final double MOST_SECONDS = 10;
+  private static final long STAYS_NANOS = TimeUnit.SECONDS.toNanos(3);
+  private static final Duration PATIENCE = Duration.ofMinutes(2);
+  private static final int SKIPPED = 77;
+
+  /** What a coordinator says when its own term's first entry has been committed, and at its end. */
+  private static final Pattern LEADS = Pattern.compile("leads( no more|): term=([0-9]+)");
+
+  private final TrialLog transcript;
+  private final List<CpuShare> shares;
+  private final LocalCluster cluster;
+
+  private CpuStarvationTrial(TrialLog transcript, List<CpuShare> shares, LocalCluster cluster) {
+    this.transcript = transcript;
+    this.shares = shares;
+    this.cluster = cluster;
+  }
+
+  /** Who leads in which term, since when. */
+  private record Reign(int index, long term, long sinceNanos) {}
+
+  public static Experiment experiment() {
+    return (options, out) -> {
+      TrialLog transcript = new TrialLog(out);
+      List<CpuShare> shares = new ArrayList<>();
+      try {
+        for (int i = 0; i < COORDINATORS; i++) {
+          Optional<CpuShare> share = CpuShare.of(PERCENT);
+          if (share.isEmpty()) {
+            out.println(
+                "skipped: \"starved\" needs root, and control groups that limit processors");
+            return SKIPPED;
+          }
+          shares.add(share.get());
+        }
+        try (LocalCluster cluster = LocalCluster.prepared(ClusterPlan.of(COORDINATORS))) {
+          CpuStarvationTrial starved = new CpuStarvationTrial(transcript, shares, cluster);
+          for (int i = 1; i <= options.trials(); i++) {
+            starved.run(i);
+          }
+          if (transcript.count() > 0) {
+            cluster.keepFiles();
+            out.println("logs are in " + cluster.directory());
+          }
+        }
+      } finally {
+        shares.forEach(CpuShare::close);
+      }
+      return transcript.conclude("starved");
+    };
+  }
+
+  private void run(int trial) throws InterruptedException {
+    for (int i = 0; i < COORDINATORS; i++) {
+      if (cluster.isRunning(i)) {
+        cluster.kill9(i);
+      }
+    }
+    long before = leading().term();
+    long started = System.nanoTime();
+    for (int i = 0; i < COORDINATORS; i++) {
+      cluster.start(i);
+      shares.get(i).hold(cluster.pid(i));
+    }
+    Await.until("two that can be reached", PATIENCE, () -> reachable() >= 2);
+    long reached = System.nanoTime();
+    Reign first = awaitLeaderThatStays(before);
+    double elected = seconds(reached, first.sinceNanos());
+
+    long killed = System.nanoTime();
+    cluster.kill9(first.index());
+    Reign second = awaitLeaderThatStays(first.term());
+    double replaced = seconds(killed, second.sinceNanos());
+
+    transcript.say(
+        "trial %d: a leader %.1f s after two were there (%.1f s after the start, %d terms on),"
+            + " another %.1f s after its death (%d terms on)",
+        trial,
+        elected,
+        seconds(started, first.sinceNanos()),
+        first.term() - before,
+        replaced,
+        second.term() - first.term());
+    if (Math.max(elected, replaced) > MOST_SECONDS) {
+      transcript.broken("trial %d: no leader for more than %.0f s", trial, MOST_SECONDS);
+    }
+  }
+
+  private static double seconds(long fromNanos, long toNanos) {
+    return (toNanos - fromNanos) / 1e9;
+  }
+
+  private int reachable() {
+    int reachable = 0;
+    for (int i = 0; i < COORDINATORS; i++) {
+      reachable += accepts(cluster.raftAddress(i)) ? 1 : 0;
+    }
+    return reachable;
+  }
+
+  private static boolean accepts(String address) {
+    int colon = address.lastIndexOf(':');
+    int port = Integer.parseInt(address.substring(colon + 1));
+    try (Socket socket = new Socket()) {
+      socket.connect(new InetSocketAddress(address.substring(0, colon), port), 100);
+      return true;
+    } catch (IOException refused) {
+      return false;
+    }
+  }
+
+  private Reign awaitLeaderThatStays(long before) throws InterruptedException {
+    Reign[] last = {leading()};
+    return Await.value(
+        "a leader that stays; the logs are in " + cluster.directory(),
+        PATIENCE,
+        () -> {
+          Reign now = leading();
+          if (now.term() != last[0].term()) {
+            last[0] = now;
+          }
+          boolean stays = now.sinceNanos() - last[0].sinceNanos() >= STAYS_NANOS;
+          return stays && now.term() > before ? Optional.of(last[0]) : Optional.empty();
+        });
+  }
+
+  /**
+   * The newest term whose leader has not said that it leads no more, as those that are killed never
+   * do. From the logs: questions would take from what the coordinators have.
+   */
+  private Reign leading() {
+    Reign newest = new Reign(-1, 0, System.nanoTime());
+    for (int i = 0; i < COORDINATORS; i++) {
+      long term = 0;
+      Matcher said = LEADS.matcher(log(i));
+      while (said.find()) {
+        term = said.group(1).isEmpty() ? Long.parseLong(said.group(2)) : 0;
+      }
+      if (term > newest.term()) {
+        newest = new Reign(i, term, newest.sinceNanos());
+      }
+    }
+    return newest;
+  }
+
+  private String log(int index) {
+    try {
+      return Files.exists(cluster.log(index)) ? Files.readString(cluster.log(index)) : "";
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+}

@@ -1,0 +1,127 @@
+package io.baton.jepsen.trials.doctor;
+
+import io.baton.jepsen.cluster.ClusterPlan;
+import io.baton.jepsen.cluster.LocalCluster;
+import io.baton.jepsen.cluster.OperatorShell;
+import io.baton.jepsen.trials.TrialCluster;
+import io.baton.jepsen.trials.doctor.DoctorRunner.Expected;
+import io.baton.tls.Credentials;
+import java.util.List;
+
+/** What is wrong with certificates and roles, in a cluster that requires TLS. */
+final class CertificateFaults {
+  private final LocalCluster cluster;
+  private final DoctorRunner doctor;
+  private final OperatorShell admin;
+
+  private CertificateFaults(LocalCluster cluster, DoctorRunner doctor) {
+    this.cluster = cluster;
+    this.doctor = doctor;
+    this.admin = OperatorShell.of(cluster).with(Credentials.VARIABLE, "admin");
+  }
+
+  static void run(DoctorRunner doctor) throws InterruptedException {
+    try (LocalCluster cluster = LocalCluster.prepared(ClusterPlan.of(3))) {
+      CertificateFaults faults = new CertificateFaults(cluster, doctor);
+      doctor.during(
+          cluster,
+          () -> {
+            faults.found();
+            faults.ofCoordinator();
+            faults.ofCommand();
+            faults.roles();
+          });
+    }
+  }
+
+  private void found() throws InterruptedException {
+    admin.type("baton certs init; baton certs issue admin");
+    for (int i = 0; i < cluster.size(); i++) {
+      String name = "coordinator-" + cluster.id(i);
+      issue(name + " --host 127.0.0.1");
+      cluster.configure(i, OperatorShell.tlsFlags(cluster.directory().resolve(name), "require"));
+    }
+    System.setProperty(Credentials.PROPERTY, cluster.directory().resolve("admin").toString());
+    cluster.reconnect();
+    cluster.start(0);
+    cluster.start(1);
+    doctor.fault(
+        "the first start waits for n3",
+        admin,
+        4,
+        new Expected("coordinator-starting", cluster.apiAddress(0), "for whom it waits"),
+        new Expected("coordinator-starting", cluster.apiAddress(1), "for whom it waits"),
+        new Expected("api-unreachable", cluster.apiAddress(2), "see that it runs"),
+        new Expected("peer-unreachable", "n3", "see that it runs"));
+    cluster.start(2);
+    cluster.awaitServing();
+    doctor.healthy("a healthy cluster with TLS", admin);
+  }
+
+  /** Connections between coordinators that were made in time go on. */
+  private void ofCoordinator() throws InterruptedException {
+    String id = cluster.id((cluster.awaitLeader(TrialCluster.PATIENCE) + 1) % cluster.size());
+    String name = "coordinator-" + id;
+    String renewal = "baton certs issue " + name;
+    issue(name + " --valid 1d");
+    doctor.fault(
+        "a certificate ends tomorrow",
+        admin,
+        10,
+        new Expected("certificate-ending", name, renewal));
+    issue(name + " --valid 10s");
+    doctor.fault(
+        "a coordinator's certificate has expired",
+        admin,
+        10,
+        new Expected("certificate-expired", name, renewal));
+    issue(name + " --host elsewhere.example");
+    doctor.fault(
+        "a certificate is for another host",
+        admin,
+        10,
+        new Expected("certificate-host", id, renewal + " --host elsewhere.example,127.0.0.1"));
+    issue(name + " --host 127.0.0.1");
+  }
+
+  private void ofCommand() throws InterruptedException {
+    Expected refused = new Expected("credentials-refused", "", Credentials.VARIABLE);
+    doctor.fault("the command has no credentials", as(""), 8, refused);
+    issue("late --valid 1s");
+    doctor.fault(
+        "the command's certificate has expired",
+        as("late"),
+        8,
+        new Expected("certificate-expired", "late", "baton certs issue late"),
+        refused);
+    admin.type("baton certs init --ca other; baton certs issue stranger --ca other");
+    doctor.fault(
+        "the command trusts another authority",
+        as("stranger").with("BATON_ENDPOINTS", cluster.apiAddress(0)),
+        3,
+        new Expected("certificate-untrusted", cluster.apiAddress(0), "ca.crt"));
+  }
+
+  private void roles() throws InterruptedException {
+    issue("web-1");
+    issue("monitor");
+    for (String change :
+        List.of(
+            "grant admin admin",
+            "grant web-1 agent --groups web",
+            "grant monitor viewer",
+            "enable")) {
+      admin.type("baton access " + change + " --timeout 1m");
+    }
+    doctor.fault("an agent's role", as("web-1"), 8, new Expected("role-missing", "", "viewer"));
+    doctor.healthy("a viewer's role is enough", as("monitor"));
+  }
+
+  private void issue(String arguments) throws InterruptedException {
+    admin.type("baton certs issue " + arguments);
+  }
+
+  private OperatorShell as(String name) {
+    return admin.with(Credentials.VARIABLE, name);
+  }
+}

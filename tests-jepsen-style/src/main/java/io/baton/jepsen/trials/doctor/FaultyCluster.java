@@ -1,0 +1,117 @@
+package io.baton.jepsen.trials.doctor;
+
+import io.baton.jepsen.cluster.ClusterPlan;
+import io.baton.jepsen.cluster.FreePorts;
+import io.baton.jepsen.cluster.LocalCluster;
+import io.baton.jepsen.cluster.ProcessLocation;
+import io.baton.jepsen.cluster.TemporaryDirectories;
+import io.baton.jepsen.net.LinkFaults;
+import io.baton.jepsen.net.ProxyLink;
+import io.baton.jepsen.shim.Shim;
+import io.baton.jepsen.shim.ShimControl;
+import io.baton.jepsen.shim.ShimUnavailableException;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.InetSocketAddress;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+
+/**
+ * Three coordinators whose clocks and disks can be lied about, and each of whose ports is behind a
+ * link that can be slowed or closed. None is started yet. Linux only. One thread.
+ */
+final class FaultyCluster implements AutoCloseable {
+  private static final String BOUND = "127.0.0.1";
+  private static final String ADVERTISED = "127.0.0.2";
+
+  private final Path directory = TemporaryDirectories.temporary("baton-doctor.");
+  private final List<Integer> free = FreePorts.free(9);
+  private final List<ShimControl> shims = new ArrayList<>();
+  private final List<ProcessLocation> sites = new ArrayList<>();
+  private final Map<Integer, ProxyLink> links = new HashMap<>();
+  private final LocalCluster cluster;
+
+  FaultyCluster() throws ShimUnavailableException {
+    Shim shim = shim(directory);
+    cluster =
+        LocalCluster.prepared(
+            ClusterPlan.of(3).withPlacement(ids -> ids.stream().map(id -> site(shim, id)).toList()),
+            directory);
+  }
+
+  private static Shim shim(Path directory) throws ShimUnavailableException {
+    try {
+      return Shim.build(directory);
+    } catch (ShimUnavailableException none) {
+      TemporaryDirectories.delete(directory);
+      throw none;
+    }
+  }
+
+  private ProcessLocation site(Shim shim, String id) {
+    List<Integer> ports = free.subList(3 * sites.size(), 3 * sites.size() + 3);
+    ports.forEach(this::open);
+    ShimControl control = shim.control(directory.resolve("shim-" + id), directory);
+    ProcessLocation site =
+        new ProcessLocation(
+            BOUND,
+            ADVERTISED,
+            BOUND,
+            ports.get(0),
+            ports.get(1),
+            ports.get(2),
+            List.of(),
+            control.environment(),
+            List.of());
+    shims.add(control);
+    sites.add(site);
+    return site;
+  }
+
+  LocalCluster cluster() {
+    return cluster;
+  }
+
+  ShimControl shim(int index) {
+    return shims.get(index);
+  }
+
+  ProcessLocation site(int index) {
+    return sites.get(index);
+  }
+
+  /** As a firewall would that rejects. */
+  void shut(int port) {
+    Objects.requireNonNull(links.remove(port)).close();
+  }
+
+  private static InetSocketAddress address(String host, int port) {
+    return new InetSocketAddress(host, port);
+  }
+
+  void open(int port) {
+    try {
+      links.put(port, ProxyLink.open(address(ADVERTISED, port), address(BOUND, port)));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  /** Of every API port, each way. */
+  void delay(long millis) {
+    for (ProcessLocation site : sites) {
+      Objects.requireNonNull(links.get(site.apiPort()))
+          .suffer(new LinkFaults(false, false, millis, 0));
+    }
+  }
+
+  @Override
+  public void close() {
+    cluster.close();
+    links.values().forEach(ProxyLink::close);
+  }
+}

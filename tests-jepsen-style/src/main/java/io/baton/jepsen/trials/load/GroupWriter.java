@@ -1,0 +1,70 @@
+package io.baton.jepsen.trials.load;
+
+import io.baton.jepsen.trials.RetryingAdminClient;
+import io.baton.jepsen.trials.TrialLog;
+import io.baton.operator.internal.CommandFailure;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+
+/**
+ * A thread that creates one group after the other, and remembers what was acknowledged, and where.
+ */
+public final class GroupWriter implements AutoCloseable {
+  private final String name;
+  private final RetryingAdminClient commands;
+  private final TrialLog transcript;
+  private final boolean tolerant;
+  private final Map<String, Long> acknowledged = new ConcurrentHashMap<>();
+  private final Thread thread;
+  private volatile boolean ended;
+
+  /** Whose every command has to succeed in the end. */
+  public GroupWriter(String name, List<String> endpoints, TrialLog transcript) {
+    this(name, endpoints, transcript, false);
+  }
+
+  /** Whose commands may be refused. */
+  public static GroupWriter tolerant(String name, List<String> endpoints, TrialLog transcript) {
+    return new GroupWriter(name, endpoints, transcript, true);
+  }
+
+  private GroupWriter(String name, List<String> endpoints, TrialLog transcript, boolean tolerant) {
+    this.name = name;
+    this.tolerant = tolerant;
+    this.commands = new RetryingAdminClient(endpoints);
+    this.transcript = transcript;
+    this.thread = new Thread(this::write, "writer-" + name);
+    thread.start();
+  }
+
+  private void write() {
+    for (int n = 1; !ended; n++) {
+      String group = name + "-" + n;
+      try {
+        acknowledged.put(group, commands.create(group, 5_000));
+      } catch (CommandFailure failure) {
+        if (!ended && !tolerant) {
+          transcript.broken("creating %s: %s", group, failure.lines());
+        }
+      }
+    }
+  }
+
+  /** The revision at which each group was created, as it was acknowledged. */
+  public Map<String, Long> acknowledged() {
+    return Map.copyOf(acknowledged);
+  }
+
+  /** Ends after the command that is on its way. */
+  @Override
+  public void close() {
+    ended = true;
+    try {
+      thread.join();
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+    commands.close();
+  }
+}

@@ -1,0 +1,52 @@
+package io.baton.jepsen.trials.load;
+
+import com.google.common.util.concurrent.Uninterruptibles;
+import io.baton.jepsen.trials.RetryingAdminClient;
+import io.baton.jepsen.trials.TrialLog;
+import io.baton.operator.internal.CommandFailure;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.LockSupport;
+
+/** A thread that changes a group again and again, and notes how long it ever waited. */
+public final class WriteGapProbe implements AutoCloseable {
+  private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
+
+  private final RetryingAdminClient commands;
+  private final Thread thread;
+  private final AtomicLong longestNanos = new AtomicLong();
+  private volatile boolean ended;
+
+  public WriteGapProbe(List<String> endpoints, String group, TrialLog transcript) {
+    commands = new RetryingAdminClient(endpoints);
+    commands.create(group, 5_000);
+    thread = new Thread(() -> write(group, transcript), "write-gap");
+    thread.start();
+  }
+
+  private void write(String group, TrialLog transcript) {
+    for (int n = 0; !ended; n++) {
+      long begun = System.nanoTime();
+      try {
+        commands.change(group, 20_000 + n % 2);
+      } catch (CommandFailure failure) {
+        transcript.broken("a write failed: %s", failure.lines());
+      }
+      longestNanos.accumulateAndGet(System.nanoTime() - begun, Math::max);
+      LockSupport.parkNanos(PAUSE_NANOS);
+    }
+  }
+
+  /** Since it was last asked. */
+  long longestMillis() {
+    return TimeUnit.NANOSECONDS.toMillis(longestNanos.getAndSet(0));
+  }
+
+  @Override
+  public void close() {
+    ended = true;
+    Uninterruptibles.joinUninterruptibly(thread);
+    commands.close();
+  }
+}

@@ -1,0 +1,125 @@
+package io.baton.jepsen.trials.load;
+
+import io.baton.jepsen.trials.RetryingAdminClient;
+import io.baton.operator.internal.CommandFailure;
+import io.baton.proto.v1.Event;
+import io.baton.proto.v1.Group;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+
+/**
+ * Clients that change a group of their own again and again, and remember at which revision each
+ * change was acknowledged. Every command has to succeed in the end. They are slow enough for
+ * history to keep all of it for minutes.
+ */
+public final class WriteLedger implements AutoCloseable {
+  private static final int CLIENTS = 2;
+  private static final long PAUSE_MILLIS = 100;
+  private static final long FIRST_VALUE = 30_000;
+
+  private final List<Thread> clients = new ArrayList<>();
+  private final Map<String, List<Long>> acknowledged = new TreeMap<>();
+  private final List<String> refused = new ArrayList<>();
+  private volatile boolean ended;
+
+  private WriteLedger() {}
+
+  /** Starts them. */
+  public static WriteLedger start(Collection<String> endpoints) {
+    WriteLedger ledger = new WriteLedger();
+    for (int i = 1; i <= CLIENTS; i++) {
+      String group = "ledger-" + i;
+      Thread client = new Thread(() -> ledger.write(group, endpoints), group);
+      client.setDaemon(true);
+      client.start();
+      ledger.clients.add(client);
+    }
+    return ledger;
+  }
+
+  private void write(String group, Collection<String> endpoints) {
+    try (RetryingAdminClient commands = new RetryingAdminClient(endpoints)) {
+      note(group, commands.create(group, 5_000));
+      for (long value = FIRST_VALUE + 1; !ended; value++) {
+        note(group, commands.change(group, value));
+        TimeUnit.MILLISECONDS.sleep(PAUSE_MILLIS);
+      }
+    } catch (InterruptedException end) {
+      Thread.currentThread().interrupt();
+    } catch (CommandFailure failure) {
+      refuse(group + ": " + failure.lines());
+    }
+  }
+
+  private synchronized void note(String group, long revision) {
+    acknowledged.computeIfAbsent(group, g -> new ArrayList<>()).add(revision);
+  }
+
+  private synchronized void refuse(String what) {
+    refused.add(what);
+  }
+
+  /** Whether every client has had enough changes acknowledged to be past its cold start. */
+  public synchronized boolean isWarm() {
+    return acknowledged.values().stream().filter(each -> each.size() >= 30).count() == CLIENTS;
+  }
+
+  /** By group: the revision of each change that was acknowledged, in order. */
+  public synchronized Map<String, List<Long>> acknowledged() {
+    Map<String, List<Long>> copy = new TreeMap<>();
+    acknowledged.forEach((group, revisions) -> copy.put(group, List.copyOf(revisions)));
+    return copy;
+  }
+
+  /** Commands that failed, in words. */
+  public synchronized List<String> refused() {
+    return List.copyOf(refused);
+  }
+
+  /**
+   * What was acknowledged and is lost, in words. Pure.
+   *
+   * @param history every event
+   * @param present every group, by name, since no change is on its way any more
+   */
+  public static List<String> lost(
+      Map<String, List<Long>> acknowledged, Collection<Event> history, Map<String, Group> present) {
+    Map<Long, String> told =
+        history.stream().collect(Collectors.toMap(Event::getRevision, Event::getGroup));
+    List<String> lost = new ArrayList<>();
+    acknowledged.forEach(
+        (group, revisions) -> {
+          for (long revision : revisions) {
+            if (!group.equals(told.get(revision))) {
+              lost.add("history lacks the change of " + group + " at revision " + revision);
+            }
+          }
+          long last = revisions.get(revisions.size() - 1);
+          Group now = present.getOrDefault(group, Group.getDefaultInstance());
+          if (now.getSpecRevision() != last) {
+            lost.add(
+                "%s was changed at revision %d last, and is of revision %d"
+                    .formatted(group, last, now.getSpecRevision()));
+          }
+        });
+    return lost;
+  }
+
+  /** Ends them, each after the command that is on its way. */
+  @Override
+  public void close() {
+    ended = true;
+    try {
+      for (Thread client : clients) {
+        client.join();
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+  }
+}

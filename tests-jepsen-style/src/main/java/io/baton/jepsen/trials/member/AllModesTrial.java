@@ -1,0 +1,28 @@
+package io.baton.jepsen.trials.member;
+
+import io.baton.jepsen.trials.Experiment;
+import java.util.List;
+
+/** Every switch of every mode but those that have been there from the beginning. */
+public final class AllModesTrial {
+  private AllModesTrial() {}
+
+  public static Experiment experiment() {
+    List<Experiment> all =
+        List.of(
+            NActiveTrial.experiment(),
+            AllActiveTrial.experiment(),
+            ShardsDrainTrial.experiment(),
+            DrainTrial.experiment(),
+            UnhealthyTrial.experiment(),
+            ManualFailoverTrial.experiment(),
+            PeerAgreementTrial.experiment());
+    return (options, out) -> {
+      int worst = Experiment.KEPT;
+      for (Experiment each : all) {
+        worst = Experiment.worse(worst, each.run(options, out));
+      }
+      return worst;
+    };
+  }
+}

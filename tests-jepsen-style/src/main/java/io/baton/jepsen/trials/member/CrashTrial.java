@@ -1,0 +1,41 @@
+package io.baton.jepsen.trials.member;
+
+import io.baton.jepsen.trials.ClusterSetup;
+import io.baton.jepsen.trials.Experiment;
+import io.baton.jepsen.trials.TimeBounds;
+import io.baton.jepsen.trials.TimedExperiment;
+import io.baton.jepsen.trials.TrialCluster;
+import io.baton.jepsen.trials.TrialMember;
+import io.baton.jepsen.trials.TrialResult;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/** The active is killed; a standby takes over when its lease has run out. */
+public final class CrashTrial {
+  private static final Duration TTL = Duration.ofSeconds(1);
+
+  private CrashTrial() {}
+
+  public static Experiment experiment() {
+    return new TimedExperiment(
+        ClusterSetup.activePassive(Optional.of(TTL)),
+        List.of(
+            new TimedExperiment.Variant(
+                "crash: from kill -9 of the active to the standby's onActive",
+                CrashTrial::bounds,
+                CrashTrial::trial)));
+  }
+
+  /** Of the time from a holder's death until its slot has another one. */
+  static TimeBounds bounds(long ttlMillis) {
+    return new TimeBounds(ttlMillis + 100, ttlMillis + 500);
+  }
+
+  static TrialResult trial(TrialCluster stage) throws InterruptedException {
+    List<TrialMember> standbys = stage.standbys();
+    long killed = stage.active().kill9();
+    long active = stage.awaitActivation(standbys, killed);
+    return TrialResult.of(active - killed, "", stage.broken());
+  }
+}

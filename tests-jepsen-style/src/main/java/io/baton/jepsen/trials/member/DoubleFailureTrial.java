@@ -1,0 +1,57 @@
+package io.baton.jepsen.trials.member;
+
+import io.baton.jepsen.cluster.Await;
+import io.baton.jepsen.trials.ClusterSetup;
+import io.baton.jepsen.trials.Experiment;
+import io.baton.jepsen.trials.TimeBounds;
+import io.baton.jepsen.trials.TimedExperiment;
+import io.baton.jepsen.trials.TrialCluster;
+import io.baton.jepsen.trials.TrialMember;
+import io.baton.jepsen.trials.TrialResult;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/** The active and the coordinator leader die, together or one 2 s after the other. */
+public final class DoubleFailureTrial {
+  private static final Duration TTL = Duration.ofSeconds(3);
+  private static final Duration SILENCE = Duration.ofSeconds(2);
+
+  private DoubleFailureTrial() {}
+
+  public static Experiment experiment() {
+    return new TimedExperiment(
+        ClusterSetup.activePassive(Optional.of(TTL)),
+        List.of(
+            new TimedExperiment.Variant(
+                "both at once: from kill -9 of the active and of the coordinator leader to"
+                    + " onActive",
+                ttl -> TimeBounds.median(ttl + 500),
+                DoubleFailureTrial::together),
+            new TimedExperiment.Variant(
+                "both, the active 2 s before: from kill -9 of the coordinator leader to onActive",
+                ttl -> TimeBounds.maximum(ttl + 300),
+                DoubleFailureTrial::oneAfterTheOther)));
+  }
+
+  private static TrialResult together(TrialCluster stage) throws InterruptedException {
+    List<TrialMember> standbys = stage.standbys();
+    int leader = stage.cluster().awaitLeader(TrialCluster.PATIENCE);
+    long killed = stage.active().kill9();
+    stage.cluster().kill9(leader);
+    return TrialResult.of(stage.awaitActivation(standbys, killed) - killed, "", stage.broken());
+  }
+
+  private static TrialResult oneAfterTheOther(TrialCluster stage) throws InterruptedException {
+    List<TrialMember> standbys = stage.standbys();
+    int leader = stage.cluster().awaitLeader(TrialCluster.PATIENCE);
+    long silent = stage.active().kill9();
+    Await.until(
+        "the silence",
+        TrialCluster.PATIENCE,
+        () -> System.nanoTime() - silent >= SILENCE.toNanos());
+    long killed = System.nanoTime();
+    stage.cluster().kill9(leader);
+    return TrialResult.of(stage.awaitActivation(standbys, silent) - killed, "", stage.broken());
+  }
+}

@@ -1,0 +1,49 @@
+package io.baton.jepsen.trials.member;
+
+import io.baton.jepsen.trials.ClusterSetup;
+import io.baton.jepsen.trials.Experiment;
+import io.baton.jepsen.trials.TimedExperiment;
+import io.baton.jepsen.trials.TimedHandover;
+import io.baton.jepsen.trials.TrialCluster;
+import io.baton.jepsen.trials.TrialMember;
+import io.baton.jepsen.trials.TrialOperator;
+import io.baton.jepsen.trials.TrialResult;
+import io.baton.proto.v1.DrainRequest;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+
+/** An operator drains the active, or its host. */
+public final class DrainTrial {
+  private static final Duration TTL = Duration.ofSeconds(5);
+
+  private DrainTrial() {}
+
+  public static Experiment experiment() {
+    return new TimedExperiment(
+        ClusterSetup.activePassive(Optional.of(TTL)),
+        List.of(
+            variant("drain of the active", TrialOperator::member),
+            variant("drain of the active's host", TrialOperator::hostOf)));
+  }
+
+  private static TimedExperiment.Variant variant(
+      String title, Function<TrialMember, DrainRequest> what) {
+    return SwitchoverTrial.variant(
+        title + ": from the command to the new active's onActive",
+        stage -> trial(stage, what.apply(stage.active())));
+  }
+
+  private static TrialResult trial(TrialCluster stage, DrainRequest what)
+      throws InterruptedException {
+    TimedHandover handover = new TimedHandover(stage, stage.active(), stage.standbys());
+    Runnable undrain = stage.operator().undrain(what);
+    Runnable drain = stage.operator().drain(what);
+    try {
+      return handover.by(drain);
+    } finally {
+      undrain.run();
+    }
+  }
+}

@@ -1,0 +1,92 @@
+package io.baton.jepsen.trials.member;
+
+import io.baton.jepsen.cluster.AgentEvent;
+import io.baton.jepsen.cluster.AgentEvent.Kind;
+import io.baton.jepsen.cluster.Await;
+import io.baton.jepsen.trials.ClusterSetup;
+import io.baton.jepsen.trials.Experiment;
+import io.baton.jepsen.trials.TimeBounds;
+import io.baton.jepsen.trials.TimedExperiment;
+import io.baton.jepsen.trials.TrialCluster;
+import io.baton.jepsen.trials.TrialMember;
+import io.baton.jepsen.trials.TrialResult;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+
+/** The active is frozen until another one has taken over, and then goes on as if nothing was. */
+public final class FreezeTrial {
+  private static final Duration TTL = Duration.ofSeconds(2);
+
+  /** The freeze lasts longer than the TTL, even if the lease was not renewed for a while before. */
+  private static final long BEYOND_NANOS = TimeUnit.MILLISECONDS.toNanos(300);
+
+  private FreezeTrial() {}
+
+  public static Experiment experiment() {
+    return new TimedExperiment(
+        ClusterSetup.activePassive(Optional.of(TTL)),
+        List.of(
+            new TimedExperiment.Variant(
+                "freeze: from SIGSTOP of the active to the standby's onActive; then SIGCONT",
+                ttl -> TimeBounds.NONE,
+                FreezeTrial::trial)));
+  }
+
+  private static TrialResult trial(TrialCluster stage) throws InterruptedException {
+    TrialMember frozen = stage.active();
+    List<TrialMember> standbys = stage.standbys();
+    int position = frozen.process().position();
+    long epoch = frozen.process().active().map(AgentEvent::epoch).orElseThrow();
+    List<String> broken = new ArrayList<>();
+
+    long stopped = frozen.freeze();
+    long activated = stage.awaitActivation(standbys, stopped);
+    TrialMember successor = stage.awaitActive(standbys);
+    expect(broken, epochOf(successor) > epoch, "the epoch did not grow");
+
+    long outlasted = stopped + TimeUnit.MILLISECONDS.toNanos(stage.ttlMillis()) + BEYOND_NANOS;
+    Await.until("the TTL", TrialCluster.PATIENCE, () -> System.nanoTime() - outlasted >= 0);
+    long continued = System.nanoTime();
+    frozen.process().releaseAll();
+    AgentEvent woken = frozen.process().await(Kind.PAUSED, TrialCluster.PATIENCE, position);
+    expect(broken, woken.detail("assert").equals("threw"), "assertActive() said nothing");
+    expect(broken, woken.detail("write").equals("refused"), "a stale write was accepted");
+    AgentEvent told = frozen.process().await(Kind.PASSIVATING, TrialCluster.PATIENCE, position);
+    AgentEvent passive = frozen.process().await(Kind.PASSIVE, TrialCluster.PATIENCE, position);
+    expect(broken, passive.epoch() == epoch, "onPassive was about another epoch");
+
+    promoteAgain(stage, frozen, successor, broken);
+    broken.addAll(stage.broken());
+    return TrialResult.of(
+        activated - stopped,
+        "paused %s ms, onPassive called %d ms after SIGCONT was sent"
+            .formatted(
+                woken.detail("millis"), TimeUnit.NANOSECONDS.toMillis(told.nanos() - continued)),
+        broken);
+  }
+
+  private static void promoteAgain(
+      TrialCluster stage, TrialMember frozen, TrialMember successor, List<String> broken)
+      throws InterruptedException {
+    long before = epochOf(successor);
+    stage.settle();
+    int position = frozen.process().position();
+    stage.operator().switchover(0, frozen).run();
+    AgentEvent active = frozen.process().await(Kind.ACTIVE, TrialCluster.PATIENCE, position);
+    expect(broken, active.epoch() > before, "the epoch did not grow with the later promotion");
+    expect(broken, active.detail("write").equals("accepted"), "its new epoch was refused");
+  }
+
+  private static long epochOf(TrialMember member) {
+    return member.process().active().map(AgentEvent::epoch).orElse(0L);
+  }
+
+  private static void expect(List<String> broken, boolean kept, String otherwise) {
+    if (!kept) {
+      broken.add(otherwise);
+    }
+  }
+}

@@ -1,0 +1,150 @@
+package io.baton.jepsen.trials.member;
+
+import static io.baton.jepsen.supervised.SupervisedGroup.SLOW_STOP;
+
+import io.baton.jepsen.cluster.Await;
+import io.baton.jepsen.supervised.CommandShape;
+import io.baton.jepsen.supervised.EmbeddedGroup;
+import io.baton.jepsen.supervised.MemberPair;
+import io.baton.jepsen.supervised.SupervisedCluster;
+import io.baton.jepsen.supervised.SupervisedGroup;
+import io.baton.jepsen.trials.Concurrently;
+import io.baton.jepsen.trials.Experiment;
+import io.baton.jepsen.trials.TrialOptions;
+import io.baton.jepsen.trials.TrialResult;
+import io.baton.proto.v1.GroupSpec;
+import io.baton.proto.v1.StopKind;
+import java.io.PrintStream;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.concurrent.Callable;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * A switchover from a holder that needs many TTLs to stop. The successor has to wait for the whole
+ * stop, unless the holder fails meanwhile: then it has to start as soon as after any other failure.
+ * Each case has its own group, and all run at once.
+ */
+public final class LongStopTrial implements Experiment {
+  private static final Duration TTL = Duration.ofSeconds(5);
+  private static final Duration DEMOTE_DEADLINE = Duration.ofMinutes(5);
+  private static final Duration MARGIN = Duration.ofSeconds(1);
+
+  /** What happens to the holder in the middle of its stop. */
+  private enum Fault {
+    UNDISTURBED,
+    KILLED,
+    CUT_OFF
+  }
+
+  @Override
+  public int run(TrialOptions options, PrintStream out) throws InterruptedException {
+    Duration ttl = options.ttl().orElse(TTL);
+    GroupSpec spec =
+        GroupSpec.newBuilder()
+            .setTtlMillis(ttl.toMillis())
+            .setDemoteMillis(DEMOTE_DEADLINE.toMillis())
+            .build();
+    out.printf(
+        "a switchover with a stop of %d s (TTL %d ms, demote-deadline %d min)%n",
+        SLOW_STOP.toSeconds(), ttl.toMillis(), DEMOTE_DEADLINE.toMinutes());
+    List<MemberPair> pairs = new ArrayList<>();
+    try (SupervisedCluster stage = SupervisedCluster.open()) {
+      try {
+        List<Callable<Boolean>> cases = new ArrayList<>();
+        for (Fault fault : Fault.values()) {
+          String suffix = fault.name().toLowerCase(Locale.ROOT).replace('_', '-');
+          for (MemberPair pair :
+              List.of(
+                  new EmbeddedGroup(stage, "embedded-" + suffix, spec, SLOW_STOP),
+                  new SupervisedGroup(stage, "run-" + suffix, spec, CommandShape.STOPS_SLOWLY))) {
+            pairs.add(pair);
+            pair.settle();
+            cases.add(() -> report(pair, runCase(stage, pair, fault, ttl), out));
+          }
+        }
+        if (!Concurrently.run(cases).contains(false)) {
+          out.println("kept");
+          return KEPT;
+        }
+        stage.keepFiles();
+        out.println("a promise is broken; logs are in " + stage.directory());
+        return BROKEN;
+      } finally {
+        pairs.forEach(MemberPair::close);
+      }
+    }
+  }
+
+  private static TrialResult runCase(
+      SupervisedCluster stage, MemberPair pair, Fault fault, Duration ttl)
+      throws InterruptedException {
+    try {
+      String holder = pair.settle();
+      Instant requested = Instant.now();
+      pair.admin().switchoverTo(MemberPair.other(holder));
+      TimeUnit.MILLISECONDS.sleep(SLOW_STOP.toMillis() / 2);
+      Instant middle = Instant.now();
+      if (fault == Fault.KILLED) {
+        pair.kill(holder);
+      } else if (fault == Fault.CUT_OFF) {
+        var unused = stage.cutOff(pair.admin().name(), holder);
+      }
+      Instant started =
+          Await.value(
+              "the successor's start",
+              SupervisedCluster.PATIENCE,
+              () -> pair.startAfter(MemberPair.other(holder), requested));
+      return fault == Fault.UNDISTURBED
+          ? judgeCompleteStop(pair, holder, requested, started)
+          : judgeFailover(Duration.between(middle, started), ttl);
+    } catch (IllegalStateException timeout) {
+      return new TrialResult(0, "", List.of(String.valueOf(timeout.getMessage())));
+    }
+  }
+
+  private static TrialResult judgeCompleteStop(
+      MemberPair pair, String holder, Instant requested, Instant started)
+      throws InterruptedException {
+    List<String> broken = new ArrayList<>();
+    if (pair.stopOf(holder).orElse(requested).isBefore(requested.plus(SLOW_STOP))) {
+      broken.add("the holder's stop was cut short");
+    }
+    StopKind stop =
+        Await.value(
+                "the handover in history", SupervisedCluster.PATIENCE, pair.admin()::lastHandover)
+            .getStop();
+    if (stop != StopKind.STOP_KIND_CLEAN) {
+      broken.add("history records " + stop + " instead of a clean stop");
+    }
+    return TrialResult.of(
+        Duration.between(requested, started).toNanos(), "after the request", broken);
+  }
+
+  private static TrialResult judgeFailover(Duration sinceFault, Duration ttl) {
+    List<String> broken = new ArrayList<>();
+    if (sinceFault.isNegative()) {
+      broken.add("the successor did not wait for the holder");
+    }
+    if (sinceFault.compareTo(ttl.plus(MARGIN)) > 0) {
+      broken.add("the successor started later than " + ttl.plus(MARGIN).toMillis() + " ms");
+    }
+    return TrialResult.of(sinceFault.toNanos(), "after the fault", broken);
+  }
+
+  private static boolean report(MemberPair pair, TrialResult finding, PrintStream out) {
+    List<String> broken = new ArrayList<>(finding.broken());
+    broken.addAll(pair.overlaps());
+    out.printf(
+        Locale.ROOT,
+        "%-21s successor started %6.0f ms %s%s%n",
+        pair.admin().name(),
+        finding.millis(),
+        finding.note(),
+        broken.isEmpty() ? ", no overlap" : "  BROKEN: " + String.join("; ", broken));
+    return broken.isEmpty();
+  }
+}

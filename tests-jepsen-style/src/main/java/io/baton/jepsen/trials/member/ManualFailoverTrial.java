@@ -1,0 +1,54 @@
+package io.baton.jepsen.trials.member;
+
+import io.baton.jepsen.cluster.Await;
+import io.baton.jepsen.trials.ClusterSetup;
+import io.baton.jepsen.trials.Experiment;
+import io.baton.jepsen.trials.TimedExperiment;
+import io.baton.jepsen.trials.TrialCluster;
+import io.baton.jepsen.trials.TrialMember;
+import io.baton.jepsen.trials.TrialResult;
+import io.baton.jepsen.trials.UnaffectedMembers;
+import io.baton.proto.v1.FailoverKind;
+import io.baton.proto.v1.FailoverPolicy;
+import io.baton.proto.v1.GroupSpec;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** The active is killed where an operator decides: nobody takes over until he says so. */
+public final class ManualFailoverTrial {
+  private static final Duration TTL = Duration.ofSeconds(2);
+  private static final GroupSpec SPEC =
+      GroupSpec.newBuilder()
+          .setFailover(FailoverPolicy.newBuilder().setKind(FailoverKind.FAILOVER_KIND_MANUAL))
+          .build();
+
+  private ManualFailoverTrial() {}
+
+  public static Experiment experiment() {
+    return new TimedExperiment(
+        new ClusterSetup(Optional.of(TTL), SPEC, 3, false),
+        List.of(
+            SwitchoverTrial.variant(
+                "manual: from the operator's failover, after kill -9, to the standby's onActive",
+                ManualFailoverTrial::trial)));
+  }
+
+  private static TrialResult trial(TrialCluster stage) throws InterruptedException {
+    List<TrialMember> standbys = stage.standbys();
+    UnaffectedMembers waiting = new UnaffectedMembers(standbys);
+    long unused = stage.active().kill9();
+    Await.until(
+        "the group to wait for its operator",
+        TrialCluster.PATIENCE,
+        () -> stage.group().getHeldBackList().stream().anyMatch(h -> h.getRule().equals("MANUAL")));
+    Runnable failover = stage.operator().failover();
+    List<String> broken = new ArrayList<>(waiting.disturbed());
+    long asked = System.nanoTime();
+    failover.run();
+    long activated = stage.awaitActivation(standbys, asked);
+    broken.addAll(stage.broken());
+    return TrialResult.of(activated - asked, "", broken);
+  }
+}

@@ -1,0 +1,49 @@
+package io.baton.jepsen.trials.member;
+
+import io.baton.jepsen.trials.ClusterSetup;
+import io.baton.jepsen.trials.Experiment;
+import io.baton.jepsen.trials.TimedExperiment;
+import io.baton.jepsen.trials.TrialCluster;
+import io.baton.jepsen.trials.TrialMember;
+import io.baton.jepsen.trials.TrialResult;
+import io.baton.jepsen.trials.UnaffectedMembers;
+import io.baton.proto.v1.GroupSpec;
+import io.baton.proto.v1.Mode;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** Three of five are active: one of them is killed, or switched over; the others go on. */
+public final class NActiveTrial {
+  private static final Duration TTL = Duration.ofSeconds(2);
+  private static final GroupSpec SPEC =
+      GroupSpec.newBuilder().setMode(Mode.MODE_N_ACTIVE).setSlots(3).build();
+
+  private NActiveTrial() {}
+
+  public static Experiment experiment() {
+    return new TimedExperiment(
+        new ClusterSetup(Optional.of(TTL), SPEC, 5, false),
+        List.of(
+            new TimedExperiment.Variant(
+                "n-active, crash: from kill -9 of one active to the standby's onActive",
+                CrashTrial::bounds,
+                NActiveTrial::crash),
+            SwitchoverTrial.variant(
+                "n-active, switchover: from the command to the new active's onActive",
+                SwitchoverTrial::trial)));
+  }
+
+  private static TrialResult crash(TrialCluster stage) throws InterruptedException {
+    TrialMember victim = stage.active();
+    List<TrialMember> standbys = stage.standbys();
+    UnaffectedMembers others =
+        new UnaffectedMembers(stage.actives().stream().filter(m -> m != victim).toList());
+    long killed = victim.kill9();
+    long activated = stage.awaitActivation(standbys, killed);
+    List<String> broken = new ArrayList<>(stage.broken());
+    broken.addAll(others.disturbed());
+    return TrialResult.of(activated - killed, "", broken);
+  }
+}

@@ -1,0 +1,158 @@
+package io.baton.jepsen.trials.member;
+
+import io.baton.jepsen.cluster.SchedulingDelayProbe;
+import io.baton.jepsen.supervised.CommandShape;
+import io.baton.jepsen.supervised.Containment;
+import io.baton.jepsen.supervised.Instance;
+import io.baton.jepsen.supervised.SupervisedCluster;
+import io.baton.jepsen.supervised.SupervisedGroup;
+import io.baton.jepsen.supervised.SupervisedGroup.Running;
+import io.baton.jepsen.supervised.SupervisorProcess;
+import io.baton.jepsen.trials.Experiment;
+import io.baton.jepsen.trials.TimeBounds;
+import io.baton.jepsen.trials.TrialEvaluation;
+import io.baton.jepsen.trials.TrialOptions;
+import io.baton.jepsen.trials.TrialResult;
+import io.baton.proto.v1.GroupSpec;
+import java.io.PrintStream;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Random;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * A command under {@code baton run} on two nodes, at one containment level. Measures how soon a
+ * successor starts, and then runs the {@link SupervisedFaults}. Two instances must never be alive
+ * at once.
+ */
+public record SupervisedTrial(Containment level) implements Experiment {
+  private static final Duration TTL = Duration.ofSeconds(4);
+
+  /** Whatever the TTL. */
+  private static final long CRASH_MILLIS = 150;
+
+  private static final long FROZEN_MILLIS = 300;
+  private static final int FAULTS_PER_TRIAL = 10;
+  private static final int LONGEST_STALL_MILLIS = 6_000;
+
+  private interface Trial {
+    /** Injects a fault, and returns the time to judge. */
+    Duration on(SupervisedGroup group, Running running) throws InterruptedException;
+  }
+
+  private record Variant(String title, TimeBounds bounds, int trials, Trial trial) {}
+
+  @Override
+  public int run(TrialOptions options, PrintStream out) throws InterruptedException {
+    long ttlMillis = options.ttl().orElse(TTL).toMillis();
+    GroupSpec spec = GroupSpec.newBuilder().setTtlMillis(ttlMillis).build();
+    out.printf("containment: %s, TTL %d ms%n%n", level, ttlMillis);
+    try (SupervisedCluster stage = SupervisedCluster.open()) {
+      if (!stage.canStall()) {
+        out.println("skipped: disks don't stall here: apt install gcc libc6-dev");
+      }
+      int worst = runOneAtATime(stage, spec, options.trials(), out);
+      SupervisedFaults faults = new SupervisedFaults(stage, level, out);
+      worst = Experiment.worse(worst, faults.run(spec, options.trials() * FAULTS_PER_TRIAL));
+      if (worst == BROKEN) {
+        stage.keepFiles();
+        out.println("logs are in " + stage.directory());
+      }
+      return worst;
+    }
+  }
+
+  /** These trials measure times or stall the whole cluster, so nothing else runs meanwhile. */
+  private int runOneAtATime(SupervisedCluster stage, GroupSpec spec, int trials, PrintStream out)
+      throws InterruptedException {
+    long ttlMillis = spec.getTtlMillis();
+    List<Variant> variants =
+        List.of(
+            new Variant(
+                "kill -9 of the command: until its successor starts",
+                TimeBounds.median(CRASH_MILLIS),
+                trials,
+                SupervisedTrial::crash),
+            new Variant(
+                "SIGSTOP of every process of the node: until its successor starts",
+                TimeBounds.median(ttlMillis + FROZEN_MILLIS),
+                Math.max(1, trials / 2),
+                SupervisedTrial::freeze),
+            new Variant(
+                "the coordinators' disks stall: for how long",
+                TimeBounds.NONE,
+                Math.max(1, trials / 4),
+                (group, running) -> stall(stage, ttlMillis)));
+    try (SchedulingDelayProbe canary = SchedulingDelayProbe.start();
+        SupervisedGroup group =
+            new SupervisedGroup(
+                stage,
+                "timed",
+                spec,
+                CommandShape.LEAVES_DAEMON,
+                level.option(),
+                "--restarts=0",
+                "--restart-window=1s")) {
+      int worst = KEPT;
+      for (int i = 0; i < variants.size() && group.overlaps().isEmpty(); i++) {
+        worst = Experiment.worse(worst, run(variants.get(i), group, canary, out));
+      }
+      return worst;
+    }
+  }
+
+  private static int run(
+      Variant variant, SupervisedGroup group, SchedulingDelayProbe canary, PrintStream out)
+      throws InterruptedException {
+    out.println(variant.title());
+    TrialEvaluation judgement = new TrialEvaluation(variant.bounds());
+    for (int i = 0; i < variant.trials() && !judgement.isBroken(); i++) {
+      try {
+        Running running = group.awaitRunning();
+        canary.begin();
+        Duration time = variant.trial().on(group, running);
+        double canaryMillis = canary.worstMillis();
+        group.settle();
+        out.println(
+            judgement.add(TrialResult.of(time.toNanos(), "", group.overlaps()), canaryMillis));
+      } catch (IllegalStateException timeout) {
+        TrialResult failure = new TrialResult(0, "", List.of(String.valueOf(timeout.getMessage())));
+        out.println(judgement.add(failure, canary.worstMillis()));
+      }
+    }
+    judgement.summary().forEach(out::println);
+    out.println();
+    return judgement.verdict();
+  }
+
+  private static Duration crash(SupervisedGroup group, Running running)
+      throws InterruptedException {
+    Instant killed = Instant.now();
+    running.command().destroyForcibly();
+    return Duration.between(killed, group.awaitNext(running.instance()).started());
+  }
+
+  /** The kernel's timer still runs, so the command has to be dead before its successor starts. */
+  private static Duration freeze(SupervisedGroup group, Running running)
+      throws InterruptedException {
+    List<ProcessHandle> node = running.supervision().node();
+    Instant frozen = Instant.now();
+    SupervisorProcess.signal("STOP", node);
+    try {
+      Instance next = group.awaitNext(running.instance());
+      return Duration.between(frozen, next.started());
+    } finally {
+      SupervisorProcess.signal("CONT", node);
+    }
+  }
+
+  /** Returns one TTL after the stall, because a lease can still expire when the disks are back. */
+  private static Duration stall(SupervisedCluster stage, long ttlMillis)
+      throws InterruptedException {
+    Duration length = Duration.ofMillis(new Random().nextInt(LONGEST_STALL_MILLIS));
+    stage.stall(length);
+    TimeUnit.MILLISECONDS.sleep(ttlMillis);
+    return length;
+  }
+}

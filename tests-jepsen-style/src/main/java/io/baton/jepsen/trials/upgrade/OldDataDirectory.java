@@ -1,0 +1,185 @@
+package io.baton.jepsen.trials.upgrade;
+
+import io.baton.jepsen.cluster.AgentArguments;
+import io.baton.jepsen.cluster.AgentEvent.Kind;
+import io.baton.jepsen.cluster.AgentProcess;
+import io.baton.jepsen.cluster.Await;
+import io.baton.jepsen.cluster.ClusterPlan;
+import io.baton.jepsen.cluster.FencedRegister;
+import io.baton.jepsen.cluster.LocalCluster;
+import io.baton.jepsen.trials.GuaranteeReport;
+import io.baton.jepsen.trials.TrialCluster;
+import io.baton.proto.v1.Group;
+import io.baton.proto.v1.Lease;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * A data directory that an old coordinator wrote, with groups, members, drains, pauses and a
+ * history, is opened by a new one, and then by the old one again: the verbs answer what they did.
+ */
+final class OldDataDirectory {
+  private static final String GROUPS =
+      """
+      group: orders
+      ttl: 60s
+      promote-deadline: 20s
+      min-active: 0
+      lock-delay: 100ms
+      flap-budget: 5
+      zones: [berlin, paris]
+      members:
+        orders-1: {priority: 3}
+        orders-2: {priority: 2}
+      checks:
+        space: {disk: /, min-free: 1MB, interval: 10s}
+      ---
+      group: reports
+      mode: sharded
+      slots: 8
+      ttl: 60s
+      members:
+        reports-1: {weight: 3}
+      ---
+      group: manual
+      mode: n-active
+      slots: 2
+      failover: manual
+      on-coordinator-loss: hold-if-fenced
+      """;
+
+  private static final int SLOTS = 9;
+
+  /** As one types them, in this order. */
+  private static final List<String> ORDERS =
+      List.of(
+          "switchover orders --to orders-2 --reason exercise",
+          "drain orders orders-1 --reason repair",
+          "drain --host cellar",
+          "group create passing",
+          "group delete passing --yes",
+          "pause reports --reason inventory",
+          "pause --cluster --for 12h");
+
+  private static final List<String> QUESTIONS =
+      List.of(
+          "status",
+          "groups",
+          "group describe orders",
+          "members",
+          "leases",
+          "history --limit 10000",
+          "explain orders",
+          "coordinator list");
+
+  private final InstalledRelease old;
+  private final LocalCluster cluster;
+  private final FencedRegister register;
+
+  private OldDataDirectory(InstalledRelease old, LocalCluster cluster, FencedRegister register) {
+    this.old = old;
+    this.cluster = cluster;
+    this.register = register;
+  }
+
+  /** Tries it; takes a minute. */
+  static void run(InstalledRelease old, InstalledRelease today, GuaranteeReport promises)
+      throws InterruptedException {
+    int broken = promises.broken();
+    List<AgentProcess> members = new ArrayList<>();
+    try (LocalCluster cluster = LocalCluster.started(ClusterPlan.of(1).withHome(old.home()));
+        FencedRegister register = FencedRegister.open()) {
+      try {
+        new OldDataDirectory(old, cluster, register).run(today, members, promises);
+      } catch (RuntimeException inVain) {
+        promises.judge(
+            "the data of " + old.name() + " can be compared", List.of(String.valueOf(inVain)));
+      } finally {
+        members.forEach(AgentProcess::close);
+      }
+      if (promises.broken() > broken) {
+        cluster.keepFiles();
+        promises.say("logs are in " + cluster.directory());
+      }
+    }
+  }
+
+  private void run(InstalledRelease today, List<AgentProcess> members, GuaranteeReport promises)
+      throws InterruptedException {
+    fill(members);
+    CliResponses before = ask(old);
+    restart(today);
+    promises.judge(
+        "%s opens the data of %s whole: its verbs get the answers they got before"
+            .formatted(today.name(), old.name()),
+        before.missingIn(ask(old)));
+    promises.judge("so do those of " + today.name(), before.missingIn(ask(today)));
+    restart(old);
+    promises.judge(
+        "%s opens the data that %s has opened".formatted(old.name(), today.name()),
+        before.missingIn(ask(old)));
+  }
+
+  private void restart(InstalledRelease release) throws InterruptedException {
+    var unused = cluster.terminate(0);
+    cluster.install(0, release.home());
+    cluster.start(0);
+    cluster.awaitServing();
+  }
+
+  private CliResponses ask(InstalledRelease release) throws InterruptedException {
+    return CliResponses.of(release.home(), cluster.apiAddress(0), QUESTIONS);
+  }
+
+  private void order(String verb) throws InterruptedException {
+    var unused = CliResponses.run(old.home(), cluster.apiAddress(0), verb);
+  }
+
+  // ------------------------------------------------------------------ what is in it
+
+  private void fill(List<AgentProcess> members) throws InterruptedException {
+    Path groups = cluster.directory().resolve("groups.yaml");
+    try {
+      Files.writeString(groups, GROUPS);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+    order("apply -f " + groups);
+    List<String> endpoints = cluster.endpoints();
+    String address = register.address();
+    for (AgentArguments each :
+        List.of(
+            AgentArguments.quiet(endpoints, "orders", "orders-1", address, Integer.MAX_VALUE),
+            AgentArguments.quiet(endpoints, "orders", "orders-2", address, Integer.MAX_VALUE),
+            AgentArguments.shards(endpoints, "reports", "reports-1", address, 2))) {
+      AgentProcess member =
+          AgentProcess.start(
+              AgentProcess.Plan.here(each, cluster.directory()).withClassPath(old.memberClasses()));
+      members.add(member);
+      var unused = member.await(Kind.READY, TrialCluster.PATIENCE, 0);
+    }
+    awaitLeases();
+    for (String verb : ORDERS) {
+      order(verb);
+    }
+    awaitLeases();
+  }
+
+  /** Nothing happens by itself once each slot's holder has started. */
+  private void awaitLeases() throws InterruptedException {
+    Await.until("a holder of each slot", TrialCluster.PATIENCE, () -> started() == SLOTS);
+  }
+
+  private long started() {
+    return cluster.localStatus(0).stream()
+        .flatMap(status -> status.getGroupsList().stream())
+        .map(Group::getLeasesList)
+        .flatMap(List::stream)
+        .filter(Lease::getStarted)
+        .count();
+  }
+}

@@ -1,0 +1,23 @@
+package io.baton.simulation;
+
+import io.baton.coordinator.state.spec.FeatureLevel;
+import io.baton.simulation.fault.FaultSchedule;
+
+/** What one run is played from; its text is the command that plays exactly that again. */
+public record ReplayCommand(Scenario scenario, long seed, FaultSchedule schedule) {
+  @Override
+  public String toString() {
+    String option = scenario.option().isEmpty() ? "" : " " + scenario.option();
+    String rounds = scenario.rounds() == 0 ? "" : " --rounds " + scenario.rounds();
+    String level = scenario.level() == FeatureLevel.LATEST ? "" : " --level " + scenario.level();
+    return "scripts/simulate"
+        + option
+        + rounds
+        + level
+        + " --seed "
+        + seed
+        + " --schedule '"
+        + schedule
+        + "'";
+  }
+}

@@ -1,0 +1,284 @@
+package io.baton.simulation.fault;
+
+import io.baton.coordinator.service.RequestFailure;
+import io.baton.coordinator.service.ResponseHandler;
+import io.baton.coordinator.state.command.ClusterCommand;
+import io.baton.coordinator.state.command.Command;
+import io.baton.coordinator.state.command.CommandRequest;
+import io.baton.coordinator.state.command.OperatorCommand;
+import io.baton.coordinator.state.command.Outcome;
+import io.baton.coordinator.state.command.Round;
+import io.baton.coordinator.state.model.Actor;
+import io.baton.coordinator.state.spec.FeatureLevel;
+import io.baton.coordinator.state.spec.GroupSetting;
+import io.baton.coordinator.state.spec.GroupSpec;
+import io.baton.simulation.CoverageCase;
+import io.baton.simulation.GroupShapes;
+import io.baton.simulation.Scenario;
+import io.baton.simulation.SimulatedCluster;
+import io.baton.simulation.invariant.Invariant;
+import io.baton.simulation.invariant.OldCoordinatorsStayCompatible;
+import io.baton.simulation.node.SimAgent;
+import io.baton.simulation.node.SimCoordinator;
+import io.baton.simulation.platform.SimMachine;
+import io.baton.simulation.platform.SimScheduler;
+import java.util.EnumMap;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.SplittableRandom;
+
+/**
+ * Tracks which release each process runs, and performs rolling upgrades: coordinators and agents
+ * are replaced one by one, some are rolled back, and the feature level is raised once every
+ * coordinator knows the next one. Agents of all releases are mixed at every level.
+ *
+ * <p>An old process is today's code that is never shown anything newer: {@code OlderMessages}
+ * filters its streams, and {@link OldCoordinatorsStayCompatible} checks its log.
+ *
+ * <p>It has its own random generator, so a seed plays the same faults under any upgrade plan.
+ */
+public final class RollingUpgrades {
+  private static final long OFTEN = 12 * SimScheduler.SECOND;
+
+  public static final long LONGEST_DEMOTE_MILLIS = 25_000;
+  private static final long[] DEMOTE_MILLIS = {3_000, 12_000, LONGEST_DEMOTE_MILLIS};
+
+  /** How a world begins, and what becomes of it. */
+  private enum UpgradePlan {
+    /** The cluster stays at the first level. */
+    OLD,
+    /** The cluster is founded at a later level, and stays there. */
+    NEW,
+    /** The cluster is founded at an older level, and is upgraded in one or two steps. */
+    UPGRADED
+  }
+
+  private final SimulatedCluster world;
+  private final SplittableRandom random;
+  private final UpgradePlan plan;
+  private final OldCoordinatorsStayCompatible understood = new OldCoordinatorsStayCompatible();
+  private final Map<String, Integer> known = new HashMap<>();
+
+  /** The level of the oldest release that an agent may run. */
+  private final int oldest;
+
+  /** The level of the newest release that any process may run. */
+  private final int newest;
+
+  private final int founded;
+
+  /** The levels before and after the upgrade that is in progress. */
+  private int from;
+
+  private int to;
+  private boolean raising;
+  private boolean over;
+
+  public RollingUpgrades(SimulatedCluster world, Scenario scenario, long seed) {
+    this.world = world;
+    this.random = new SplittableRandom(seed ^ 0x5deece66dL);
+    this.oldest = scenario.usesLocks() ? FeatureLevel.SECOND : FeatureLevel.FIRST;
+    this.newest = scenario.level();
+    this.plan = drawPlan(scenario);
+    this.founded =
+        switch (plan) {
+          case OLD -> FeatureLevel.FIRST;
+          case NEW -> scenario.isAboutHandovers() ? newest : mostly(newest, FeatureLevel.SECOND);
+          case UPGRADED ->
+              hasThirdRelease() ? random.nextInt(FeatureLevel.FIRST, newest) : FeatureLevel.FIRST;
+        };
+    this.from = founded;
+    this.to = plan == UpgradePlan.UPGRADED ? mostly(newest, founded + 1) : founded;
+  }
+
+  private UpgradePlan drawPlan(Scenario scenario) {
+    UpgradePlan drawn = UpgradePlan.values()[random.nextInt(UpgradePlan.values().length)];
+    if (newest == FeatureLevel.FIRST) {
+      return UpgradePlan.OLD;
+    } else if (scenario.usesLocks() || (scenario.isAboutHandovers() && drawn == UpgradePlan.OLD)) {
+      return UpgradePlan.NEW;
+    } else if (scenario.shapes() == GroupShapes.ANY) {
+      return drawn;
+    }
+    // An upgrade restarts processes, which some of the plain scenarios promise not to do.
+    return drawn == UpgradePlan.OLD || !hasThirdRelease() ? UpgradePlan.OLD : UpgradePlan.NEW;
+  }
+
+  /**
+   * Returns {@code usual} in two of three cases, and otherwise a lower level from {@code least} on.
+   */
+  private int mostly(int usual, int least) {
+    return usual <= least || random.nextInt(3) > 0 ? usual : random.nextInt(least, usual);
+  }
+
+  /** Whether any process may run a release that knows handovers that wait. */
+  private boolean hasThirdRelease() {
+    return newest >= FeatureLevel.THIRD;
+  }
+
+  public Invariant invariant() {
+    return understood;
+  }
+
+  /** The highest feature level that a process knows. */
+  public int known(String id) {
+    return known.computeIfAbsent(
+        id, unused -> id.startsWith("m") && hasThirdRelease() ? mostly(newest, oldest) : founded);
+  }
+
+  /** The highest feature level that any coordinator has applied. */
+  public int clusterLevel() {
+    return world.coordinators().stream()
+        .mapToInt(c -> c.state().cluster().featureLevel())
+        .max()
+        .orElseThrow();
+  }
+
+  /** A new cluster's first commands: it begins at the highest level that its founders know. */
+  public List<Command> founding(ClusterCommand.Found found) {
+    return founded == FeatureLevel.FIRST ? List.of(found) : List.of(found, raiseTo(founded));
+  }
+
+  private static Command raiseTo(int level) {
+    return new ClusterCommand.RaiseLevel(level, FeatureLevel.version(level));
+  }
+
+  public void applying(SimCoordinator coordinator, Round round) {
+    understood.applying(coordinator, known(coordinator.id()), round);
+  }
+
+  public void installing(SimCoordinator coordinator) {
+    understood.installing(coordinator, known(coordinator.id()), coordinator.state());
+  }
+
+  /** Whether an agent says that it comes back when it is closed; an old one can't. */
+  public boolean comesBack(String agent) {
+    return known(agent) > FeatureLevel.FIRST && random.nextInt(3) > 0;
+  }
+
+  /** Draws the settings that the cluster's feature level allows for a group. */
+  public GroupSpec settings(GroupSpec spec) {
+    int level = clusterLevel();
+    if (level == FeatureLevel.FIRST) {
+      return spec;
+    }
+    Map<GroupSetting, Long> said = new EnumMap<>(GroupSetting.class);
+    for (GroupSetting setting : GroupSetting.values()) {
+      boolean allowed = setting != GroupSetting.ON_DEMOTE_DEADLINE || level >= FeatureLevel.THIRD;
+      if (allowed
+          && setting.isFor(spec.mode())
+          && (setting == GroupSetting.SPREAD || random.nextBoolean())) {
+        said.put(setting, drawn(setting));
+      }
+    }
+    return spec.withSettings(said);
+  }
+
+  /** Draws a group's {@code demote-deadline}; it can only exceed the TTL usefully at level 3. */
+  public long demoteMillis() {
+    return DEMOTE_MILLIS[
+        clusterLevel() < FeatureLevel.THIRD ? 0 : random.nextInt(DEMOTE_MILLIS.length)];
+  }
+
+  private long drawn(GroupSetting setting) {
+    return switch (setting) {
+      case SPREAD -> 2 + random.nextInt(2);
+      case HISTORY -> 3_600_000;
+      case ON_DEMOTE_DEADLINE -> random.nextInt(4) == 0 ? 1 : 2;
+      default -> random.nextInt(5_000);
+    };
+  }
+
+  // ------------------------------------------------------------------ what changes
+
+  public void begin() {
+    if (plan == UpgradePlan.UPGRADED) {
+      later();
+    }
+  }
+
+  private void later() {
+    world
+        .scheduler()
+        .after(
+            random.nextLong(hasThirdRelease() ? OFTEN / 2 : OFTEN),
+            () -> {
+              if (!over) {
+                change();
+                later();
+              }
+            });
+  }
+
+  /** Faults are over: whoever is being replaced comes back, and nobody else goes. */
+  public void stop() {
+    over = true;
+  }
+
+  private void change() {
+    if (to < newest && clusterLevel() == to) {
+      from = to;
+      to = newest;
+      raising = false;
+    }
+    SimCoordinator coordinator =
+        world.coordinators().get(random.nextInt(world.coordinators().size()));
+    SimAgent agent = world.agents().get(random.nextInt(world.agents().size() / 2));
+    boolean back = !raising && random.nextInt(4) == 0;
+    if (random.nextBoolean()) {
+      replace(agent.id(), agent, back ? from : newest);
+    } else if (isUpgraded(coordinator) == back) {
+      replace(coordinator.id(), coordinator, back ? from : to);
+    } else if (world.coordinators().stream().allMatch(this::isUpgraded)) {
+      raise();
+    }
+  }
+
+  private boolean isUpgraded(SimCoordinator coordinator) {
+    return known(coordinator.id()) >= to;
+  }
+
+  private void replace(String id, SimMachine machine, int level) {
+    if (!machine.life().alive()) {
+      return;
+    }
+    world.trace(id, () -> "is replaced by release " + FeatureLevel.version(level));
+    world.covered(CoverageCase.WENT_BACK, level < known(id));
+    world.covered(CoverageCase.UPGRADED, level > known(id));
+    machine.crash();
+    known.put(id, level);
+    world.scheduler().after(random.nextLong(2 * SimScheduler.SECOND), machine::restart);
+  }
+
+  /** From now on there is no way back, whether this is heard of or not. */
+  private void raise() {
+    SimCoordinator leader = world.raft().leader();
+    if (leader == null
+        || !leader.life().running()
+        || leader.state().cluster().featureLevel() >= to) {
+      return;
+    }
+    raising = true;
+    if (hasThirdRelease() && random.nextBoolean()) {
+      // The raise then finds a handover that began under the old rules.
+      String group = world.groups().get(random.nextInt(world.groups().size()));
+      submit(leader, new OperatorCommand.Switchover(group, 0, "", "", 0));
+    }
+    submit(leader, raiseTo(to));
+  }
+
+  private void submit(SimCoordinator leader, Command command) {
+    CommandRequest request = new CommandRequest(null, new Actor("upgrade", ""), command);
+    leader.act(() -> leader.api().submit(request, new Ignored()));
+  }
+
+  /** The history shows what came of the command. */
+  private static final class Ignored implements ResponseHandler<Outcome> {
+    @Override
+    public void answer(Outcome outcome) {}
+
+    @Override
+    public void refuse(RequestFailure why) {}
+  }
+}

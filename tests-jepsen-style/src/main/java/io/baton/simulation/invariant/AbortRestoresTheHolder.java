@@ -1,0 +1,88 @@
+package io.baton.simulation.invariant;
+
+import io.baton.coordinator.state.model.Cause;
+import io.baton.coordinator.state.model.HistoryEvent;
+import io.baton.simulation.CoverageCase;
+import io.baton.simulation.SimulatedCluster;
+import io.baton.simulation.node.SimSlot;
+import io.baton.simulation.tracking.LeaseHistory;
+import io.baton.simulation.tracking.LeaseMoveClassifier;
+import java.util.HashSet;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * After an abort the former holder keeps its lease, or gets a new epoch as soon as it has stopped.
+ * The coordinators do not try the same move again until an operator has drained, undrained or
+ * changed something.
+ */
+public final class AbortRestoresTheHolder extends Invariant {
+  private final Set<SimSlot> pinned = new HashSet<>();
+  private final Set<String> unable = new HashSet<>();
+
+  /** A lease whose holder the next event must make the holder again. */
+  private @Nullable LeaseHistory owed;
+
+  /** Takes every event; {@code lease} is the one that it is about, as it was before. */
+  public void happened(HistoryEvent event, @Nullable LeaseHistory lease, SimulatedCluster world) {
+    SimSlot slot = new SimSlot(event.group(), event.slot());
+    boolean regained = settle(event, slot, world);
+    String member = event.group() + "/" + event.member();
+    switch (event.type()) {
+      case MEMBER_JOINED, READINESS_CHANGED -> {
+        if ("SYNCING".equals(event.details().get("readiness"))) {
+          unable.add(member);
+        } else {
+          unable.remove(member);
+        }
+      }
+      case MEMBER_GONE -> unable.add(member);
+      case MEMBER_DRAINED, MEMBER_UNDRAINED, GROUP_CHANGED, GROUP_DELETED ->
+          pinned.removeIf(each -> each.group().equals(event.group()));
+      case HOST_DRAINED, HOST_UNDRAINED -> pinned.clear();
+      case LEASE_GRANTED -> pinned.removeIf(each -> !regained && each.equals(slot));
+      case LEASE_RELEASE_ABORTED -> aborted(event, slot, world);
+      case LEASE_RELEASE_REQUESTED -> requested(event, slot);
+      case LEASE_ENDED -> {
+        boolean stopped = lease != null && lease.aborted && event.cause() == Cause.STOPPED;
+        owed = stopped && !unable.contains(member) ? lease : null;
+      }
+      default -> {}
+    }
+  }
+
+  private boolean settle(HistoryEvent event, SimSlot slot, SimulatedCluster world) {
+    LeaseHistory former = owed;
+    if (former == null) {
+      return false;
+    }
+    owed = null;
+    boolean regained =
+        event.type() == HistoryEvent.Type.LEASE_GRANTED
+            && slot.equals(former.slot)
+            && event.session() == former.session;
+    world.covered(CoverageCase.REGAINED_AFTER_ABORT, regained);
+    if (!regained) {
+      violated(former + " has stopped after an abort, and its holder gets no new epoch");
+    }
+    return regained;
+  }
+
+  private void aborted(HistoryEvent event, SimSlot slot, SimulatedCluster world) {
+    String reason = event.details().getOrDefault("reason", "");
+    boolean pins = reason.equals("operator") || reason.equals("deadline");
+    world.covered(CoverageCase.ABORTED_BY_OPERATOR, reason.equals("operator"));
+    world.covered(CoverageCase.REQUEST_OBSOLETE, !pins);
+    if (pins) {
+      pinned.add(slot);
+    }
+  }
+
+  private void requested(HistoryEvent event, SimSlot slot) {
+    if (event.cause() == Cause.SWITCHOVER) {
+      pinned.remove(slot);
+    } else if (LeaseMoveClassifier.isPlanned(event.cause()) && pinned.contains(slot)) {
+      violated(slot + " is moved again (" + event.cause() + ") after its handover was aborted");
+    }
+  }
+}

@@ -1,0 +1,111 @@
+package io.baton.simulation.invariant;
+
+import io.baton.coordinator.state.command.Command;
+import io.baton.coordinator.state.command.OperatorCommand;
+import io.baton.coordinator.state.model.Cause;
+import io.baton.coordinator.state.model.HistoryEvent;
+import io.baton.coordinator.state.spec.GroupSpec;
+import io.baton.coordinator.state.spec.OnDemoteDeadline;
+import io.baton.simulation.CoverageCase;
+import io.baton.simulation.SimulatedCluster;
+import io.baton.simulation.platform.SimScheduler;
+import io.baton.simulation.tracking.LeaseHistory;
+import io.baton.simulation.tracking.LeaseMoveClassifier;
+import java.util.HashSet;
+import java.util.Set;
+
+/**
+ * A planned move of a started lease does not revoke it before {@code demote-deadline}, unless an
+ * operator forces it, the holder is unhealthy, or its agent does not handle release requests. At
+ * the deadline, the group's {@code on-demote-deadline} policy applies.
+ */
+public final class HandoversWaitForTheHolder extends Invariant {
+  /** Clocks run up to half a percent fast. */
+  private static final double FAST = 0.99;
+
+  private final Set<String> forcingActors = new HashSet<>();
+  private final Set<Long> forcedLater = new HashSet<>();
+  private final Set<String> unhealthy = new HashSet<>();
+
+  /** An operator sends a command under an actor name of its own. */
+  public void ordered(String actor, Command command) {
+    if (command instanceof OperatorCommand.ForceHandover
+        || (command instanceof OperatorCommand.Switchover switchover && switchover.force())) {
+      forcingActors.add(actor);
+    }
+  }
+
+  /** A member joined, or its readiness changed. */
+  public void readinessChanged(HistoryEvent event) {
+    String member = event.group() + "/" + event.member();
+    if ("UNHEALTHY".equals(event.details().get("readiness"))) {
+      unhealthy.add(member);
+    } else {
+      unhealthy.remove(member);
+    }
+  }
+
+  /** A switchover waits for a candidate. */
+  public void planned(HistoryEvent event) {
+    if (isForced(event)) {
+      forcedLater.add(event.epoch());
+    }
+  }
+
+  /** {@code obeysRequests}: the coordinators know that the holder handles release requests. */
+  public void revoked(
+      HistoryEvent event,
+      LeaseHistory lease,
+      boolean obeysRequests,
+      GroupSpec spec,
+      SimulatedCluster world) {
+    String trigger = LeaseMoveClassifier.trigger(event);
+    boolean forced =
+        isForced(event) || (event.cause() == Cause.SWITCHOVER && forcedLater.contains(lease.epoch));
+    if (trigger.equals(Cause.DEADLINE_PASSED.name())) {
+      boolean again = lease.release == Cause.HANDOVER_ABORTED;
+      world.covered(again ? CoverageCase.REVOKED_AFTER_ABORT : CoverageCase.FORCED_AT_DEADLINE);
+      deadlinePassed(
+          lease, spec, again ? OnDemoteDeadline.of(spec) : OnDemoteDeadline.FORCE, world);
+    } else if (trigger.equals(Cause.REQUESTED.name())) {
+      world.covered(CoverageCase.FORCED_BY_OPERATOR);
+      world.covered(
+          CoverageCase.SWITCHED_WITHOUT_WAITING, lease.changedAt == world.scheduler().now());
+      if (!forced) {
+        violated(lease + " is forced, but no operator asked for that");
+      }
+    } else if (trigger.isEmpty()
+        && LeaseMoveClassifier.isPlanned(event.cause())
+        && lease.started
+        && obeysRequests) {
+      boolean redirected = forced && lease.release != null;
+      if (!redirected && !unhealthy.contains(event.group() + "/" + event.member())) {
+        violated(lease + " is revoked (" + event.cause() + ") without a release request");
+      }
+    }
+  }
+
+  public void withdrawn(
+      HistoryEvent event, LeaseHistory lease, GroupSpec spec, SimulatedCluster world) {
+    if (event.cause() == Cause.DEADLINE_PASSED) {
+      world.covered(CoverageCase.ABORTED_AT_DEADLINE);
+      deadlinePassed(lease, spec, OnDemoteDeadline.ABORT, world);
+    }
+  }
+
+  private void deadlinePassed(
+      LeaseHistory lease, GroupSpec spec, OnDemoteDeadline applied, SimulatedCluster world) {
+    long waited = (world.scheduler().now() - lease.changedAt) / SimScheduler.MILLI;
+    if (waited < spec.demoteMillis() * FAST && world.withinDrift()) {
+      violated("%s is out of time after %d of %d ms".formatted(lease, waited, spec.demoteMillis()));
+    }
+    if (applied != OnDemoteDeadline.of(spec)) {
+      violated(
+          applied + " is applied to " + lease + ", but the policy is " + OnDemoteDeadline.of(spec));
+    }
+  }
+
+  private boolean isForced(HistoryEvent event) {
+    return forcingActors.contains(event.actor().name());
+  }
+}

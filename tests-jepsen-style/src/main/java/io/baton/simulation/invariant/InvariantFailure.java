@@ -1,0 +1,23 @@
+package io.baton.simulation.invariant;
+
+/** An invariant does not hold. */
+public final class InvariantFailure extends RuntimeException {
+  private static final long serialVersionUID = 1;
+
+  private final String invariant;
+  private final long atNanos;
+
+  public InvariantFailure(String invariant, long atNanos, String what) {
+    super(what);
+    this.invariant = invariant;
+    this.atNanos = atNanos;
+  }
+
+  String invariant() {
+    return invariant;
+  }
+
+  long atNanos() {
+    return atNanos;
+  }
+}

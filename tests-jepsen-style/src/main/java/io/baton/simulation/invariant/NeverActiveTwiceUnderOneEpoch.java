@@ -1,0 +1,17 @@
+package io.baton.simulation.invariant;
+
+import io.baton.agent.internal.protocol.LeaseLifecycle;
+import io.baton.simulation.node.SimAgent;
+import java.util.HashSet;
+import java.util.Set;
+
+/** Rule 13: a grant is started once, whatever is repeated, reordered or restarted. */
+public final class NeverActiveTwiceUnderOneEpoch extends Invariant {
+  private final Set<Long> started = new HashSet<>();
+
+  public void started(SimAgent agent, LeaseLifecycle tenure) {
+    if (!started.add(tenure.epoch())) {
+      violated(agent.id() + " starts epoch " + tenure.epoch() + ", which was started before");
+    }
+  }
+}

@@ -1,0 +1,47 @@
+package io.baton.simulation.invariant;
+
+import io.baton.coordinator.state.Group;
+import io.baton.coordinator.state.command.LeaderCommand;
+import io.baton.simulation.CoverageCase;
+import io.baton.simulation.SimulatedCluster;
+import io.baton.simulation.node.SimCoordinator;
+import io.baton.simulation.platform.SimScheduler;
+import io.baton.simulation.tracking.KeepaliveInterval;
+import java.util.HashMap;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** Rule 9: a leader that has just become ready gives the living time to reconnect. */
+public final class NewLeaderGivesGrace extends Invariant {
+  private static final double CLOCKS_DIFFER = 0.97;
+
+  private final Map<SimCoordinator, Long> readyAt = new HashMap<>();
+
+  public void ready(SimCoordinator leader, long now) {
+    readyAt.put(leader, now);
+  }
+
+  public void proposed(
+      SimCoordinator leader,
+      LeaderCommand.Expire expiry,
+      @Nullable Group group,
+      SimulatedCluster world) {
+    // One that was decided under an earlier spec had that one's grace, and apply rejects it.
+    if (group == null || group.info().specRevision() != expiry.specRevision()) {
+      return;
+    }
+    long ttl = group.info().spec().ttlMillis() * SimScheduler.MILLI;
+    long grace = KeepaliveInterval.grace(group.info().spec());
+    long led = world.scheduler().now() - readyAt.getOrDefault(leader, 0L);
+    world.covered(CoverageCase.EXPIRED_AFTER_GRACE, led < 2 * ttl);
+    if (led < grace * CLOCKS_DIFFER && world.withinDrift()) {
+      violated(
+          leader.id()
+              + " wants to expire session "
+              + expiry.session()
+              + " when it has led for "
+              + led / SimScheduler.MILLI
+              + " ms");
+    }
+  }
+}

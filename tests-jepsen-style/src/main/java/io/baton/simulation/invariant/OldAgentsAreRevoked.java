@@ -1,0 +1,36 @@
+package io.baton.simulation.invariant;
+
+import io.baton.coordinator.state.model.HistoryEvent;
+import io.baton.coordinator.state.spec.FeatureLevel;
+import io.baton.simulation.CoverageCase;
+import io.baton.simulation.SimulatedCluster;
+import io.baton.simulation.tracking.LeaseHistory;
+import io.baton.simulation.tracking.LeaseMoveClassifier;
+
+/** An agent from before feature level 3 gets a revocation: it would not see a release request. */
+public final class OldAgentsAreRevoked extends Invariant {
+  /** A move begins; {@code agentLevel} is the feature level that the holder's release knows. */
+  public void moved(
+      HistoryEvent event,
+      LeaseHistory lease,
+      int agentLevel,
+      int clusterLevel,
+      SimulatedCluster world) {
+    boolean requested = event.type() == HistoryEvent.Type.LEASE_RELEASE_REQUESTED;
+    if (requested && Math.min(agentLevel, clusterLevel) < FeatureLevel.THIRD) {
+      violated(
+          "a release of %s is requested, but its agent is at level %d and the cluster at %d"
+              .formatted(lease, agentLevel, clusterLevel));
+    }
+    if (!requested && LeaseMoveClassifier.isPlanned(event.cause())) {
+      boolean raised = clusterLevel >= FeatureLevel.THIRD;
+      boolean current = agentLevel >= FeatureLevel.THIRD;
+      world.covered(CoverageCase.FIRST_AGENT_REVOKED, raised && agentLevel == FeatureLevel.FIRST);
+      world.covered(CoverageCase.SECOND_AGENT_REVOKED, raised && agentLevel == FeatureLevel.SECOND);
+      world.covered(
+          CoverageCase.REVOKED_AT_FIRST_LEVEL, current && clusterLevel == FeatureLevel.FIRST);
+      world.covered(
+          CoverageCase.REVOKED_AT_SECOND_LEVEL, current && clusterLevel == FeatureLevel.SECOND);
+    }
+  }
+}

@@ -1,0 +1,89 @@
+package io.baton.simulation.invariant;
+
+import io.baton.agent.internal.protocol.LeaseLifecycle;
+import io.baton.agent.internal.protocol.PromiseRequest;
+import io.baton.agent.internal.protocol.PromiseResponse;
+import io.baton.coordinator.state.model.HistoryEvent;
+import io.baton.coordinator.state.model.Peer;
+import io.baton.coordinator.state.model.PeerAgreement;
+import io.baton.simulation.CoverageCase;
+import io.baton.simulation.SimulatedCluster;
+import io.baton.simulation.node.SimAgent;
+import io.baton.simulation.platform.SimProcess;
+import io.baton.simulation.platform.SimScheduler;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * With hold-if-peers-agree: who has promised starts nothing meanwhile, and an active relies on
+ * nothing else. Both are counted in true time, from when a promise was given.
+ */
+public final class PeersKeepPromises extends Invariant {
+  private final Map<SimProcess, Long> boundUntil = new HashMap<>();
+  private final Map<String, Long> promisedUntil = new HashMap<>();
+  private final Map<Long, List<Peer>> peers = new HashMap<>();
+
+  /** A change that was applied for the first time anywhere. */
+  public void happened(HistoryEvent event, @Nullable PeerAgreement agreement) {
+    if (event.type() == HistoryEvent.Type.PEERS_ACKNOWLEDGED) {
+      peers.put(
+          event.epoch(),
+          agreement != null && agreement.epoch() == event.epoch()
+              ? agreement.acknowledged().peers()
+              : List.of());
+    } else if (event.type() == HistoryEvent.Type.PEER_SUCCEEDED && agreement != null) {
+      peers.computeIfPresent(
+          agreement.epoch(),
+          (epoch, before) -> succeeded(epoch, before, agreement.acknowledged().peers()));
+    }
+  }
+
+  /** Who takes a dead process's place on a list is bound by its word as well. */
+  private List<Peer> succeeded(long epoch, List<Peer> before, List<Peer> after) {
+    for (Peer next : after) {
+      for (Peer dead : before) {
+        if (next.member().equals(dead.member())) {
+          long word = promisedUntil.getOrDefault(key(epoch, dead), 0L);
+          promisedUntil.merge(key(epoch, next), word, Math::max);
+        }
+      }
+    }
+    return after;
+  }
+
+  /** A process has answered. */
+  public void answered(
+      SimProcess peer, PromiseRequest ask, PromiseResponse promise, SimulatedCluster world) {
+    world.covered(promise.millis() > 0 ? CoverageCase.PEER_PROMISED : CoverageCase.PEER_REFUSED);
+    if (promise.millis() > 0) {
+      long until = world.scheduler().now() + promise.millis() * SimScheduler.MILLI;
+      boundUntil.put(peer, until);
+      promisedUntil.put(key(ask.epoch(), ask.peer(), ask.incarnation()), until);
+    }
+  }
+
+  private static String key(long epoch, Peer peer) {
+    return key(epoch, peer.member(), peer.incarnation());
+  }
+
+  private static String key(long epoch, String member, String incarnation) {
+    return epoch + " " + member + " " + incarnation;
+  }
+
+  /** An activity begins. */
+  public void started(SimAgent agent, LeaseLifecycle tenure, SimulatedCluster world) {
+    if (world.withinDrift()
+        && world.scheduler().now() < boundUntil.getOrDefault(agent.life(), 0L)) {
+      violated(agent.id() + " starts epoch " + tenure.epoch() + ", and has promised not to");
+    }
+  }
+
+  /** Whether all whom the active of that epoch is known to ask have promised so much. */
+  boolean carry(long epoch, long until) {
+    List<Peer> all = peers.getOrDefault(epoch, List.of());
+    return !all.isEmpty()
+        && all.stream().allMatch(p -> until <= promisedUntil.getOrDefault(key(epoch, p), 0L));
+  }
+}

@@ -1,0 +1,71 @@
+package io.baton.simulation.invariant;
+
+import io.baton.coordinator.state.model.Cause;
+import io.baton.coordinator.state.model.GracefulRelease;
+import io.baton.coordinator.state.spec.GroupSpec;
+import io.baton.simulation.SimulatedCluster;
+import io.baton.simulation.fault.RollingUpgrades;
+import io.baton.simulation.node.LeaseWork;
+import io.baton.simulation.node.SimAgent;
+import io.baton.simulation.platform.SimScheduler;
+import io.baton.simulation.tracking.HealthTracker;
+import io.baton.simulation.tracking.KeepaliveInterval;
+import io.baton.simulation.tracking.LeaseHistory;
+
+/**
+ * No slot is stuck in a release. While a leader and a majority are well, a request ends at {@code
+ * demote-deadline}, and so does the stop that goes on after an abort. If the holder is connected, a
+ * release that it started ends by the holder's own deadline, and a holder whose request was
+ * withdrawn resumes work or reports that it is still stopping.
+ */
+public final class ReleasesEndInTime extends Invariant {
+  /** Both drift bounds, and lease time that the leader loses to an occasional slow round. */
+  private static final double SLOW = 1.05;
+
+  /** For ticks, and rounds on slow disks and links. */
+  private static final long SLACK = 2 * SimScheduler.SECOND;
+
+  /** Checks a lease that stands, ten times a second. */
+  public void look(
+      LeaseHistory lease,
+      GroupSpec spec,
+      long specChangedAt,
+      HealthTracker health,
+      SimulatedCluster world) {
+    Cause release = lease.release;
+    long from =
+        Math.max(
+            Math.max(lease.changedAt, specChangedAt),
+            Math.max(health.wellSince(), health.readyAt()));
+    long heard = Math.max(from, health.servedSince(lease.session));
+    long now = world.scheduler().now();
+    long demote = spec.demoteMillis() * SimScheduler.MILLI;
+    if (release == null) {
+      LeaseWork work = lease.work;
+      if (work != null
+          && !work.isGivenUp()
+          && work.tenure.isReleaseRequested()
+          && now - heard > SLACK + KeepaliveInterval.nanos(spec)) {
+        violated(lease + " admits no work, but no release is pending");
+      }
+    } else if (!GracefulRelease.isVoluntary(release)) {
+      if (now - from > demote * SLOW + SLACK) {
+        violated(
+            "the release (%s) of %s is still pending after %d ms"
+                .formatted(release, lease, (now - from) / SimScheduler.MILLI));
+      }
+    } else if (now - heard > ownDeadline(lease, demote) * SLOW + SLACK) {
+      violated(
+          "the holder is still releasing (%s) %s after %d ms"
+              .formatted(release, lease, (now - heard) / SimScheduler.MILLI));
+    }
+  }
+
+  /** A close that follows a resignation replaces its deadline. */
+  private static long ownDeadline(LeaseHistory lease, long demote) {
+    boolean closing = lease.work != null && lease.work.agentClosing;
+    return closing
+        ? RollingUpgrades.LONGEST_DEMOTE_MILLIS * SimScheduler.MILLI + SimAgent.LONGEST_CLOSE
+        : demote;
+  }
+}

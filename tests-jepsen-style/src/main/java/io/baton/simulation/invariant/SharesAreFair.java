@@ -1,0 +1,71 @@
+package io.baton.simulation.invariant;
+
+import io.baton.coordinator.state.Group;
+import io.baton.coordinator.state.model.Lease;
+import io.baton.coordinator.state.model.Member;
+import io.baton.coordinator.state.model.Slot;
+import io.baton.coordinator.state.spec.FailoverPolicy;
+import io.baton.coordinator.state.spec.GroupMode;
+import io.baton.coordinator.state.spec.GroupSpec;
+import io.baton.coordinator.state.spec.Preference;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Once all is well, nobody's part of a sharded group is a whole slot off its share by weight. Who
+ * is to have no slots has none, but for as many as {@code min_active} needs: these keep what they
+ * had, and the rest is shared.
+ */
+public final class SharesAreFair {
+  private SharesAreFair() {}
+
+  /** Who has too much or too little; null: nobody, or nothing of the kind is promised. */
+  public static @Nullable String wrong(Group group) {
+    GroupSpec spec = group.info().spec();
+    Preference preference = spec.preference();
+    boolean promised =
+        spec.mode() == GroupMode.SHARDED
+            && spec.failover().kind() == FailoverPolicy.Kind.AUTOMATIC
+            && preference.maxLag() == Preference.ANY_LAG;
+    if (!promised) {
+      return null;
+    }
+    Map<String, Integer> held = new HashMap<>();
+    for (Slot slot : group.slots().values()) {
+      Lease lease = slot.lease();
+      if (lease != null) {
+        held.merge(lease.member(), 1, Integer::sum);
+      }
+    }
+    List<Member> wanted = new ArrayList<>();
+    List<Member> unwanted = new ArrayList<>();
+    for (Member member : group.members().values()) {
+      (preference.priority(member) < 0 ? unwanted : wanted).add(member);
+    }
+    unwanted.removeIf(member -> !held.containsKey(member.id()));
+    if (!wanted.isEmpty() && unwanted.size() > Math.max(0, spec.minActive() - wanted.size())) {
+      return unwanted.get(0).id() + " is to have no slots, and " + spec.minActive() + " go on";
+    }
+    int shared = group.slots().size();
+    for (Member member : unwanted) {
+      shared -= held.getOrDefault(member.id(), 0);
+    }
+    return unfair(wanted, preference, held, shared);
+  }
+
+  private static @Nullable String unfair(
+      List<Member> members, Preference preference, Map<String, Integer> held, int shared) {
+    double weights = members.stream().mapToInt(preference::weight).sum();
+    for (Member member : members) {
+      double share = shared * preference.weight(member) / weights;
+      int has = held.getOrDefault(member.id(), 0);
+      if (Math.abs(has - share) >= 1) {
+        return member.id() + " has " + has + " slots, and its share is " + share;
+      }
+    }
+    return null;
+  }
+}

@@ -1,0 +1,58 @@
+package io.baton.simulation.invariant;
+
+import io.baton.agent.internal.protocol.LeaseLifecycle;
+import io.baton.simulation.SimulatedCluster;
+import io.baton.simulation.node.LeaseWork;
+import io.baton.simulation.node.SimAgent;
+import io.baton.simulation.platform.SimScheduler;
+import io.baton.simulation.tracking.LeaseHistory;
+
+/**
+ * Work that is stopping never overlaps a successor. For as long as {@code Lease.remainingToStop()}
+ * lets it run, its lease cannot end and nobody else starts the slot. {@link ValidLeaseIsCovered}
+ * checks the same for the time before onPassive is due.
+ */
+public final class StoppingWorkIsCovered extends Invariant {
+  private final ValidLeaseIsCovered leases;
+
+  public StoppingWorkIsCovered(ValidLeaseIsCovered leases) {
+    this.leases = leases;
+  }
+
+  /** Checks an agent that has just acted, or whose lease has just ended. */
+  public void look(SimAgent agent, LeaseWork work, LeaseHistory lease, SimulatedCluster world) {
+    if (mayStillRun(agent, work, lease, world)) {
+      long until = agent.trueStopOf(work.tenure);
+      if (!leases.covers(work.epoch(), until)) {
+        violated(
+            "%s may stop until %d ms, but %s %s"
+                .formatted(
+                    agent.id(),
+                    until / SimScheduler.MILLI,
+                    lease,
+                    lease.ended ? "has ended" : "may end earlier"));
+      }
+    }
+  }
+
+  /** Another process calls onActive for the slot of this work. */
+  public void succeeded(
+      SimAgent agent,
+      LeaseWork work,
+      LeaseHistory lease,
+      SimAgent successor,
+      SimulatedCluster world) {
+    if (mayStillRun(agent, work, lease, world)) {
+      violated(successor.id() + " starts while " + lease + " is still stopping");
+    }
+  }
+
+  private static boolean mayStillRun(
+      SimAgent agent, LeaseWork work, LeaseHistory lease, SimulatedCluster world) {
+    return work.tenure.phase() == LeaseLifecycle.Phase.STOPPING
+        && agent.handlesReleaseRequests()
+        && !lease.fenced
+        && world.promisesOneHolder(lease.slot.group())
+        && work.tenure.remainingToStopAt(agent.nanos()) > 0;
+  }
+}

@@ -1,0 +1,59 @@
+package io.baton.simulation.invariant;
+
+import io.baton.agent.internal.protocol.LeaseLifecycle;
+import io.baton.simulation.CoverageCase;
+import io.baton.simulation.SimulatedCluster;
+import io.baton.simulation.node.LeaseWork;
+import io.baton.simulation.node.SimAgent;
+import io.baton.simulation.tracking.LeaseHistory;
+import java.util.HashSet;
+import java.util.Set;
+
+/**
+ * While the coordinators renew a lease that is being released, and their acknowledgements arrive,
+ * the agent neither freezes the lease nor interrupts its work. The agent may cut its own release
+ * short: a resignation at {@code demote-deadline}, and a close shortly before its timeout.
+ */
+public final class StoppingWorkIsLeftAlone extends Invariant {
+  private final Set<Long> frozen = new HashSet<>();
+
+  /** Checks an agent that has just acted. */
+  public void look(SimAgent agent, LeaseWork work, LeaseHistory lease) {
+    LeaseLifecycle tenure = work.tenure;
+    if (!tenure.isReleaseRequested()) {
+      return;
+    }
+    boolean outOfTime =
+        tenure.isRenewed()
+            ? tenure.remainingToStopAt(agent.nanos()) == 0
+            : frozen.add(work.epoch());
+    if (outOfTime && hasTime(agent, work, lease) && agent.nanos() < agent.confirmedUntil()) {
+      violated(agent.id() + " stops renewing " + lease + ", which is still confirmed");
+    }
+  }
+
+  public void interrupted(
+      SimAgent agent, LeaseWork work, LeaseHistory lease, SimulatedCluster world) {
+    if (!work.tenure.isReleaseRequested()) {
+      return;
+    }
+    world.covered(CoverageCase.RELEASE_INTERRUPTED);
+    if (work.tenure.isRenewed() && hasTime(agent, work, lease) && !blocksFrozenLease(agent)) {
+      violated(agent.id() + " interrupts the work of " + lease + ", which still has time");
+    }
+  }
+
+  /** The promote deadline applies until a lease has started. */
+  private static boolean hasTime(SimAgent agent, LeaseWork work, LeaseHistory lease) {
+    return lease.stands()
+        && lease.started
+        && !work.serviceFailed
+        && !agent.isNearCloseTimeout()
+        && agent.nanos() - work.tenure.demoteNanos() < work.resignedAt;
+  }
+
+  /** Callbacks run one at a time, and a lease that is no longer renewed cannot wait. */
+  private static boolean blocksFrozenLease(SimAgent agent) {
+    return agent.work().unfinished().stream().anyMatch(other -> !other.tenure.isRenewed());
+  }
+}

@@ -1,0 +1,80 @@
+package io.baton.simulation.node;
+
+import io.baton.coordinator.state.Group;
+import io.baton.coordinator.state.command.HandoverSelector;
+import io.baton.coordinator.state.command.OperatorCommand;
+import io.baton.coordinator.state.model.Lease;
+import io.baton.simulation.SimulatedCluster;
+import io.baton.simulation.platform.SimScheduler;
+import java.util.List;
+import java.util.random.RandomGenerator;
+
+/** An operator who forces and aborts planned handovers. Does nothing below feature level 3. */
+public final class HandoverOperator {
+  private static final int LONGEST_DELAY_MILLIS = 5_000;
+
+  private final SimulatedCluster world;
+  private final RandomGenerator random;
+
+  HandoverOperator(SimulatedCluster world) {
+    this.world = world;
+    this.random = world.random();
+  }
+
+  /** Forces or aborts a pending handover; if there is none, starts one and tries again later. */
+  public void intervene(boolean force) {
+    if (!interveneNow(force)) {
+      world.operator().switchover();
+      world
+          .scheduler()
+          .after(
+              random.nextInt(LONGEST_DELAY_MILLIS) * SimScheduler.MILLI, () -> interveneNow(force));
+    }
+  }
+
+  private boolean interveneNow(boolean force) {
+    SimCoordinator leader = world.raft().leader();
+    if (leader == null) {
+      return false;
+    }
+    List<Lease> pending =
+        leader.state().groups().values().stream()
+            .flatMap(Group::leases)
+            .filter(lease -> lease.pendingRelease() != null)
+            .toList();
+    if (!pending.isEmpty()) {
+      order(pending.get(random.nextInt(pending.size())), force);
+    }
+    return !pending.isEmpty();
+  }
+
+  /**
+   * A periodic look at a group. The operator sometimes loses patience with a release. Once the
+   * faults are over, it unpins the leases of aborted handovers, so that the group can become
+   * balanced.
+   */
+  void review(Group group) {
+    for (Lease lease : group.leases().toList()) {
+      if (lease.pendingRelease() != null && !world.isCalm() && random.nextInt(6) == 0) {
+        order(lease, random.nextBoolean());
+      } else if (lease.pinned() && !lease.leaving() && world.isCalm()) {
+        world.operator().drainAndUndrain(lease.group(), lease.member());
+      }
+    }
+  }
+
+  private void order(Lease lease, boolean force) {
+    HandoverSelector selector =
+        switch (random.nextInt(3)) {
+          case 0 -> new HandoverSelector.OfSlot(lease.group(), lease.slot());
+          case 1 -> new HandoverSelector.OfMember(lease.group(), lease.member());
+          default -> new HandoverSelector.OfHost(world.agent(lease.member()).host());
+        };
+    world
+        .operator()
+        .insist(
+            force
+                ? new OperatorCommand.ForceHandover(selector)
+                : new OperatorCommand.AbortHandover(selector));
+  }
+}

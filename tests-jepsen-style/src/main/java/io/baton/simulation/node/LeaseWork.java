@@ -1,0 +1,35 @@
+package io.baton.simulation.node;
+
+import io.baton.agent.internal.protocol.LeaseLifecycle;
+
+/**
+ * What a simulated service really does under one lease, regardless of what its agent reports. Only
+ * {@link SimWork} changes it.
+ */
+public final class LeaseWork {
+  public final LeaseLifecycle tenure;
+  boolean taskRunning;
+  public boolean onPassiveBegan;
+
+  /** Whether a task or onPassive was interrupted, failed, or stopped the service by force. */
+  public boolean cutShort;
+
+  public boolean serviceFailed;
+  public boolean agentClosing;
+
+  /** When the service resigned, by the agent's clock; {@code Long.MAX_VALUE} if it has not. */
+  public long resignedAt = Long.MAX_VALUE;
+
+  LeaseWork(LeaseLifecycle tenure) {
+    this.tenure = tenure;
+  }
+
+  /** Whether the service itself gave the lease up, by resigning or by closing its agent. */
+  public boolean isGivenUp() {
+    return agentClosing || resignedAt != Long.MAX_VALUE;
+  }
+
+  public long epoch() {
+    return tenure.epoch();
+  }
+}

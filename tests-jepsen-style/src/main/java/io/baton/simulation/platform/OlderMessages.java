@@ -1,0 +1,85 @@
+package io.baton.simulation.platform;
+
+import io.baton.coordinator.state.spec.FeatureLevel;
+import io.baton.proto.v1.Ack;
+import io.baton.proto.v1.AgentMessage;
+import io.baton.proto.v1.Assignment;
+import io.baton.proto.v1.CompleteSet;
+import io.baton.proto.v1.CoordinatorMessage;
+import io.baton.proto.v1.JoinAnswer;
+import io.baton.proto.v1.Report;
+
+/**
+ * Removes the fields that an older release does not know from session messages. A sender of that
+ * release would not write them and a receiver would ignore them, so a stream carries only what the
+ * older of its two ends knows.
+ */
+final class OlderMessages {
+  private OlderMessages() {}
+
+  /** Returns the message as a release that knows feature levels up to {@code level} sees it. */
+  static AgentMessage at(int level, AgentMessage message) {
+    if (level >= FeatureLevel.THIRD) {
+      return message;
+    }
+    AgentMessage.Builder older = message.toBuilder();
+    if (message.hasJoin()) {
+      older.setJoin(message.getJoin().toBuilder().clearHandlesReleaseRequests());
+    } else if (message.hasReport()) {
+      older.setReport(at(level, message.getReport()));
+    } else if (message.hasOpen() && level == FeatureLevel.FIRST) {
+      older.setOpen(message.getOpen().toBuilder().clearSeenRevision());
+    }
+    return older.build();
+  }
+
+  /** Returns the message as a release that knows feature levels up to {@code level} sees it. */
+  static CoordinatorMessage at(int level, CoordinatorMessage message) {
+    if (level >= FeatureLevel.THIRD) {
+      return message;
+    }
+    boolean first = level == FeatureLevel.FIRST;
+    if (message.hasAssignment()) {
+      return message.toBuilder().setAssignment(withoutRequests(message.getAssignment())).build();
+    } else if (message.hasCompleteSet()) {
+      CompleteSet.Builder set = message.getCompleteSet().toBuilder();
+      for (int i = 0; i < set.getAssignmentsCount(); i++) {
+        set.setAssignments(i, withoutRequests(set.getAssignments(i)));
+      }
+      return message.toBuilder().setCompleteSet(first ? set.clearClaims() : set).build();
+    } else if (message.hasAck() && first) {
+      Ack.Builder ack = message.getAck().toBuilder();
+      for (int i = 0; i < ack.getCoveredCount(); i++) {
+        ack.setCovered(i, ack.getCovered(i).toBuilder().clearDrained());
+      }
+      return message.toBuilder().setAck(ack).build();
+    } else if (message.getJoinAnswer().hasJoined() && first) {
+      JoinAnswer.Builder answer = message.getJoinAnswer().toBuilder();
+      answer.setJoined(answer.getJoined().toBuilder().clearDrained());
+      return message.toBuilder().setJoinAnswer(answer).build();
+    }
+    return message;
+  }
+
+  private static Report at(int level, Report report) {
+    Report.Builder older =
+        report.toBuilder()
+            .clearReleasing()
+            .clearDemoting()
+            .clearForced()
+            .clearHandlesReleaseRequests();
+    for (int i = 0; i < older.getLapsedCount(); i++) {
+      older.setLapsed(i, older.getLapsed(i).toBuilder().clearServiceFailed());
+    }
+    return (level == FeatureLevel.FIRST ? older.clearReturns() : older).build();
+  }
+
+  private static Assignment withoutRequests(Assignment assignment) {
+    Assignment.Builder older = assignment.toBuilder().clearAcceptsReleasing();
+    for (int i = 0; i < older.getLeasesCount(); i++) {
+      older.setLeases(
+          i, older.getLeases(i).toBuilder().clearReleaseRequestedAtRevision().clearReleaseCause());
+    }
+    return older.build();
+  }
+}

@@ -1,0 +1,84 @@
+package io.baton.simulation.tracking;
+
+import io.baton.coordinator.state.ClusterState;
+import io.baton.coordinator.state.Group;
+import io.baton.coordinator.state.model.GroupInfo;
+import io.baton.coordinator.state.model.Member;
+import io.baton.coordinator.state.model.PeerAgreement;
+import io.baton.coordinator.state.model.PendingDelay;
+import io.baton.coordinator.state.model.Readiness;
+import io.baton.coordinator.state.model.Slot;
+import io.baton.coordinator.state.spec.FailoverPolicy;
+import io.baton.coordinator.state.spec.GroupMode;
+import io.baton.coordinator.state.spec.Preference;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What is certainly granted at once by the rules of docs/concepts/failover.md, read from the state
+ * a second time. Where it is silent a grant may be owed or not.
+ */
+public final class ExpectedGrants {
+  private ExpectedGrants() {}
+
+  /** Whether somebody is to get this free slot. */
+  public static boolean slot(ClusterState state, Group group, Slot slot) {
+    if (isHeldBack(state, group.info(), slot)) {
+      return false;
+    }
+    return group.members().values().stream().anyMatch(m -> isCandidate(state, group, m));
+  }
+
+  /** Whether this member is to get a slot of its own, in a group where each has one. */
+  public static boolean member(ClusterState state, Group group, Member member) {
+    return group.info().spec().mode() == GroupMode.ALL_ACTIVE && isCandidate(state, group, member);
+  }
+
+  private static boolean isHeldBack(ClusterState state, GroupInfo info, Slot slot) {
+    Slot.Handover handover = slot.handover();
+    boolean lost =
+        handover != null
+            && !handover.approved()
+            && !handover.resumed()
+            && !handover.cause().isHandover();
+    boolean waits =
+        state.waits().stream()
+            .anyMatch(
+                w ->
+                    w.group().equals(info.name())
+                        && (w.kind() == PendingDelay.Kind.GATHER
+                            || w.kind() == PendingDelay.Kind.RETURN
+                            || (w.kind() == PendingDelay.Kind.LOCK_DELAY
+                                && w.number() == slot.index())));
+    return waits
+        || info.deleting()
+        || info.operating().pause() != null
+        || state.cluster().pause() != null
+        || (lost
+            && (info.operating().flapping()
+                || info.spec().failover().kind() != FailoverPolicy.Kind.AUTOMATIC));
+  }
+
+  /** Whether the last holder, if it is still at work, asks this process. */
+  private static boolean isAsked(@Nullable PeerAgreement agreement, Group group, Member member) {
+    return agreement == null
+        || !agreement.isOpen(group)
+        || agreement.acknowledged().peers().stream()
+            .anyMatch(
+                p ->
+                    p.member().equals(member.id()) && p.incarnation().equals(member.incarnation()));
+  }
+
+  private static boolean isCandidate(ClusterState state, Group group, Member member) {
+    Preference preference = group.info().spec().preference();
+    boolean holds =
+        group.slots().values().stream()
+            .anyMatch(s -> s.lease() != null && s.lease().member().equals(member.id()));
+    return member.readiness() == Readiness.READY
+        && !group.info().operating().drained().containsKey(member.id())
+        && !state.hostDrains().containsKey(member.site().host())
+        && preference.priority(member) >= 0
+        && preference.maxLag() == Preference.ANY_LAG
+        && isAsked(state.agreement(group.info().name()), group, member)
+        && (group.info().spec().mode() == GroupMode.SHARDED || !holds);
+  }
+}

@@ -1,0 +1,50 @@
+package io.baton.simulation.tracking;
+
+import io.baton.coordinator.state.model.Cause;
+import io.baton.coordinator.state.model.HistoryEvent;
+import io.baton.simulation.node.LeaseWork;
+import io.baton.simulation.node.SimSlot;
+import org.jspecify.annotations.Nullable;
+
+/** What the history has said about one lease so far. Only {@link ReleaseTracker} changes it. */
+public final class LeaseHistory {
+  public final SimSlot slot;
+  final String member;
+  public final long session;
+  public final long epoch;
+  public boolean started;
+  boolean revoked;
+  public boolean ended;
+
+  /** Whether its group's policy was ever {@code hold-if-fenced} while it was held. */
+  public boolean fenced;
+
+  /** The cause of the pending release; null if there is none. */
+  public @Nullable Cause release;
+
+  /** When the last release began or was withdrawn, in true time. */
+  public long changedAt;
+
+  /** Whether its last release request was withdrawn, and nothing else has moved it since. */
+  public boolean aborted;
+
+  /** The holder's work; null until onActive is called. */
+  public @Nullable LeaseWork work;
+
+  LeaseHistory(HistoryEvent grant) {
+    this.slot = new SimSlot(grant.group(), grant.slot());
+    this.member = grant.member();
+    this.session = grant.session();
+    this.epoch = grant.epoch();
+  }
+
+  /** Whether the coordinators still renew it. */
+  public boolean stands() {
+    return !revoked && !ended;
+  }
+
+  @Override
+  public String toString() {
+    return "epoch " + epoch + " of " + member + " in " + slot;
+  }
+}

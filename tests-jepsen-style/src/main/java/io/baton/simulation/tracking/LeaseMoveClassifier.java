@@ -1,0 +1,39 @@
+package io.baton.simulation.tracking;
+
+import io.baton.coordinator.state.model.Cause;
+import io.baton.coordinator.state.model.HistoryEvent;
+import org.jspecify.annotations.Nullable;
+
+/** Classifies the history events by which a lease starts to leave its holder. */
+public final class LeaseMoveClassifier {
+  private LeaseMoveClassifier() {}
+
+  /**
+   * Whether the event is the first step of a move: a release, or a revocation that does not merely
+   * conclude one. The rules of failover are checked against this step.
+   */
+  public static boolean begins(HistoryEvent event) {
+    return event.type() == HistoryEvent.Type.LEASE_RELEASE_REQUESTED
+        || (event.type() == HistoryEvent.Type.LEASE_REVOKED && trigger(event).isEmpty());
+  }
+
+  /** What turned a release into this revocation; empty if there was no release. */
+  public static String trigger(HistoryEvent event) {
+    return event.details().getOrDefault("trigger", "");
+  }
+
+  /** Whether the event withdraws a release request, and does not only stop a queued drain. */
+  static boolean withdraws(HistoryEvent event) {
+    return event.type() == HistoryEvent.Type.LEASE_RELEASE_ABORTED
+        && !event.details().containsKey("queued");
+  }
+
+  /** Whether a move with this cause waits for a holder that handles release requests. */
+  public static boolean isPlanned(@Nullable Cause cause) {
+    return cause == Cause.SWITCHOVER
+        || cause == Cause.DRAINED
+        || cause == Cause.FAILBACK
+        || cause == Cause.REBALANCED
+        || cause == Cause.SPEC_CHANGED;
+  }
+}

@@ -1,0 +1,86 @@
+package io.baton.jepsen.bench;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Test;
+
+class BulkJoinTest {
+  @Test
+  void everySessionJoinsOnceAndNotAllAtATime() throws InterruptedException {
+    Set<Integer> joined = ConcurrentHashMap.newKeySet();
+    AtomicInteger waiting = new AtomicInteger();
+    AtomicInteger most = new AtomicInteger();
+
+    BulkJoin.all(
+        new Sessions() {
+          @Override
+          public CompletableFuture<?> join(int session) {
+            most.accumulateAndGet(waiting.incrementAndGet(), Math::max);
+            return CompletableFuture.runAsync(
+                () -> {
+                  joined.add(session);
+                  waiting.decrementAndGet();
+                });
+          }
+        });
+
+    assertThat(joined).hasSize(Sessions.SIZE);
+    assertThat(most.get()).isBetween(1, 256);
+  }
+
+  @Test
+  void oneThatCannotJoinEndsIt() {
+    Sessions sessions =
+        new Sessions() {
+          @Override
+          public CompletableFuture<?> join(int session) {
+            return session == 7
+                ? CompletableFuture.failedFuture(new IllegalStateException("as asked for"))
+                : CompletableFuture.completedFuture(null);
+          }
+        };
+
+    assertThatExceptionOfType(CompletionException.class)
+        .isThrownBy(() -> BulkJoin.all(sessions))
+        .withMessageContaining("as asked for");
+  }
+
+  /** A crowd that can join, and no more. */
+  private abstract static class Sessions implements SessionSet {
+    static final int SIZE = 1_000;
+
+    @Override
+    public int size() {
+      return SIZE;
+    }
+
+    @Override
+    public long ttlMillis() {
+      return 3_000;
+    }
+
+    @Override
+    public long intervalMillis() {
+      return 1_000;
+    }
+
+    @Override
+    public CompletableFuture<?> renew(int session) {
+      return CompletableFuture.completedFuture(null);
+    }
+
+    @Override
+    public int left() {
+      return SIZE;
+    }
+
+    @Override
+    public void close() {}
+  }
+}

@@ -1,0 +1,72 @@
+package io.baton.jepsen.bench;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class ResultsTableTest {
+  private final BenchmarkResults figures = new BenchmarkResults();
+
+  @Test
+  void aRowHasMediansWithTheirRangeAndSaysWhetherItsTargetIsMet() {
+    for (double millis : List.of(9.0, 4.0, 5.0)) {
+      figures.add(BenchmarkMetric.HANDOVER, "Baton", millis);
+    }
+    figures.add(BenchmarkMetric.HANDOVER, "etcd", 10);
+    figures.add(BenchmarkMetric.HANDOVER, "ZooKeeper", 4);
+
+    assertThat(row("handover, warm"))
+        .isEqualTo(
+            "| handover, warm, ms | 5.00 (4.00–9.00) | 10.0 | 4.00"
+                + " | ≤ 1.0 × the better: 1.25, not met |");
+  }
+
+  @Test
+  void whereMoreIsBetterTheBetterOneIsTheFaster() {
+    figures.add(BenchmarkMetric.READS, "Baton", 18_000);
+    figures.add(BenchmarkMetric.READS, "etcd", 12_000);
+    figures.add(BenchmarkMetric.READS, "ZooKeeper", 3_000);
+
+    assertThat(row("linearizable reads, 256 outstanding, warm"))
+        .endsWith("| 18,000 | 12,000 | 3,000 | ≥ 1.5 × the better: 1.50, met |");
+  }
+
+  /** Sessions that end before their time are nobody's to beat. */
+  @Test
+  void aRivalBelowZeroIsNotDividedBy() {
+    figures.add(BenchmarkMetric.EXPIRY, "Baton", 3.5);
+    figures.add(BenchmarkMetric.EXPIRY, "etcd", -0.5);
+    figures.add(BenchmarkMetric.EXPIRY, "ZooKeeper", 2.2);
+
+    assertThat(row("5,000 sessions fall silent")).endsWith("| ≤ 1.0 × the better: not met |");
+  }
+
+  @Test
+  void anotherVersionIsWhatBatonIsAMultipleOf() {
+    figures.add(BenchmarkMetric.READS, "Baton", 18_000);
+    figures.add(BenchmarkMetric.READS, "Baton 5fbe061", 12_000);
+
+    String table = new ResultsTable(figures, List.of("Baton", "Baton 5fbe061")).toString();
+
+    assertThat(table).startsWith("| workload | Baton | Baton 5fbe061 | target | × Baton 5fbe061 |");
+    assertThat(table).contains("| 18,000 | 12,000 | ≥ 1.5 × the better | 1.50 |");
+  }
+
+  @Test
+  void whatWasNotMeasuredIsNotJudged() {
+    figures.add(BenchmarkMetric.READS, "Baton", 18_000);
+
+    assertThat(row("linearizable reads, 256 outstanding, warm"))
+        .endsWith("| 18,000 | – | – | ≥ 1.5 × the better |");
+  }
+
+  private String row(String title) {
+    return new ResultsTable(figures, List.of("Baton", "etcd", "ZooKeeper"))
+        .toString()
+        .lines()
+        .filter(line -> line.startsWith("| " + title))
+        .findFirst()
+        .orElseThrow();
+  }
+}

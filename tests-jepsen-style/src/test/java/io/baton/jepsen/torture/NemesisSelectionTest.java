@@ -1,0 +1,27 @@
+package io.baton.jepsen.torture;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.baton.jepsen.environment.HostFaults;
+import io.baton.jepsen.nemesis.Nemesis;
+import io.baton.proto.v1.Mode;
+import java.util.List;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+final class NemesisSelectionTest {
+  @Test
+  void whatHasNothingToDoInGroupsOfAModeIsSkippedAndNamed() {
+    try (HostFaults hosts = new HostFaults(false)) {
+      Set<String> names = Set.of("switchover", "revoke");
+
+      NemesisSelection shared = NemesisSelection.of(names, hosts, List.of(Mode.MODE_SHARDED));
+      assertThat(shared.nemeses()).extracting(Nemesis::name).containsExactly("revoke");
+      assertThat(shared.skipped()).singleElement().asString().startsWith("switchover: ");
+
+      NemesisSelection both =
+          NemesisSelection.of(names, hosts, List.of(Mode.MODE_SHARDED, Mode.MODE_N_ACTIVE));
+      assertThat(both.nemeses()).hasSize(2);
+    }
+  }
+}

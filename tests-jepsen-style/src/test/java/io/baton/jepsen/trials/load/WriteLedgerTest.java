@@ -1,0 +1,45 @@
+package io.baton.jepsen.trials.load;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.baton.proto.v1.Event;
+import io.baton.proto.v1.Group;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+final class WriteLedgerTest {
+  private static final Map<String, List<Long>> ACKNOWLEDGED = Map.of("a", List.of(3L, 5L));
+
+  private static Event event(String group, long revision) {
+    return Event.newBuilder().setGroup(group).setRevision(revision).build();
+  }
+
+  private static Map<String, Group> present(long revision) {
+    return Map.of("a", Group.newBuilder().setName("a").setSpecRevision(revision).build());
+  }
+
+  @Test
+  void whatIsInHistoryAndInTheStateIsNotLost() {
+    List<Event> history = List.of(event("a", 3), event("b", 4), event("a", 5));
+
+    assertThat(WriteLedger.lost(ACKNOWLEDGED, history, present(5))).isEmpty();
+  }
+
+  @Test
+  void aChangeThatHistoryLacksIsLost() {
+    List<Event> history = List.of(event("b", 3), event("a", 5));
+
+    assertThat(WriteLedger.lost(ACKNOWLEDGED, history, present(5)))
+        .containsExactly("history lacks the change of a at revision 3");
+  }
+
+  @Test
+  void aChangeThatTheStateLacksIsLost() {
+    List<Event> history = List.of(event("a", 3), event("a", 5));
+
+    assertThat(WriteLedger.lost(ACKNOWLEDGED, history, present(3)))
+        .containsExactly("a was changed at revision 5 last, and is of revision 3");
+    assertThat(WriteLedger.lost(ACKNOWLEDGED, history, Map.of())).hasSize(1);
+  }
+}

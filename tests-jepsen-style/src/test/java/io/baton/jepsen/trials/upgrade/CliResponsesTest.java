@@ -1,0 +1,35 @@
+package io.baton.jepsen.trials.upgrade;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.gson.JsonParser;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+final class CliResponsesTest {
+  private static final CliResponses BEFORE =
+      answers("{'groups': [{'name': 'orders', 'drained': ['m1'], 'renewedMillisAgo': '3'}]}");
+
+  private static CliResponses answers(String json) {
+    return new CliResponses(Map.of("groups", JsonParser.parseString(json.replace('\'', '"'))));
+  }
+
+  @Test
+  void aLaterReleaseMaySayMore() {
+    CliResponses after =
+        answers(
+            "{'groups': [{'name': 'orders', 'drained': ['m1'], 'renewedMillisAgo': '8', 'new': 1}],"
+                + " 'more': []}");
+
+    assertThat(BEFORE.missingIn(after)).isEmpty();
+  }
+
+  @Test
+  void whatIsGoneOrSaysOtherwiseIsNamed() {
+    assertThat(BEFORE.missingIn(answers("{'groups': [{'name': 'orders'}]}")))
+        .containsExactly("groups: groups [0] drained was [\"m1\"], and is null");
+    assertThat(BEFORE.missingIn(answers("{'groups': [{'name': 'orders', 'drained': ['m2']}]}")))
+        .containsExactly("groups: groups [0] drained [0] was \"m1\", and is \"m2\"");
+    assertThat(BEFORE.missingIn(answers("{'groups': []}"))).hasSize(1);
+  }
+}

@@ -1,0 +1,305 @@
+package io.baton.simulation.platform;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.baton.agent.ActiveMember;
+import io.baton.agent.internal.protocol.CoordinatorLossPolicy;
+import io.baton.agent.internal.protocol.InboundMessage;
+import io.baton.agent.internal.protocol.MemberConfig;
+import io.baton.agent.internal.protocol.OutboundMessage;
+import io.baton.agent.internal.protocol.StreamCloseReason;
+import io.baton.coordinator.service.FromAgent;
+import io.baton.coordinator.service.LeaderHint;
+import io.baton.coordinator.service.OpenRequest;
+import io.baton.coordinator.service.RequestFailure;
+import io.baton.coordinator.service.ToAgent;
+import io.baton.coordinator.state.command.Outcome;
+import io.baton.coordinator.state.model.Cause;
+import io.baton.coordinator.state.model.MemberLocation;
+import io.baton.coordinator.state.model.Peer;
+import io.baton.coordinator.state.model.PeerList;
+import io.baton.coordinator.state.model.Readiness;
+import io.baton.coordinator.state.model.ReplicationProgress;
+import io.baton.coordinator.state.spec.FailoverPolicy;
+import io.baton.coordinator.state.spec.FeatureLevel;
+import io.baton.coordinator.state.spec.GroupCheck;
+import io.baton.proto.v1.AgentMessage;
+import io.baton.proto.v1.CoordinatorMessage;
+import io.baton.simulation.Scenario;
+import io.baton.simulation.SimulatedCluster;
+import io.baton.simulation.SimulationTrace;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** What one side says is what the other one hears, to the last field: that of no seed included. */
+final class WireRoundTripTest {
+  private static final PeerList PEERS = new PeerList(6, List.of(new Peer("m2", "i2", "d2", "h:2")));
+  private static final io.baton.agent.internal.protocol.PeerList HEARD_PEERS =
+      new io.baton.agent.internal.protocol.PeerList(
+          6, List.of(new io.baton.agent.internal.protocol.Peer("m2", "i2", "h:2")));
+
+  private final WireRoundTrip wire =
+      new SimulatedCluster(Scenario.STANDARD, 1, SimulationTrace.OFF).coordinators().get(0).wire();
+
+  @Test
+  void anOlderReleaseNeitherSendsNorSeesReleaseRequests() {
+    io.baton.proto.v1.Report.Builder report = io.baton.proto.v1.Report.newBuilder().setGroup("g");
+    AgentMessage oldReport = AgentMessage.newBuilder().setReport(report).build();
+    report.setHandlesReleaseRequests(true).addReleasingBuilder();
+    report.addDemotingBuilder();
+    report.addForcedBuilder();
+    AgentMessage newReport = AgentMessage.newBuilder().setReport(report).build();
+    CoordinatorMessage.Builder set = CoordinatorMessage.newBuilder();
+    var assignment = set.getCompleteSetBuilder().addAssignmentsBuilder();
+    var order = assignment.addLeasesBuilder().setEpoch(7);
+    CoordinatorMessage oldSet = set.build();
+    assignment.setAcceptsReleasing(true);
+    order.setReleaseRequestedAtRevision(9).setReleaseCauseValue(1);
+
+    assertThat(OlderMessages.at(FeatureLevel.SECOND, newReport)).isEqualTo(oldReport);
+    assertThat(OlderMessages.at(FeatureLevel.SECOND, set.build())).isEqualTo(oldSet);
+    assertThat(OlderMessages.at(FeatureLevel.THIRD, newReport)).isEqualTo(newReport);
+    assertThat(OlderMessages.at(FeatureLevel.THIRD, set.build())).isNotEqualTo(oldSet);
+  }
+
+  // ------------------------------------------------------------------ agent to coordinator
+
+  @Test
+  void theFirstWordArrives() {
+    byte[] said =
+        WireRoundTrip.agentSays(FeatureLevel.LATEST, new OutboundMessage.Open("a", 2, 3, "c", 4));
+
+    assertThat(WireRoundTrip.coordinatorHearsOpen(said)).isEqualTo(new OpenRequest("a", 2, 3, "c"));
+  }
+
+  @Test
+  void aJoinArrives() {
+    MemberConfig member =
+        new MemberConfig(
+            "g",
+            "m",
+            "i3",
+            "d",
+            List.of("i1", "i2"),
+            "m:80",
+            Map.of("k", "v"),
+            new io.baton.agent.internal.protocol.ReportedLocation("h", "z", 4, "h:5"),
+            io.baton.agent.Readiness.READY,
+            true,
+            true);
+
+    assertHeard(
+        new OutboundMessage.Join(6, member, io.baton.agent.Readiness.SYNCING, 7),
+        new FromAgent.Join(
+            6,
+            "g",
+            "m",
+            "i3",
+            "d",
+            List.of("i1", "i2"),
+            "m:80",
+            Map.of("k", "v"),
+            new MemberLocation("h", "z", 4, "h:5"),
+            true,
+            true,
+            Readiness.SYNCING,
+            7,
+            true));
+  }
+
+  @Test
+  void whatFollowsArrives() {
+    assertHeard(
+        new OutboundMessage.KeepAlive(
+            1,
+            Map.of(
+                "g",
+                new io.baton.agent.internal.protocol.MemberProgress(2, 300),
+                "h",
+                io.baton.agent.internal.protocol.MemberProgress.NONE)),
+        new FromAgent.KeepAlive(
+            1, Map.of("g", new ReplicationProgress(2, 300), "h", new ReplicationProgress(0, -1))));
+    assertHeard(
+        new OutboundMessage.Report(
+            "g",
+            1,
+            io.baton.agent.Readiness.UNHEALTHY,
+            "ill",
+            List.of(new OutboundMessage.SlotEpoch(2, 3)),
+            List.of(new OutboundMessage.Lapse(4, 5, io.baton.agent.Cause.RESIGNED, "tired")),
+            List.of(new OutboundMessage.SlotEpoch(6, 7)),
+            8,
+            9,
+            false,
+            List.of(),
+            List.of(),
+            List.of()),
+        new FromAgent.Report(
+            "g",
+            1,
+            Readiness.UNHEALTHY,
+            "ill",
+            List.of(new FromAgent.SlotEpoch(2, 3)),
+            List.of(new FromAgent.Lapse(4, 5, Cause.RESIGNED, "tired")),
+            List.of(new FromAgent.SlotEpoch(6, 7)),
+            8,
+            9,
+            false,
+            new FromAgent.Releases(true, List.of(), Map.of())));
+    assertHeard(new OutboundMessage.Leave("g", 1), new FromAgent.Leave("g", 1));
+    assertHeard(new OutboundMessage.CloseSession(), new FromAgent.Close());
+  }
+
+  private static void assertHeard(OutboundMessage said, FromAgent heard) {
+    assertThat(WireRoundTrip.coordinatorHears(WireRoundTrip.agentSays(FeatureLevel.LATEST, said)))
+        .isEqualTo(heard);
+  }
+
+  // ------------------------------------------------------------------ coordinator to agent
+
+  @Test
+  void anAssignmentArrives() {
+    assertHeard(
+        new ToAgent.Assignment(
+            1,
+            2,
+            "g",
+            3,
+            4,
+            5,
+            6,
+            7,
+            FailoverPolicy.CoordinatorLoss.HOLD_IF_PEERS_AGREE,
+            new ToAgent.PeerLists(PeerList.NONE, PEERS, true),
+            List.of(new ToAgent.Order(8, 9, 0, null), new ToAgent.Order(10, 11, 12, Cause.LAPSED)),
+            Cause.SUPERSEDED,
+            List.of()),
+        new InboundMessage.Assignment(
+            1,
+            2,
+            "g",
+            3,
+            4,
+            6,
+            7,
+            5,
+            CoordinatorLossPolicy.HOLD_IF_PEERS_AGREE,
+            new InboundMessage.Peers(
+                io.baton.agent.internal.protocol.PeerList.NONE, HEARD_PEERS, true),
+            List.of(
+                new InboundMessage.Order(8, 9, null),
+                new InboundMessage.Order(10, 11, io.baton.agent.Cause.REVOKED)),
+            io.baton.agent.Cause.SUPERSEDED,
+            List.of(),
+            false));
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void aGroupsCheckArrives(GroupCheck.Kind kind) {
+    List<String> target = kind == GroupCheck.Kind.GRPC ? List.of("h:1", "s") : List.of("t");
+    long free = kind == GroupCheck.Kind.DISK ? 1 : 0;
+    ToAgent.Assignment said =
+        new ToAgent.Assignment(
+            1,
+            2,
+            "g",
+            3,
+            4,
+            5,
+            6,
+            7,
+            FailoverPolicy.CoordinatorLoss.STOP,
+            ToAgent.PeerLists.NONE,
+            List.of(),
+            null,
+            List.of(new GroupCheck("c", kind, target, free, 2, 3, 4, 5)));
+
+    assertThat(WireRoundTrip.agentHears(wire.coordinatorSays(FeatureLevel.LATEST, said)))
+        .isInstanceOfSatisfying(
+            InboundMessage.Assignment.class,
+            heard ->
+                assertThat(heard.checks())
+                    .containsExactly(
+                        new io.baton.agent.internal.protocol.GroupCheck(
+                            "c",
+                            io.baton.agent.internal.protocol.GroupCheck.Kind.valueOf(kind.name()),
+                            target,
+                            free,
+                            2,
+                            3,
+                            4,
+                            5)));
+  }
+
+  @Test
+  void answersAndNewsArrive() {
+    assertHeard(
+        new ToAgent.Ack(1, 2, 3, List.of(new ToAgent.Coverage("g", 4, 5))),
+        new InboundMessage.Ack(1, 2, 3, List.of(new InboundMessage.Coverage("g", 4, 5))));
+    assertHeard(
+        new ToAgent.JoinAnswer(1, 2, 3, "g", new ToAgent.Coverage("g", 4, 5), null),
+        new InboundMessage.JoinAnswer(1, 2, 3, "g", new InboundMessage.Coverage("g", 4, 5), null));
+    assertHeard(
+        new ToAgent.JoinAnswer(
+            1, 2, 3, "g", null, new Outcome.Rejected(Outcome.Code.ALREADY_EXISTS, "", "no")),
+        new InboundMessage.JoinAnswer(
+            1,
+            2,
+            3,
+            "g",
+            null,
+            new InboundMessage.JoinRefused(
+                InboundMessage.JoinRefused.Reason.ALREADY_EXISTS, "no")));
+    assertHeard(
+        new ToAgent.GroupView(
+            1, 2, "g", 3, List.of(new ToAgent.Active(4, 5, "m", "m:80", Map.of("k", "v"), true))),
+        new InboundMessage.GroupView(
+            1, 2, "g", 3, List.of(new ActiveMember(4, 5, "m", "m:80", Map.of("k", "v"), true))));
+  }
+
+  private void assertHeard(ToAgent said, InboundMessage heard) {
+    assertThat(WireRoundTrip.agentHears(wire.coordinatorSays(FeatureLevel.LATEST, said)))
+        .isEqualTo(heard);
+  }
+
+  @Test
+  void whoLeadsArrivesHoweverItIsSaid() {
+    LeaderHint hint = new LeaderHint(5, "n2", "n2:7000");
+
+    assertThat(WireRoundTrip.agentHearsHint(wire.coordinatorHints(hint)).address())
+        .isEqualTo("n2:7000");
+    assertThat(
+            WireRoundTrip.agentHears(
+                wire.coordinatorSays(FeatureLevel.LATEST, new ToAgent.Leader(hint))))
+        .isEqualTo(
+            new InboundMessage.Leader(WireRoundTrip.agentHearsHint(wire.coordinatorHints(hint))));
+    assertThat(end(new RequestFailure.NotLeader(hint)))
+        .isInstanceOfSatisfying(
+            StreamCloseReason.NotLeader.class,
+            end -> {
+              assertThat(end.hint().term()).isEqualTo(5);
+              assertThat(end.hint().address()).isEqualTo("n2:7000");
+            });
+  }
+
+  @Test
+  void howToGoOnArrives() {
+    assertThat(end(new RequestFailure.WrongCluster("c")))
+        .isInstanceOf(StreamCloseReason.Refused.class);
+    assertThat(end(new RequestFailure.Overloaded()))
+        .isInstanceOf(StreamCloseReason.Overloaded.class);
+    assertThat(end(new RequestFailure.ReadOnly())).isInstanceOf(StreamCloseReason.Broken.class);
+    assertThat(end(new RequestFailure.OutcomeUnknown()))
+        .isInstanceOf(StreamCloseReason.Broken.class);
+    assertThat(end(new RequestFailure.Replaced("newer")))
+        .isInstanceOf(StreamCloseReason.Broken.class);
+  }
+
+  private StreamCloseReason end(RequestFailure why) {
+    return WireRoundTrip.agentHearsEnd(wire.coordinatorEnds(why));
+  }
+}
