@@ -1,6 +1,6 @@
 <?xml version="1.0" encoding="UTF-8"?>
-<!-- What all modules share. Long, since every version and every check of the build stands here, once. -->
-<project xmlns="http://maven.apache.org/POM/4.0.0">
+<!-- The dependency versions, plugins and checks of all modules. -->
+<project xmlns="http://maven.apache.org/POM/4.0.0" child.project.url.inherit.append.path="false">
   <modelVersion>4.0.0</modelVersion>
 
   <groupId>io.baton</groupId>
@@ -8,12 +8,28 @@
   <version>0.3.0-SNAPSHOT</version>
   <packaging>pom</packaging>
   <name>Baton</name>
-  <description>Decides which copy of a service is active.</description>
+  <description>A Raft-based coordinator for leader election, failover and fencing.</description>
+  <!-- Maven Central requires these. The publisher sets the properties; see the profile "central". -->
+  <url>${baton.url}</url>
   <licenses>
     <license>
       <name>Apache-2.0</name>
+      <url>https://www.apache.org/licenses/LICENSE-2.0.txt</url>
     </license>
   </licenses>
+  <developers>
+    <developer>
+      <name>${baton.developer.name}</name>
+      <email>${baton.developer.email}</email>
+    </developer>
+  </developers>
+  <scm child.scm.url.inherit.append.path="false"
+       child.scm.connection.inherit.append.path="false"
+       child.scm.developerConnection.inherit.append.path="false">
+    <url>${baton.url}</url>
+    <connection>scm:git:${baton.git}</connection>
+    <developerConnection>scm:git:${baton.git}</developerConnection>
+  </scm>
 
   <modules>
     <module>proto</module>
@@ -86,7 +102,7 @@
     <!-- The jar that is compared with that release. -->
     <released.compared>${project.build.directory}/${project.build.finalName}.jar</released.compared>
 
-    <!-- A library that others build against says false. -->
+    <!-- Published libraries override this with false. -->
     <maven.deploy.skip>true</maven.deploy.skip>
 
     <!-- Surefire and Failsafe skip tests with these JUnit tags; see the profile "long" and scripts/spring-listeners. -->
@@ -101,6 +117,11 @@
       <dependency>
         <groupId>io.baton</groupId>
         <artifactId>baton-proto</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.baton</groupId>
+        <artifactId>baton-testing</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
@@ -300,7 +321,7 @@
         <version>${jspecify.version}</version>
       </dependency>
 
-      <!-- Pins: transitive, in several versions, so that dependencyConvergence holds. -->
+      <!-- Transitive dependencies that arrive in several versions, pinned for dependencyConvergence. -->
       <dependency>
         <groupId>com.google.errorprone</groupId>
         <artifactId>error_prone_annotations</artifactId>
@@ -456,7 +477,7 @@
           </executions>
         </plugin>
 
-        <!-- Strict in the two standard executions only: a further one (generated code) starts lenient. -->
+        <!-- Only the two default executions lint, so that an additional one can compile generated code. -->
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-compiler-plugin</artifactId>
@@ -472,7 +493,7 @@
                 <compilerArgs>
                   <arg>-Xlint:all,-processing,-serial</arg>
                   <arg>-Werror</arg>
-                  <!-- Joined strings need no code that a start has to make first. -->
+                  <!-- Avoids bootstrapping invokedynamic for string concatenation, which slows startup. -->
                   <arg>-XDstringConcat=inline</arg>
                   <arg>-XDcompilePolicy=simple</arg>
                   <arg>--should-stop=ifError=FLOW</arg>
@@ -729,7 +750,7 @@
         </plugins>
       </build>
     </profile>
-    <!-- A report in target/site/jacoco; no threshold. -->
+    <!-- Writes a coverage report to target/site/jacoco. No threshold is enforced. -->
     <profile>
       <id>coverage</id>
       <build>
@@ -741,11 +762,11 @@
         </plugins>
       </build>
     </profile>
-    <!-- The same jars sooner, of code that has passed the checks already. -->
+    <!-- Builds the same jars faster, by skipping the linters and the API comparison. -->
     <profile>
       <id>no-lint</id>
       <properties>
-        <!-- An argument can't be empty, and javac has this one anyway. -->
+        <!-- A compiler argument cannot be empty, so repeat one that javac gets anyway. -->
         <error-prone.argument>-parameters</error-prone.argument>
         <japicmp.skip>true</japicmp.skip>
         <spotless.check.skip>true</spotless.check.skip>
@@ -782,7 +803,7 @@
         <excludedGroups />
       </properties>
     </profile>
-    <!-- For scripts/release: POMs that stand without their parent. Modules add sources, Javadoc and the SBOM. -->
+    <!-- For scripts/release: flattens the POMs so that they need no parent. Modules add sources, Javadoc and the SBOM. -->
     <profile>
       <id>release</id>
       <build>
@@ -790,6 +811,54 @@
           <plugin>
             <groupId>org.codehaus.mojo</groupId>
             <artifactId>flatten-maven-plugin</artifactId>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <!-- Together with "release": requires the publisher's details, and signs the artifacts. -->
+    <profile>
+      <id>central</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-enforcer-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>publisher</id>
+                <goals>
+                  <goal>enforce</goal>
+                </goals>
+                <configuration>
+                  <rules>
+                    <requireProperty>
+                      <property>baton.url</property>
+                    </requireProperty>
+                    <requireProperty>
+                      <property>baton.git</property>
+                    </requireProperty>
+                    <requireProperty>
+                      <property>baton.developer.name</property>
+                    </requireProperty>
+                    <requireProperty>
+                      <property>baton.developer.email</property>
+                    </requireProperty>
+                  </rules>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-gpg-plugin</artifactId>
+            <version>3.2.8</version>
+            <executions>
+              <execution>
+                <goals>
+                  <goal>sign</goal>
+                </goals>
+              </execution>
+            </executions>
           </plugin>
         </plugins>
       </build>

@@ -30,6 +30,7 @@
     <module>sidecar/proxy</module>
     <module>sidecar/balancers</module>
     <module>sidecar/kubernetes</module>
+    <module>bom</module>
     <module>cli</module>
   </modules>
 </project>

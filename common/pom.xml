@@ -14,6 +14,7 @@
   <description>Code that the coordinator and its clients share.</description>
 
   <modules>
+    <module>testing</module>
     <module>tls</module>
     <module>http</module>
     <module>files</module>

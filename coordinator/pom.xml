@@ -10,7 +10,7 @@
 
   <artifactId>baton-coordinator</artifactId>
   <name>Baton: coordinator</name>
-  <description>The server.</description>
+  <description>The coordinator: a Raft-replicated server that holds leases and membership.</description>
 
   <dependencies>
     <dependency>
@@ -87,8 +87,8 @@
       <scope>test</scope>
     </dependency>
     <dependency>
-      <groupId>net.jqwik</groupId>
-      <artifactId>jqwik</artifactId>
+      <groupId>io.baton</groupId>
+      <artifactId>baton-testing</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>
@@ -136,7 +136,7 @@
       </resource>
     </resources>
     <plugins>
-      <!-- The log's own protos, kept out of the source roots: the next plugin compiles what they become. -->
+      <!-- The internal protos. Their output is kept out of the source roots, and compiled by the next plugin. -->
       <plugin>
         <groupId>io.github.ascopes</groupId>
         <artifactId>protobuf-maven-plugin</artifactId>
@@ -178,7 +178,7 @@
   </build>
 
   <profiles>
-    <!-- Benchmarks: scripts/bench. Their annotation processor makes code that no linter has to like. -->
+    <!-- The JMH benchmarks of scripts/bench. JMH's generated code is not linted. -->
     <profile>
       <id>bench</id>
       <dependencies>

@@ -30,7 +30,7 @@
 
   <build>
     <plugins>
-      <!-- What an earlier build left there would be on the class path, too. -->
+      <!-- Delete the jars of earlier builds, which would otherwise end up on the class path. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-clean-plugin</artifactId>
@@ -77,7 +77,7 @@
   </build>
 
   <profiles>
-    <!-- target/bom.json: the distribution's libraries with their licences, of which scripts/release makes the SBOM. -->
+    <!-- Writes the distribution's libraries and licences to target/bom.json. scripts/release builds the SBOM from it. -->
     <profile>
       <id>release</id>
       <build>

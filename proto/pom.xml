@@ -10,7 +10,7 @@
 
   <artifactId>baton-proto</artifactId>
   <name>Baton: proto</name>
-  <description>The public wire contract, baton.v1.</description>
+  <description>The generated classes of Baton's gRPC API, baton.v1.</description>
 
   <!-- Published for baton-operator. -->
   <properties>
@@ -64,7 +64,7 @@
           </binaryMavenPlugins>
         </configuration>
       </plugin>
-      <!-- Nothing here but generated code: no lint, no Error Prone. -->
+      <!-- This module has only generated code, which is not linted. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-compiler-plugin</artifactId>

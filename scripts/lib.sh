@@ -114,7 +114,7 @@ package() {
   local modules=$1 begun
   shift
   begun=$(mktemp)
-  (cd "$root" && mvn -q -B -ntp -Dstyle.color=never -Dmaven.test.skip=true -pl "$modules" -am package) || {
+  (cd "$root" && mvn -q -B -ntp -Dstyle.color=never -Pno-lint -Dmaven.test.skip=true -pl "$modules" -am package) || {
     rm -f "$begun"
     fail "the build failed; the messages above say why."
   }

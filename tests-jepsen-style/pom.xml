@@ -10,7 +10,7 @@
 
   <artifactId>baton-tests-jepsen-style</artifactId>
   <name>Baton: tests, Jepsen style</name>
-  <description>Whole clusters under faults, simulated and real.</description>
+  <description>Fault injection tests of simulated and real clusters, and benchmarks.</description>
 
   <dependencies>
     <!-- Only orders the build: the integration tests start the distribution. -->
@@ -60,7 +60,7 @@
       <groupId>org.postgresql</groupId>
       <artifactId>postgresql</artifactId>
     </dependency>
-    <!-- The application that nobody here wrote, and its connections. -->
+    <!-- A third-party application and its connection pool, for scripts/demo-real. -->
     <dependency>
       <groupId>com.github.kagkarlsson</groupId>
       <artifactId>db-scheduler</artifactId>
@@ -79,7 +79,7 @@
       <groupId>org.jspecify</groupId>
       <artifactId>jspecify</artifactId>
     </dependency>
-    <!-- What Baton is measured beside. -->
+    <!-- Clients of the systems that the benchmarks compare Baton with. -->
     <dependency>
       <groupId>io.etcd</groupId>
       <artifactId>jetcd-grpc</artifactId>
@@ -169,7 +169,7 @@
         </exclusion>
       </exclusions>
     </dependency>
-    <!-- ZooKeeper's classes name its annotations, and javac misses them. -->
+    <!-- ZooKeeper's classes refer to these annotations, and javac warns if they are missing. -->
     <dependency>
       <groupId>com.github.spotbugs</groupId>
       <artifactId>spotbugs-annotations</artifactId>
@@ -194,8 +194,8 @@
       <scope>test</scope>
     </dependency>
     <dependency>
-      <groupId>net.jqwik</groupId>
-      <artifactId>jqwik</artifactId>
+      <groupId>io.baton</groupId>
+      <artifactId>baton-testing</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>
@@ -231,7 +231,7 @@
           </systemPropertyVariables>
         </configuration>
       </plugin>
-      <!-- target/lib: what programs need that the distribution does not have. -->
+      <!-- Copies the libraries that the trials need in addition to the distribution's to target/lib. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-dependency-plugin</artifactId>

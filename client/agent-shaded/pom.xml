@@ -9,8 +9,8 @@
   </parent>
 
   <artifactId>baton-agent</artifactId>
-  <name>Baton: agent, as services use it</name>
-  <description>The library a service embeds; it brings what it needs under names of its own.</description>
+  <name>Baton: agent (shaded)</name>
+  <description>The library that a service embeds to take part in leader election. gRPC, Netty and protobuf are shaded.</description>
 
   <properties>
     <maven.deploy.skip>false</maven.deploy.skip>
@@ -23,7 +23,7 @@
       <groupId>io.baton</groupId>
       <artifactId>baton-agent-unshaded</artifactId>
     </dependency>
-    <!-- What stays outside, so that it is in the published POM. -->
+    <!-- Not shaded, and therefore listed in the published POM. -->
     <dependency>
       <groupId>org.slf4j</groupId>
       <artifactId>slf4j-api</artifactId>
@@ -32,7 +32,7 @@
       <groupId>org.jspecify</groupId>
       <artifactId>jspecify</artifactId>
     </dependency>
-    <!-- For Javadoc and tests. It is not in the jar, and no service gets it from here. -->
+    <!-- Needed for Javadoc and tests only. It is neither shaded nor passed on to users. -->
     <dependency>
       <groupId>io.micrometer</groupId>
       <artifactId>micrometer-registry-prometheus</artifactId>
@@ -80,27 +80,27 @@
                 <excludes>
                   <exclude>org.slf4j:slf4j-api</exclude>
                   <exclude>org.jspecify:jspecify</exclude>
-                  <!-- Annotations for compilers; nothing reads them at run time. -->
+                  <!-- Compile-time annotations, which are not needed at run time. -->
                   <exclude>com.google.android:annotations</exclude>
                   <exclude>com.google.code.findbugs:jsr305</exclude>
                   <exclude>com.google.errorprone:error_prone_annotations</exclude>
                   <exclude>com.google.guava:listenablefuture</exclude>
                   <exclude>com.google.j2objc:j2objc-annotations</exclude>
                   <exclude>org.codehaus.mojo:animal-sniffer-annotations</exclude>
-                  <!-- For rich errors and for reflection of gRPC, which Baton's wire does not use. -->
+                  <!-- Only for gRPC's rich errors and reflection, which the agent does not use. -->
                   <exclude>com.google.api.grpc:proto-google-common-protos</exclude>
                   <exclude>com.google.protobuf:protobuf-java-util</exclude>
                 </excludes>
               </artifactSet>
               <filters>
-                <!-- Of their META-INF only the services: licences are in src/main/resources. -->
+                <!-- Keep only META-INF/services of the libraries. Their licences are in src/main/resources. -->
                 <filter>
                   <artifact>io.grpc:*</artifact>
                   <includes>
                     <include>io/**</include>
                     <include>META-INF/services/io.grpc.*</include>
                   </includes>
-                  <!-- Without native libraries, and what looks for them, the JVM has none to warn of. -->
+                  <!-- Omit the native libraries and their loaders, so that the JVM prints no warning about native access. -->
                   <excludes>
                     <exclude>io/grpc/netty/shaded/io/netty/channel/epoll/**</exclude>
                     <exclude>io/grpc/netty/shaded/io/netty/internal/tcnative/**</exclude>
@@ -142,7 +142,7 @@
                     <include>io/**</include>
                   </includes>
                 </filter>
-                <!-- The health protocol, which Checks.grpc speaks, and no other service. -->
+                <!-- Keep only the health protocol, which Checks.grpc uses. -->
                 <filter>
                   <artifact>io.grpc:grpc-services</artifact>
                   <includes>
@@ -212,7 +212,7 @@
           </execution>
         </executions>
       </plugin>
-      <!-- The published POM: the reduced one, without its parent. -->
+      <!-- Publish the dependency-reduced POM, flattened so that it needs no parent. -->
       <plugin>
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>flatten-maven-plugin</artifactId>

@@ -10,7 +10,7 @@
 
   <artifactId>baton-agent-unshaded</artifactId>
   <name>Baton: agent</name>
-  <description>The library a service embeds; few dependencies.</description>
+  <description>The agent before shading. Services use baton-agent instead.</description>
 
   <dependencies>
     <dependency>
@@ -29,7 +29,7 @@
       <groupId>io.grpc</groupId>
       <artifactId>grpc-netty-shaded</artifactId>
     </dependency>
-    <!-- For Checks.grpc: the health protocol. -->
+    <!-- Checks.grpc uses the gRPC health protocol. -->
     <dependency>
       <groupId>io.grpc</groupId>
       <artifactId>grpc-services</artifactId>
@@ -42,7 +42,7 @@
       <groupId>org.slf4j</groupId>
       <artifactId>slf4j-api</artifactId>
     </dependency>
-    <!-- For AgentMetrics and /metrics: the service's own version, or none. -->
+    <!-- For AgentMetrics and /metrics. The service supplies its own version, if it wants metrics. -->
     <dependency>
       <groupId>io.micrometer</groupId>
       <artifactId>micrometer-registry-prometheus</artifactId>
@@ -58,8 +58,8 @@
       <scope>test</scope>
     </dependency>
     <dependency>
-      <groupId>net.jqwik</groupId>
-      <artifactId>jqwik</artifactId>
+      <groupId>io.baton</groupId>
+      <artifactId>baton-testing</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>

@@ -93,8 +93,8 @@
       <scope>test</scope>
     </dependency>
     <dependency>
-      <groupId>net.jqwik</groupId>
-      <artifactId>jqwik</artifactId>
+      <groupId>io.baton</groupId>
+      <artifactId>baton-testing</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>
@@ -134,7 +134,7 @@
       </resource>
     </resources>
     <plugins>
-      <!-- slf4j-simple for the command, logback for the server: bin/baton names the one it wants. -->
+      <!-- The CLI logs with slf4j-simple and the server with Logback. Select the provider as bin/baton does. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>

@@ -10,7 +10,7 @@
 
   <artifactId>baton-fence-jdbc</artifactId>
   <name>Baton: fence</name>
-  <description>Rejects the writes of a superseded active: in databases, over HTTP, and in any other resource.</description>
+  <description>Fencing tokens: rejects the writes of a superseded member in databases, over HTTP, and in other resources.</description>
 
   <properties>
     <maven.deploy.skip>false</maven.deploy.skip>

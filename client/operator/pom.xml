@@ -10,7 +10,7 @@
 
   <artifactId>baton-operator</artifactId>
   <name>Baton: operator</name>
-  <description>What the command does, for programs.</description>
+  <description>A Java client for the admin API.</description>
 
   <properties>
     <maven.deploy.skip>false</maven.deploy.skip>
@@ -25,7 +25,7 @@
       <groupId>io.baton</groupId>
       <artifactId>baton-tls</artifactId>
     </dependency>
-    <!-- For its words of time. -->
+    <!-- For formatting durations. -->
     <dependency>
       <groupId>io.baton</groupId>
       <artifactId>baton-files</artifactId>

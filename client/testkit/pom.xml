@@ -10,7 +10,7 @@
 
   <artifactId>baton-testkit</artifactId>
   <name>Baton: test kit</name>
-  <description>For the tests of a service: a cluster in the JVM, faults, a clock to turn, and fakes.</description>
+  <description>An in-process cluster with fault injection and an adjustable clock, and fakes, for testing services.</description>
 
   <properties>
     <maven.deploy.skip>false</maven.deploy.skip>
@@ -25,7 +25,7 @@
       <groupId>io.baton</groupId>
       <artifactId>baton-agent</artifactId>
     </dependency>
-    <!-- Without its disk, its peers and its pages. -->
+    <!-- The in-memory coordinator needs no storage, Raft or HTTP libraries. -->
     <dependency>
       <groupId>io.baton</groupId>
       <artifactId>baton-coordinator</artifactId>
@@ -88,7 +88,7 @@
 
   <build>
     <plugins>
-      <!-- As the agent, it brings gRPC under names of its own: the service may have another version. -->
+      <!-- Shade gRPC as the agent does, because the service may use another version. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-shade-plugin</artifactId>
@@ -177,7 +177,7 @@
           </execution>
         </executions>
       </plugin>
-      <!-- The published POM: the reduced one, without its parent. -->
+      <!-- Publish the dependency-reduced POM, flattened so that it needs no parent. -->
       <plugin>
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>flatten-maven-plugin</artifactId>

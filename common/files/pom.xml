@@ -10,7 +10,7 @@
 
   <artifactId>baton-files</artifactId>
   <name>Baton: files</name>
-  <description>Settings as people write and save them.</description>
+  <description>Reads configuration files: encodings, YAML with source positions, durations and sizes.</description>
 
   <!-- Published for baton-operator. -->
   <properties>
@@ -32,8 +32,8 @@
       <scope>test</scope>
     </dependency>
     <dependency>
-      <groupId>net.jqwik</groupId>
-      <artifactId>jqwik</artifactId>
+      <groupId>io.baton</groupId>
+      <artifactId>baton-testing</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>

@@ -10,7 +10,7 @@
 
   <artifactId>baton-tls</artifactId>
   <name>Baton: tls</name>
-  <description>Certificates and tokens of coordinators, agents and the command.</description>
+  <description>TLS credentials and tokens for coordinators, agents and the CLI.</description>
 
   <!-- Published for baton-operator. -->
   <properties>
@@ -18,7 +18,7 @@
   </properties>
 
   <dependencies>
-    <!-- Only who issues certificates needs it. -->
+    <!-- Needed only to issue certificates. -->
     <dependency>
       <groupId>org.bouncycastle</groupId>
       <artifactId>bcpkix-jdk18on</artifactId>

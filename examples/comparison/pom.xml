@@ -9,12 +9,12 @@
   </parent>
 
   <artifactId>baton-glue</artifactId>
-  <name>Baton: glue</name>
-  <description>One job that runs on one instance, in each of four ways; the manual counts their lines.</description>
+  <name>Baton: comparison example</name>
+  <description>The same singleton job with Baton, ShedLock, Curator and Spring Integration, for the manual's comparison.</description>
 
   <dependencyManagement>
     <dependencies>
-      <!-- Ours, before Boot's. -->
+      <!-- Comes first, so that this version overrides Spring Boot's. -->
       <dependency>
         <groupId>org.junit</groupId>
         <artifactId>junit-bom</artifactId>

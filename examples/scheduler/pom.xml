@@ -10,7 +10,7 @@
 
   <artifactId>baton-example</artifactId>
   <name>Baton: example</name>
-  <description>A small service that runs under Baton.</description>
+  <description>A small job scheduler that embeds the agent.</description>
 
   <dependencies>
     <dependency>
@@ -40,8 +40,8 @@
       <scope>test</scope>
     </dependency>
     <dependency>
-      <groupId>net.jqwik</groupId>
-      <artifactId>jqwik</artifactId>
+      <groupId>io.baton</groupId>
+      <artifactId>baton-testing</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>
@@ -58,7 +58,7 @@
 
   <build>
     <plugins>
-      <!-- What an earlier build left there would be on the class path, too. -->
+      <!-- Delete the jars of earlier builds, which would otherwise end up on the class path. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-clean-plugin</artifactId>
@@ -80,7 +80,7 @@
           </execution>
         </executions>
       </plugin>
-      <!-- target/lib: what scripts/demo puts on the class path. -->
+      <!-- Copies the class path of scripts/demo to target/lib. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-dependency-plugin</artifactId>

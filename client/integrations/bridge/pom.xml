@@ -11,7 +11,7 @@
 
   <artifactId>baton-bridge</artifactId>
   <name>Baton: bridge</name>
-  <description>Lets instances with an agent run beside those that use Curator, a Lease of Kubernetes or ShedLock.</description>
+  <description>Migrates a running service to Baton from Curator, Kubernetes Leases or ShedLock.</description>
 
   <properties>
     <maven.deploy.skip>false</maven.deploy.skip>
@@ -30,7 +30,7 @@
       <groupId>org.jspecify</groupId>
       <artifactId>jspecify</artifactId>
     </dependency>
-    <!-- The service has the one that it needs. -->
+    <!-- The service supplies the library that it migrates from. -->
     <dependency>
       <groupId>org.apache.curator</groupId>
       <artifactId>curator-recipes</artifactId>

@@ -11,7 +11,7 @@
 
   <artifactId>baton-db-scheduler</artifactId>
   <name>Baton: db-scheduler</name>
-  <description>Has db-scheduler take up the jobs of a dead node at once.</description>
+  <description>Makes db-scheduler recover the jobs of a dead node without waiting for its heartbeat timeout.</description>
 
   <properties>
     <maven.deploy.skip>false</maven.deploy.skip>

@@ -11,14 +11,14 @@
 
   <artifactId>baton-grpc</artifactId>
   <name>Baton: gRPC</name>
-  <description>For services that speak gRPC: finds the active one, and refuses those that were.</description>
+  <description>A gRPC name resolver for the active member, and interceptors that reject stale epochs.</description>
 
   <properties>
     <maven.deploy.skip>false</maven.deploy.skip>
   </properties>
 
   <dependencies>
-    <!-- With gRPC under names of its own, so that the service's is the only one here. -->
+    <!-- The shaded agent, so that the service's gRPC is the only one on the class path. -->
     <dependency>
       <groupId>io.baton</groupId>
       <artifactId>baton-agent</artifactId>

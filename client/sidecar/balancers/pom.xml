@@ -11,7 +11,7 @@
 
   <artifactId>baton-balancers</artifactId>
   <name>Baton: balancers</name>
-  <description>Tells load balancers who is active.</description>
+  <description>Updates load balancers when the active member changes.</description>
 
   <dependencies>
     <dependency>

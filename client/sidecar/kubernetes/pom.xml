@@ -11,7 +11,7 @@
 
   <artifactId>baton-kubernetes</artifactId>
   <name>Baton: kubernetes</name>
-  <description>Keeps a Service of Kubernetes on whoever is active.</description>
+  <description>Routes a Kubernetes Service to the active member.</description>
 
   <dependencies>
     <dependency>

@@ -11,7 +11,7 @@
 
   <artifactId>baton-proxy</artifactId>
   <name>Baton: proxy</name>
-  <description>One address that always leads to whoever is active.</description>
+  <description>A TCP proxy that routes to the active member.</description>
 
   <dependencies>
     <dependency>

@@ -11,7 +11,7 @@
 
   <artifactId>baton-run</artifactId>
   <name>Baton: run</name>
-  <description>Runs any command only where its member is active.</description>
+  <description>A supervisor that runs a command only while its member is active.</description>
 
   <dependencies>
     <dependency>

@@ -19,7 +19,7 @@
 
   <dependencyManagement>
     <dependencies>
-      <!-- Ours, before Boot's. -->
+      <!-- Comes first, so that this version overrides Spring Boot's. -->
       <dependency>
         <groupId>org.junit</groupId>
         <artifactId>junit-bom</artifactId>
@@ -169,7 +169,7 @@
 
   <build>
     <plugins>
-      <!-- Both starters pass the same tests. -->
+      <!-- Both starters run the same tests. -->
       <plugin>
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>build-helper-maven-plugin</artifactId>

@@ -21,7 +21,7 @@
 
   <dependencyManagement>
     <dependencies>
-      <!-- Ours, before Boot's. -->
+      <!-- Comes first, so that this version overrides Spring Boot's. -->
       <dependency>
         <groupId>org.junit</groupId>
         <artifactId>junit-bom</artifactId>
@@ -59,7 +59,7 @@
         </exclusion>
       </exclusions>
     </dependency>
-    <!-- The actuator's classes name these, and javac misses them. -->
+    <!-- The actuator's classes refer to these, and javac warns if they are missing. -->
     <dependency>
       <groupId>com.fasterxml.jackson.core</groupId>
       <artifactId>jackson-annotations</artifactId>
@@ -171,7 +171,7 @@
 
   <build>
     <plugins>
-      <!-- Both starters pass the same tests. -->
+      <!-- Both starters run the same tests. -->
       <plugin>
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>build-helper-maven-plugin</artifactId>

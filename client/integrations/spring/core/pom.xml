@@ -11,7 +11,7 @@
 
   <artifactId>baton-spring</artifactId>
   <name>Baton: Spring</name>
-  <description>What the starters for Spring Boot share.</description>
+  <description>The code that the Spring Boot starters share.</description>
 
   <properties>
     <maven.deploy.skip>false</maven.deploy.skip>
@@ -134,7 +134,7 @@
       <artifactId>baton-testkit</artifactId>
       <scope>provided</scope>
     </dependency>
-    <!-- Its classes name annotations of this, and javac misses them. -->
+    <!-- Spring's classes refer to these annotations, and javac warns if they are missing. -->
     <dependency>
       <groupId>com.google.code.findbugs</groupId>
       <artifactId>jsr305</artifactId>
@@ -145,7 +145,7 @@
 
   <build>
     <plugins>
-      <!-- The tests that both starters run, too. -->
+      <!-- Also format the tests that both starters run. -->
       <plugin>
         <groupId>com.diffplug.spotless</groupId>
         <artifactId>spotless-maven-plugin</artifactId>
@@ -172,7 +172,7 @@
           </parameter>
         </configuration>
       </plugin>
-      <!-- What editors know of the properties. -->
+      <!-- Generates the property metadata for IDE completion. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-compiler-plugin</artifactId>
