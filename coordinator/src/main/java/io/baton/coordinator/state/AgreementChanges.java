@@ -5,7 +5,9 @@ import io.baton.coordinator.state.model.Lease;
 import io.baton.coordinator.state.model.PeerAgreement;
 import io.baton.coordinator.state.model.PeerList;
 
-/** Changes with which peers an active may work on without coordinators (hold-if-peers-agree). */
+/**
+ * Applies {@link AgreementEvent}s, and ends a group's {@link PeerAgreement} when a lease change makes it obsolete.
+ */
 final class AgreementChanges {
   private final ClusterState state;
   private final RoundChanges changes;
@@ -54,7 +56,9 @@ final class AgreementChanges {
     }
   }
 
-  /** Who is active under a later lease ends what its predecessor may have worked on by. */
+  /**
+   * Ends the agreement of an earlier lease, because a member has become active under a later one.
+   */
   void started(Lease lease) {
     PeerAgreement agreement = state.agreement(lease.group());
     if (agreement != null && !agreement.isOf(lease)) {
@@ -62,7 +66,9 @@ final class AgreementChanges {
     }
   }
 
-  /** A lease that ended where its holder may work on leaves its agreement behind. */
+  /**
+   * Ends the agreement of a lease that has ended. The agreement is kept if the holder may still be running under it, that is, if it has acknowledged peers and is not known to have stopped.
+   */
   void ended(Lease lease, Cause cause) {
     PeerAgreement agreement = state.agreement(lease.group());
     boolean knownToHaveStopped = cause == Cause.STOPPED || cause == Cause.PROVEN_DEAD;

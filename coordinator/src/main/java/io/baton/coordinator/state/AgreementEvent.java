@@ -6,9 +6,13 @@ import io.baton.coordinator.state.model.Peer;
 import io.baton.coordinator.state.model.PeerAgreement;
 import java.util.List;
 
-/** A change of the peers by whose word an active may work on. */
+/**
+ * An event that changes a {@link PeerAgreement}: the peers whose promises allow the active member to keep running without coordinators.
+ */
 public sealed interface AgreementEvent extends Event {
-  /** Changes the state by it. */
+  /**
+   * Applies this event to the state.
+   */
   void change(AgreementChanges changes);
 
   @Override

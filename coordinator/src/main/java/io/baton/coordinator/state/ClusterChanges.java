@@ -8,7 +8,9 @@ import io.baton.coordinator.state.model.HostDrain;
 import io.baton.coordinator.state.model.PauseRecord;
 import io.baton.coordinator.state.model.PendingDelay;
 
-/** Changes what belongs to the cluster as a whole. */
+/**
+ * Applies {@link ClusterEvent}s to the state.
+ */
 final class ClusterChanges {
   private final ClusterState state;
   private final RoundChanges changes;
@@ -89,7 +91,9 @@ final class ClusterChanges {
     changes.forget(event.group());
   }
 
-  /** Watches and retries from before can't go on: what they have seen may be lost. */
+  /**
+   * Applies a restore. Earlier watches and retries are invalidated, because the changes that their clients have seen may have been lost.
+   */
   void clusterRestored(ClusterEvent.ClusterRestored event) {
     ClusterInfo info = state.cluster();
     state.cluster(

@@ -7,9 +7,13 @@ import io.baton.coordinator.state.model.HistoryEvent;
 import io.baton.coordinator.state.model.HistoryRetention;
 import java.util.List;
 
-/** A change of the cluster itself. */
+/**
+ * An event that changes cluster-wide state.
+ */
 public sealed interface ClusterEvent extends Event {
-  /** Changes the state by it. */
+  /**
+   * Applies this event to the state.
+   */
   void change(ClusterChanges changes);
 
   @Override
@@ -135,7 +139,9 @@ public sealed interface ClusterEvent extends Event {
     }
   }
 
-  /** The oldest page of what lasts of a history. */
+  /**
+   * Discards the oldest page of the retained history of a group, or of the cluster.
+   */
   record HistoryForgotten(String group) implements ClusterEvent {
     @Override
     public HistoryEventBuilder line(ClusterState before) {

@@ -44,15 +44,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The replicated state: groups, members, sessions and leases. Every coordinator applies the same
- * rounds in the same order and so has the same state.
- *
- * <p>A command is taken in two steps: a decider reads the state and returns events or a refusal,
- * and {@link EventApplier} changes the state by those events and never refuses. What follows from
- * the new state by itself ({@link FollowUpDecisions}) is found and applied in the same round.
- *
- * <p>Not thread-safe: one thread, the apply thread, owns it; others look at it only within a query
- * that runs there. Long, since it has a short method for each kind of entity.
+ * The replicated state machine, which holds groups, members, sessions and leases. Every coordinator applies the same rounds in the same order, and therefore has the same state. <p>A command is processed in two steps. First a decider reads the state and returns events or a rejection. Then {@link EventApplier} applies the events, which never fails. Automatic consequences of the new state ({@link FollowUpDecisions}) are computed and applied in the same round. <p>This class is not thread-safe. The apply thread owns it, and other threads read it only through queries that run on the apply thread.
  */
 public final class ClusterState {
   private final TreeMap<String, CoordinatorInfo> coordinators = new TreeMap<>();
@@ -79,36 +71,45 @@ public final class ClusterState {
 
   private ClusterState() {}
 
-  /** The state before the first round. */
+  /**
+   * Returns the state before the first round.
+   */
   public static ClusterState empty() {
     return new ClusterState();
   }
 
-  /** The state whose entities these are, in canonical order. */
+  /**
+   * Rebuilds a state from its entities, which are given in canonical order.
+   */
   public static ClusterState restore(Stream<Entity> entities) {
     ClusterState state = new ClusterState();
     new StateImage(state).restore(entities);
     return state;
   }
 
-  /** All entities, in the canonical order of their keys. */
+  /**
+   * Returns all entities in the canonical order of their keys.
+   */
   public Stream<Entity> entities() {
     return new StateImage(this).entities();
   }
 
-  /** All entities, in no order: quicker, for a snapshot that is taken while others wait. */
+  /**
+   * Returns all entities in no particular order. This is faster than {@link #entities}, which matters because other work waits while a snapshot is taken.
+   */
   public Stream<Entity> unorderedEntities() {
     return new StateImage(this).unordered();
   }
 
-  /** The sessions' images; the only entities that change without being reported as touched. */
+  /**
+   * Returns the entities of all sessions. These are the only entities that can change without being reported as touched.
+   */
   public Stream<Entity> sessionEntities() {
     return sessions.values().stream().map(Session::info);
   }
 
   /**
-   * Applies one round. Never fails on bad input: a command that can't be taken is refused and
-   * changes nothing.
+   * Applies one round. Bad input never causes a failure: an invalid command is rejected and changes nothing.
    */
   public RoundResult apply(Round round) {
     EventApplier evolution = new EventApplier(this, round.atMillis());
@@ -137,8 +138,7 @@ public final class ClusterState {
   }
 
   /**
-   * Rule 5: the session's next renewal number, or the answer that it is gone. No event, no
-   * revision.
+   * Increments the session's renewal number, or reports that the session is gone. Each coordinator records when it applied the renewal (protocol rule 5). A renewal creates no event and no revision.
    */
   private RenewalResult renew(Renewal renewal, EventApplier evolution) {
     Session session = sessions.get(renewal.session());
@@ -167,15 +167,13 @@ public final class ClusterState {
         return new Outcome.Rejected(
             Outcome.Code.STALE_REQUEST,
             "id.sequence",
-            "this client has said that it would not try it again, so its answer is forgotten");
+            "the client has already acknowledged this request as complete, so its response was discarded");
       }
       if (id.baseRevision() < cluster.answersFloor()) {
         return new Outcome.Rejected(
             Outcome.Code.STALE_REQUEST,
             "id.base_revision",
-            "the answers to requests based before revision "
-                + cluster.answersFloor()
-                + " are forgotten: look whether it was done, then ask anew");
+            "responses to requests with a base revision below " + cluster.answersFloor() + " were discarded; check whether the request took effect, then send a new one");
       }
     }
     Decision decision = request.command().accept(deciders);
@@ -201,7 +199,9 @@ public final class ClusterState {
     return applied;
   }
 
-  /** Rule 5: a join counts as a renewal. */
+  /**
+   * Renews the session, because a join counts as a renewal (protocol rule 5).
+   */
   private void renewByJoin(AgentCommand.Join join) {
     Session session = sessions.get(join.session());
     if (session != null) {
@@ -209,105 +209,143 @@ public final class ClusterState {
     }
   }
 
-  // ------------------------------------------------------------------ what a query may ask
+  // ------------------------------------------------------------------ queries
 
-  /** Why this command would be refused now; null: it would be taken. Changes nothing. */
+  /**
+   * Returns the rejection that the command would get now, or null if it would be accepted. Does not change the state.
+   */
   public Outcome.@Nullable Rejected refusal(Command command) {
     return command.accept(deciders) instanceof Decision.Refuse refuse ? refuse.why() : null;
   }
 
-  /** What belongs to the cluster as a whole. */
+  /**
+   * Returns the cluster-wide state.
+   */
   public ClusterInfo cluster() {
     return cluster;
   }
 
-  /** Who may do what. */
+  /**
+   * Returns the access control settings and accounts.
+   */
   public AccessControl access() {
     return access;
   }
 
-  /** Revision of the last change. */
+  /**
+   * Returns the revision of the last change.
+   */
   public long revision() {
     return cluster.revision();
   }
 
-  /** Coordinators that are or were registered, by id. */
+  /**
+   * Returns all registered coordinators by id, including retired ones.
+   */
   public SortedMap<String, CoordinatorInfo> coordinators() {
     return Collections.unmodifiableSortedMap(coordinators);
   }
 
-  /** Groups by name. */
+  /**
+   * Returns all groups by name.
+   */
   public SortedMap<String, Group> groups() {
     return Collections.unmodifiableSortedMap(groups);
   }
 
-  /** A group, or null. */
+  /**
+   * Returns the named group, or null if it does not exist.
+   */
   public @Nullable Group group(String name) {
     return groups.get(name);
   }
 
-  /** A session, or null. */
+  /**
+   * Returns the session with the given id, or null if it does not exist.
+   */
   public @Nullable Session session(long id) {
     return sessions.get(id);
   }
 
-  /** All sessions, the oldest first. */
+  /**
+   * Returns all sessions, oldest first.
+   */
   public Collection<Session> sessions() {
     return Collections.unmodifiableCollection(sessions.values());
   }
 
-  /** What waits for a time to pass, in the order of their keys. */
+  /**
+   * Returns all pending delays in key order.
+   */
   public Collection<PendingDelay> waits() {
     return Collections.unmodifiableCollection(waits.values());
   }
 
-  /** Hosts whose members are drained, by name. */
+  /**
+   * Returns the drained hosts by name.
+   */
   public SortedMap<String, HostDrain> hostDrains() {
     return Collections.unmodifiableSortedMap(hostDrains);
   }
 
-  /** On whom actives may rely, by group; of groups that are gone, too. */
+  /**
+   * Returns the peer agreements by group name, including those of removed groups.
+   */
   public SortedMap<String, PeerAgreement> agreements() {
     return Collections.unmodifiableSortedMap(agreements);
   }
 
-  /** On whom the active of a group of that name may rely, or null. */
+  /**
+   * Returns the peer agreement for the given group name, or null if there is none.
+   */
   public @Nullable PeerAgreement agreement(String group) {
     return agreements.get(group);
   }
 
-  /** How far back lasting history reaches, by group; of groups that are gone, too. */
+  /**
+   * Returns the extent of the retained history by group name, including that of removed groups.
+   */
   public SortedMap<String, HistoryRetention> chronicles() {
     return Collections.unmodifiableSortedMap(chronicles);
   }
 
-  /** The wait under a key, or null. */
+  /**
+   * Returns the pending delay with the given key, or null if there is none.
+   */
   public @Nullable PendingDelay waitOf(Entity.Key key) {
     return waits.get(key);
   }
 
-  /** The locks of all groups. */
+  /**
+   * Returns the locks of all groups.
+   */
   public LockTable locks() {
     return locks;
   }
 
-  /** A claim that is still its session's, or null. */
+  /**
+   * Returns the referenced claim, or null if its session no longer owns it.
+   */
   public @Nullable LockClaimState claim(ClaimRef ref) {
     Session session = sessions.get(ref.session());
     Long epoch = session == null ? null : session.claimsIn(ref.group()).get(ref.number());
     return epoch == null ? null : locks.claim(epoch);
   }
 
-  /** What a session holds and waits for in a group. */
+  /**
+   * Returns the session's held and waiting lock claims in a group.
+   */
   public List<LockClaimState> claims(Session session, String group) {
     return session.claimsIn(group).values().stream()
         .map(epoch -> Objects.requireNonNull(locks.claim(epoch)))
         .toList();
   }
 
-  // ------------------------------------------------------------------ for this package
+  // ------------------------------------------------------------------ for deciders and appliers
 
-  /** That very membership, if it lives. */
+  /**
+   * Returns the member with exactly this session and join revision, or null if that membership has ended.
+   */
   public @Nullable Member member(long sessionId, String groupName, long joinRevision) {
     Session session = sessions.get(sessionId);
     Group group = groups.get(groupName);
@@ -358,7 +396,7 @@ public final class ClusterState {
   public Group groupThatExists(String name) {
     Group group = groups.get(name);
     if (group == null) {
-      throw new IllegalStateException("no group " + name);
+      throw new IllegalStateException("group " + name + " does not exist");
     }
     return group;
   }
@@ -366,7 +404,7 @@ public final class ClusterState {
   public Session sessionThatExists(long id) {
     Session session = sessions.get(id);
     if (session == null) {
-      throw new IllegalStateException("no session " + id);
+      throw new IllegalStateException("session " + id + " does not exist");
     }
     return session;
   }

@@ -1,20 +1,25 @@
 package io.baton.coordinator.state;
 
 /**
- * One change of the state, in a family with what changes by it. Where an event makes something that
- * is named by its revision (a session, a membership, an epoch), the name is the revision at which
- * the event stands.
+ * A single change to the replicated state. Events are grouped into families, and each family has a class that applies them. If an event creates something that is identified by a revision (a session, a membership or an epoch), the identifier is the revision of that event.
  */
 public sealed interface Event
     permits ClusterEvent, GroupEvent, MemberEvent, LeaseEvent, ReleaseEvent, AgreementEvent {
-  /** How history tells it. Reads the state as it was before the event. */
+  /**
+   * Describes this event for the history.
+   * @param before the state before the event is applied
+   */
   HistoryEventBuilder line(ClusterState before);
 
-  /** The revision that it gets at least. */
+  /**
+   * Returns the minimum revision to assign to this event, or 0 if the next revision will do.
+   */
   default long firstRevision() {
     return 0;
   }
 
-  /** Leads it to the changes of its family. */
+  /**
+   * Applies this event by dispatching it to the class that handles its family.
+   */
   void change(EventApplier evolution);
 }

@@ -14,8 +14,7 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Changes the state by events, within one round. Never refuses: whether a thing may happen was
- * decided before.
+ * Applies events to the state during one round. Applying an event never fails, because a decider has already validated it.
  */
 final class EventApplier {
   private final ClusterState state;
@@ -41,23 +40,31 @@ final class EventApplier {
     this.leases = new LeaseChanges(state, changes, failovers, agreements, releases);
   }
 
-  /** The next command, in whose name its events stand. */
+  /**
+   * Starts the next command. Its events are attributed to {@code actor}.
+   */
   void begin(Actor actor) {
     changes.begin(actor);
   }
 
-  /** A member of the group says that it is at another position. */
+  /**
+   * Marks the group for re-evaluation, because one of its members reported a new position.
+   */
   void progressed(String group) {
     changes.unsettle(group);
   }
 
-  /** Gives the event its revision, writes it into history and changes the state by it. */
+  /**
+   * Assigns the event its revision, adds it to the history, and applies it to the state.
+   */
   void evolve(Event event) {
     changes.record(event);
     event.change(this);
   }
 
-  /** Applies what follows from the state by itself, until nothing does. */
+  /**
+   * Applies follow-up events until the state produces no more of them.
+   */
   void settle(FollowUpDecisions consequences) {
     TreeSet<String> settled = new TreeSet<>();
     List<Event> drains = List.of();
@@ -89,14 +96,18 @@ final class EventApplier {
     }
   }
 
-  /** From level 2 on before the next group is asked: it looks at who is active elsewhere. */
+  /**
+   * Applies the queued events. From feature level 2 on, this is done before the next group is evaluated, because placement depends on which members are active in other groups.
+   */
   private void apply(ArrayDeque<Event> next) {
     while (!next.isEmpty()) {
       evolve(next.removeFirst());
     }
   }
 
-  /** Keeps the answer to a command for its retries, and forgets the oldest ones. */
+  /**
+   * Caches the response to a command for its retries, and evicts the oldest responses.
+   */
   void remember(RequestId id, Outcome.Applied answer) {
     if (!changes.looksFurther()) {
       add(new StoredResponse(id.client(), id.sequence(), answer, 0, 0, 0));
@@ -109,7 +120,7 @@ final class EventApplier {
     }
     long before = changes.atMillis() - StateLimits.ANSWERS_KEPT_MILLIS;
     forgetOldest(before);
-    // A second one, so that there are fewer again after a rush.
+    // Evict a second response, so that the cache shrinks again after a burst.
     forgetOldest(before);
   }
 
@@ -132,14 +143,15 @@ final class EventApplier {
   }
 
   /**
-   * No retry of a forgotten command reaches it: that one's base is at most the revision of its
-   * answer, and equal where it changed nothing. No request based on the present is refused.
+   * Returns the lowest base revision to accept once {@code evicted} has left the cache. Retries of the evicted command should fall below this floor: their base revision is at most the revision of the response, and equals it only if the command changed nothing. The floor never exceeds the current revision, so a request based on the current state is never rejected.
    */
   private long floorWithout(StoredResponse forgotten) {
     return Math.min(forgotten.answer().revision() + 1, state.revision());
   }
 
-  /** Moves the compaction floor, so that history keeps its bounded length. */
+  /**
+   * Advances the compaction floor to keep the length of the history bounded.
+   */
   void compact() {
     ClusterInfo info = state.cluster();
     long floor = info.revision() - StateLimits.EVENTS_KEPT;
@@ -148,12 +160,14 @@ final class EventApplier {
     }
   }
 
-  /** What the round has changed, once it is settled. */
+  /**
+   * Returns the changes of this round. They are complete once the round has settled.
+   */
   RoundChanges changes() {
     return changes;
   }
 
-  // ------------------------------------------------------------------ the families of events
+  // ------------------------------------------------------------------ appliers by event family
 
   ClusterChanges cluster() {
     return cluster;

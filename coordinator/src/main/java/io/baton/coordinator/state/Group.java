@@ -16,8 +16,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A named service: its spec, slots and members. Owned by the apply thread; others see it only
- * within a query.
+ * The replicated state of one group: its spec, slots and members. The apply thread owns it, and other threads read it only through queries.
  */
 public final class Group {
   private final TreeMap<Integer, Slot> slots = new TreeMap<>();
@@ -30,60 +29,82 @@ public final class Group {
     this.info = info;
   }
 
-  /** Name, spec and what belongs to them. */
+  /**
+   * Returns the group's name, spec and operating state.
+   */
   public GroupInfo info() {
     return info;
   }
 
-  /** Its slots by index, held or free. */
+  /**
+   * Returns all slots by index, whether held or free.
+   */
   public SortedMap<Integer, Slot> slots() {
     return Collections.unmodifiableSortedMap(slots);
   }
 
-  /** The members that are present, by id. */
+  /**
+   * Returns the current members by id.
+   */
   public SortedMap<String, Member> members() {
     return Collections.unmodifiableSortedMap(members);
   }
 
-  /** Those of them that are not on their way to be ready: of the others none is a candidate. */
+  /**
+   * Returns the current members that are not {@code SYNCING}. Only these can be candidates.
+   */
   public Collection<Member> awake() {
     return awake.values();
   }
 
-  /** The last members that went, the longest gone first. */
+  /**
+   * Returns the most recent former members, in the order in which their memberships ended.
+   */
   public Collection<Member> gone() {
     return Collections.unmodifiableCollection(gone.values());
   }
 
-  /** A member that is present. */
+  /**
+   * Returns the current member with the given id, or null if there is none.
+   */
   public @Nullable Member member(String id) {
     return members.get(id);
   }
 
-  /** The lease of a slot, or null where the slot is free or does not exist. */
+  /**
+   * Returns the lease of a slot, or null if the slot is free or does not exist.
+   */
   public @Nullable Lease lease(int slot) {
     Slot found = slots.get(slot);
     return found == null ? null : found.lease();
   }
 
-  /** The lease of a slot if it is exactly this one. */
+  /**
+   * Returns the lease of a slot if it has the given session and epoch, and null otherwise.
+   */
   public @Nullable Lease lease(int slot, long session, long epoch) {
     Lease lease = lease(slot);
     return lease != null && lease.is(session, epoch) ? lease : null;
   }
 
-  /** The member that holds a lease; null if its membership has ended. */
+  /**
+   * Returns the member that holds the lease, or null if its membership has ended.
+   */
   public @Nullable Member holder(Lease lease) {
     Member holder = members.get(lease.member());
     return holder != null && holder.session() == lease.session() ? holder : null;
   }
 
-  /** Its leases, in the order of their slots. */
+  /**
+   * Returns the group's leases in slot order.
+   */
   public Stream<Lease> leases() {
     return slots.values().stream().map(Slot::lease).filter(Objects::nonNull);
   }
 
-  /** Whether any slot is held. */
+  /**
+   * Returns whether any slot is held.
+   */
   public boolean hasLeases() {
     return slots.values().stream().anyMatch(s -> s.lease() != null);
   }
@@ -120,7 +141,9 @@ public final class Group {
     return gone.get(id);
   }
 
-  /** Forgets the member that has been gone longest, if more are kept than are wanted. */
+  /**
+   * Removes and returns the oldest former member if more are stored than the limit allows. Returns null otherwise.
+   */
   @Nullable Member forgetOneGone() {
     if (gone.size() <= StateLimits.GONE_MEMBERS_KEPT) {
       return null;

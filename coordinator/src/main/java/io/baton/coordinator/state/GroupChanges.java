@@ -10,7 +10,9 @@ import io.baton.coordinator.state.spec.GroupSetting;
 import io.baton.coordinator.state.spec.GroupSpec;
 import java.util.List;
 
-/** Changes groups, and how they are run. */
+/**
+ * Applies {@link GroupEvent}s to the state.
+ */
 final class GroupChanges {
   private final ClusterState state;
   private final RoundChanges changes;
@@ -66,7 +68,9 @@ final class GroupChanges {
     }
   }
 
-  /** A wait that is to be shorter from now on begins anew. */
+  /**
+   * Restarts the pending delays of the given kind with the new duration, if the spec has shortened it.
+   */
   private void shortenWaits(
       String group,
       PendingDelay.Kind kind,
@@ -92,7 +96,9 @@ final class GroupChanges {
     }
   }
 
-  /** A slot that the spec has no more goes with its lease. */
+  /**
+   * Removes the free slots that the spec no longer has. A slot that is still held is removed when its lease ends.
+   */
   private void dropFreeSlots(Group group) {
     for (Slot slot : List.copyOf(group.slots().values())) {
       if (slot.lease() == null && slot.index() >= group.info().spec().slots()) {

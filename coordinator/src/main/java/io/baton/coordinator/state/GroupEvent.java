@@ -6,9 +6,13 @@ import io.baton.coordinator.state.model.OperatingState;
 import io.baton.coordinator.state.model.PendingDelay;
 import io.baton.coordinator.state.spec.GroupSpec;
 
-/** A change of a group, or of how it is run. */
+/**
+ * An event that changes a group's spec or operating state.
+ */
 public sealed interface GroupEvent extends Event {
-  /** Changes the state by it. */
+  /**
+   * Applies this event to the state.
+   */
   void change(GroupChanges changes);
 
   @Override

@@ -12,7 +12,9 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** How history tells one event: what is not the same for all of them. */
+/**
+ * Collects the event-specific fields of a {@link HistoryEvent}. The fields that every event has are supplied by {@link #at}.
+ */
 final class HistoryEventBuilder {
   private final HistoryEvent.Type type;
   private String group = "";
@@ -66,7 +68,9 @@ final class HistoryEventBuilder {
     return this;
   }
 
-  /** A detail of that name; an empty one is none. */
+  /**
+   * Adds a detail, unless its value is empty.
+   */
   HistoryEventBuilder detail(String name, String value) {
     if (!value.isEmpty()) {
       details.put(name, value);
@@ -74,13 +78,17 @@ final class HistoryEventBuilder {
     return this;
   }
 
-  /** The handover of that slot ends with this, if somebody held it before. */
+  /**
+   * Marks this event as completing the slot's handover, if the slot had a previous holder.
+   */
   HistoryEventBuilder started(@Nullable Slot which) {
     started = which;
     return this;
   }
 
-  /** The line, once it is known where it stands. */
+  /**
+   * Builds the history event, once its revision, time and actor are known.
+   */
   HistoryEvent at(long revision, long atMillis, Actor actor) {
     return new HistoryEvent(
         revision,

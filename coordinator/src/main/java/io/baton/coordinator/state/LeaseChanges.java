@@ -15,7 +15,9 @@ import io.baton.coordinator.state.spec.FailoverPolicy;
 import io.baton.coordinator.state.spec.GroupSpec;
 import org.jspecify.annotations.Nullable;
 
-/** Changes leases, and keeps of each that ended what its successor, and whoever asks why, needs. */
+/**
+ * Applies {@link LeaseEvent}s to the state. When a lease ends, this class stores what is needed to choose the successor and to explain the handover.
+ */
 final class LeaseChanges {
   private final ClusterState state;
   private final RoundChanges changes;
@@ -40,7 +42,7 @@ final class LeaseChanges {
     Group group = state.groupThatExists(event.group());
     Member member = group.member(event.member());
     if (member == null) {
-      throw new IllegalStateException("grant to absent member " + event.member());
+      throw new IllegalStateException("cannot grant a lease to " + event.member() + ": it is not a member of the group");
     }
     Slot before = group.slots().get(event.slot());
     Slot slot = before == null ? Slot.fresh(event.group(), event.slot()) : before;
@@ -114,7 +116,9 @@ final class LeaseChanges {
         event.trigger());
   }
 
-  /** A check may have failed long before somebody was there to take over. */
+  /**
+   * Returns when the reason for the revocation was detected. A health check may have failed long before another member was available to take over.
+   */
   private long detectedMillis(Group group, LeaseEvent.LeaseRevoked event) {
     Member holder = group.member(event.member());
     if (holder == null || holder.readiness() != Readiness.UNHEALTHY) {
@@ -154,7 +158,9 @@ final class LeaseChanges {
     changes.changed(lease);
   }
 
-  /** They may have waited for others only because this one was active here. */
+  /**
+   * Marks the session's new groups for re-evaluation. They may have been waiting for more members only because this session was active in another group.
+   */
   private void unsettleNewGroups(Session session) {
     if (changes.looksFurther()) {
       session.memberships().keySet().stream()
@@ -165,9 +171,7 @@ final class LeaseChanges {
   }
 
   /**
-   * From level 2 on, where one member takes another's place: whoever keeps failing comes after all
-   * others, however few leases it has. A process that died is forgiven once; one that lives on, and
-   * could not keep the lease, is not.
+   * Records a failure of the holder, so that a member that keeps failing ranks below the others, however few leases it holds. A process that died is forgiven once; a running process that could not keep its lease is not. Applies from feature level 2 on, to active-passive and n-active groups.
    */
   private void countFailure(Group group, Lease lease, LeaseEvent.LeaseEnded event) {
     GroupSpec spec = group.info().spec();
@@ -185,7 +189,9 @@ final class LeaseChanges {
     }
   }
 
-  /** What its predecessor had says nothing about a process that was not tried yet. */
+  /**
+   * Returns the member's new {@code yieldedRevision}. A lease lost by an earlier incarnation does not count against the current process, which has not been tried yet.
+   */
   private long yielded(Member member, Lease lease) {
     return member.session() == lease.session()
         ? state.revision()
@@ -201,7 +207,9 @@ final class LeaseChanges {
             && (cause == Cause.PROMOTION_FAILED || cause == Cause.SERVICE_FAILED));
   }
 
-  /** What the next holder, and whoever asks why, has to know of the lease that ended. */
+  /**
+   * Returns the details of the ended lease that are needed to choose the next holder and to explain the handover.
+   */
   private Slot.Handover handover(Slot slot, Lease lease, LeaseEvent.LeaseEnded event) {
     Lease.Revocation revocation = lease.revocation();
     Slot.Handover unfinished = lease.started() ? null : slot.handover();
@@ -221,7 +229,9 @@ final class LeaseChanges {
         record(lease, event, position, earlier));
   }
 
-  /** Where nobody was active there is none to begin. An operator's move is no failed attempt. */
+  /**
+   * Returns the handover record after the lease has ended, or null if no member has been active. If the holder never became active, the earlier record gains a failed attempt, unless an operator moved the lease.
+   */
   private @Nullable HandoverRecord record(
       Lease lease, LeaseEvent.LeaseEnded event, long position, @Nullable HandoverRecord earlier) {
     if (lease.started()) {
@@ -242,7 +252,7 @@ final class LeaseChanges {
     }
   }
 
-  // ------------------------------------------------------------------ where it goes next
+  // ------------------------------------------------------------------ switchovers and failovers
 
   void switchoverPlanned(LeaseEvent.SwitchoverPlanned event) {
     Slot slot = changes.slot(event.group(), event.slot());

@@ -9,9 +9,13 @@ import io.baton.coordinator.state.model.StopRecord;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** A change of a lease, or of where it goes next. */
+/**
+ * An event that changes a lease, or the plan for its slot's next holder.
+ */
 public sealed interface LeaseEvent extends Event {
-  /** Changes the state by it. */
+  /**
+   * Applies this event to the state.
+   */
   void change(LeaseChanges changes);
 
   @Override
@@ -20,9 +24,8 @@ public sealed interface LeaseEvent extends Event {
   }
 
   /**
-   * A slot gets a holder.
-   *
-   * @param regained the lease that this one replaces after an aborted handover; null: none
+   * Grants a slot to a member.
+   * @param regained the lease that the new one replaces after an aborted handover, or null if there is none
    */
   record LeaseGranted(
       String group,
@@ -70,9 +73,8 @@ public sealed interface LeaseEvent extends Event {
   }
 
   /**
-   * A lease is no longer renewed.
-   *
-   * @param trigger what ended the graceful release that this continues; null: it continues none
+   * Revokes a lease, so that it is no longer renewed.
+   * @param trigger what ended the preceding graceful release, or null if there was no such release
    */
   record LeaseRevoked(
       String group,
@@ -103,10 +105,9 @@ public sealed interface LeaseEvent extends Event {
   }
 
   /**
-   * A lease is over.
-   *
-   * @param silentMillis how long its session was silent, where it ended for that; 0: it did not
-   * @param stop how the holder's work ended; null: not known
+   * Ends a lease.
+   * @param silentMillis how long the session had been silent if that is why the lease ended, and 0 otherwise
+   * @param stop how the holder's work ended, or null if that is unknown
    */
   record LeaseEnded(
       String group,

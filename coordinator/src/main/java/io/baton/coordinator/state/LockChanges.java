@@ -13,7 +13,9 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 
-/** Changes locks, within one round. */
+/**
+ * Applies {@link LockEvent}s to the state during one round.
+ */
 final class LockChanges {
   private final ClusterState state;
   private final RoundChanges changes;
@@ -75,12 +77,16 @@ final class LockChanges {
     }
   }
 
-  /** Those that wait will never be granted, and their agents ask again if they still want to. */
+  /**
+   * Ends those of the given claims that are waiting. They will never be granted, and their agents send a new request if they still want the lock.
+   */
   void dropWaiting(Collection<LockClaimState> claims) {
     drop(claims, LockClaimState.Phase.WAITING);
   }
 
-  /** A drained member gets no lock. */
+  /**
+   * Ends the waiting claims of the group's drained members, because a drained member gets no locks.
+   */
   void dropWaitingOfDrained(Group group) {
     for (Member member : group.members().values()) {
       Session session = state.session(member.session());
@@ -90,7 +96,9 @@ final class LockChanges {
     }
   }
 
-  /** Their group is about to be gone. */
+  /**
+   * Ends the claims that only serve out their minimum hold time, because their group is about to be removed.
+   */
   void dropResting(String group) {
     drop(state.locks().claimsIn(group), LockClaimState.Phase.RESTING);
   }
@@ -101,7 +109,9 @@ final class LockChanges {
         .forEach(claim -> ended(new LockEvent.Ended(claim, 0, false)));
   }
 
-  /** Grants what has become free; after all else, since that may end more claims. */
+  /**
+   * Grants the locks that have become free. Call this after all other events have been applied, because those may end more claims.
+   */
   void settle() {
     for (LockName lock : unsettled) {
       LockDecisions.grants(state, lock.group(), lock.name()).forEach(step -> step.change(this));
@@ -109,7 +119,9 @@ final class LockChanges {
     unsettled.clear();
   }
 
-  /** Claims that have changed without a word of their agent. */
+  /**
+   * Returns the claims that were granted or ended without a request from their agents, which must therefore be notified.
+   */
   List<ClaimRef> news() {
     return news;
   }

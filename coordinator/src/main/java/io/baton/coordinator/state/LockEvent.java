@@ -4,13 +4,17 @@ import io.baton.coordinator.state.command.LockCommand;
 import io.baton.coordinator.state.model.LockClaimState;
 
 /**
- * One change of a lock: what an {@link Event} is to the rest, but without a revision or history.
+ * A single change to a lock. It is the counterpart of {@link Event} for locks, but has no revision and does not appear in the history.
  */
 public sealed interface LockEvent {
-  /** Leads it to its change. */
+  /**
+   * Applies this event to the state.
+   */
   void change(LockChanges changes);
 
-  /** A new claim, which gets the next epoch. */
+  /**
+   * Creates a claim, which gets the next lock epoch.
+   */
   record Claimed(LockCommand.Acquire asked, LockClaimState.Phase phase) implements LockEvent {
     @Override
     public void change(LockChanges changes) {
@@ -18,7 +22,9 @@ public sealed interface LockEvent {
     }
   }
 
-  /** One that waited has the lock. */
+  /**
+   * Grants the lock to a waiting claim.
+   */
   record Granted(LockClaimState claim) implements LockEvent {
     @Override
     public void change(LockChanges changes) {
@@ -27,10 +33,9 @@ public sealed interface LockEvent {
   }
 
   /**
-   * It is its session's no more.
-   *
-   * @param restMillis 0: it is gone at once
-   * @param asked its agent has said so itself
+   * Detaches a claim from its session.
+   * @param restMillis the remaining minimum hold time, or 0 to remove the claim immediately
+   * @param asked whether the agent released the claim itself
    */
   record Ended(LockClaimState claim, long restMillis, boolean asked) implements LockEvent {
     @Override

@@ -10,7 +10,7 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * All claims, by epoch and by lock. Owned by the apply thread; others see it only within a query.
+ * Stores all lock claims, indexed by epoch and by lock. The apply thread owns the table, and other threads read it only through queries.
  */
 public final class LockTable {
   private final TreeMap<Long, LockClaimState> claims = new TreeMap<>();
@@ -20,9 +20,8 @@ public final class LockTable {
   private LockEpoch epoch = LockEpoch.NONE;
 
   /**
-   * The claims of a group.
-   *
-   * @param owned those that do not rest
+   * The number of claims in a group.
+   * @param owned the number of claims that belong to a session, which excludes those that only serve out their minimum hold time
    */
   public record Count(int all, int owned) {}
 
@@ -40,17 +39,23 @@ public final class LockTable {
     }
   }
 
-  /** The oldest first. */
+  /**
+   * Returns all claims, oldest first.
+   */
   public Collection<LockClaimState> claims() {
     return Collections.unmodifiableCollection(claims.values());
   }
 
-  /** The claim of that epoch, or null. */
+  /**
+   * Returns the claim with the given epoch, or null if there is none.
+   */
   public @Nullable LockClaimState claim(long epoch) {
     return claims.get(epoch);
   }
 
-  /** The locks of a group that have a claim. */
+  /**
+   * Returns the names of the group's locks that have at least one claim.
+   */
   public NavigableSet<String> names(String group) {
     var locks = queues.get(group);
     return locks == null
@@ -58,14 +63,18 @@ public final class LockTable {
         : Collections.unmodifiableNavigableSet(locks.navigableKeySet());
   }
 
-  /** The claims of a lock, the oldest first: those that wait come after all others. */
+  /**
+   * Returns the claims on a lock, oldest first. Waiting claims come after all others.
+   */
   public Collection<LockClaimState> queue(String group, String name) {
     var locks = queues.get(group);
     var queue = locks == null ? null : locks.get(name);
     return queue == null ? List.of() : Collections.unmodifiableCollection(queue.values());
   }
 
-  /** The claims of all locks of a group. */
+  /**
+   * Returns the claims on all locks of a group.
+   */
   List<LockClaimState> claimsIn(String group) {
     return names(group).stream().flatMap(name -> queue(group, name).stream()).toList();
   }

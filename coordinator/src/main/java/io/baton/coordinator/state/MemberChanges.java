@@ -12,7 +12,9 @@ import io.baton.coordinator.state.policy.FailoverCounter;
 import io.baton.coordinator.state.spec.GroupSetting;
 import io.baton.coordinator.state.spec.GroupSpec;
 
-/** Changes sessions and members. */
+/**
+ * Applies {@link MemberEvent}s to the state.
+ */
 final class MemberChanges {
   private final ClusterState state;
   private final RoundChanges changes;
@@ -80,7 +82,9 @@ final class MemberChanges {
     changes.order(event.session(), event.group());
   }
 
-  /** The first of all members: the others of a new group are about to come. */
+  /**
+   * Starts the {@code gather} delay when a new group gets its first member, to give the other members time to join.
+   */
   private void gather(GroupInfo info) {
     long millis = info.spec().setting(GroupSetting.GATHER);
     if (changes.looksFurther() && GroupSetting.GATHER.isFor(info.spec().mode()) && millis > 0) {
@@ -88,13 +92,17 @@ final class MemberChanges {
     }
   }
 
-  /** It stops its slots first, and leaves only then. */
+  /**
+   * Reserves the slots of a member that has announced a restart. The member stops its slots before it leaves, so the delay is extended by {@code demote-deadline}.
+   */
   void memberReturns(MemberEvent.MemberReturns event) {
     GroupSpec spec = state.groupThatExists(event.group()).info().spec();
     awaitReturn(event.group(), event.session(), spec.demoteMillis());
   }
 
-  /** Nobody else gets what that session had until return_grace has passed, and so much more. */
+  /**
+   * Reserves the session's slots for {@code return-grace} plus {@code extraMillis}.
+   */
   private void awaitReturn(String group, long session, long more) {
     long millis = state.groupThatExists(group).info().spec().setting(GroupSetting.RETURN_GRACE);
     changes.beginWait(group, PendingDelay.Kind.RETURN, session, millis + more);

@@ -7,9 +7,13 @@ import io.baton.coordinator.state.model.MemberLocation;
 import io.baton.coordinator.state.model.Readiness;
 import java.util.Map;
 
-/** A change of a session or a member. */
+/**
+ * An event that changes a session or a member.
+ */
 public sealed interface MemberEvent extends Event {
-  /** Changes the state by it. */
+  /**
+   * Applies this event to the state.
+   */
   void change(MemberChanges changes);
 
   @Override

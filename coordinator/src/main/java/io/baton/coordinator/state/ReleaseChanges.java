@@ -71,7 +71,7 @@ final class ReleaseChanges {
   }
 
   /**
-   * The former holder got a new epoch after an abort, and needs time to start its service again.
+   * Ignores the health of a former holder that got a new epoch after an abort, because it needs time to start its service again.
    */
   void regained(Lease lease) {
     GroupSpec spec = state.groupThatExists(lease.group()).info().spec();

@@ -9,9 +9,13 @@ import io.baton.coordinator.state.model.HistoryEvent;
 import io.baton.coordinator.state.model.Lease;
 import io.baton.coordinator.state.model.Member;
 
-/** The beginning or the withdrawal of a graceful {@link GracefulRelease}. Since feature level 3. */
+/**
+ * An event that begins or withdraws a {@link GracefulRelease}. Available from feature level 3.
+ */
 public sealed interface ReleaseEvent extends Event {
-  /** Applies the event. */
+  /**
+   * Applies this event to the state.
+   */
   void change(ReleaseChanges changes);
 
   @Override

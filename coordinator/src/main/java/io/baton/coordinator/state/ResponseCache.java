@@ -16,8 +16,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The first answers to commands that were taken, oldest first (rule 4). Those that found nothing to
- * do are among them: run again, they might undo what was changed since.
+ * Caches the responses to accepted commands, oldest first, so that a retry gets the original response (protocol rule 4). Commands that had nothing to do are cached too, because running them again could undo a later change.
  */
 final class ResponseCache {
   private static final Comparator<StoredResponse> OLDEST_FIRST =
@@ -29,11 +28,15 @@ final class ResponseCache {
   private final Map<String, Client> clients = new HashMap<>();
   private @Nullable StoredResponse newest;
 
-  /** One that says which answers it has. */
+  /**
+   * The cached responses of a client that acknowledges the responses it has received.
+   */
   private static final class Client {
     private final TreeMap<Long, StoredResponse> kept = new TreeMap<>();
 
-    /** What it has said last is kept for longest. */
+    /**
+     * The client's highest acknowledgement. It is stored with the client's newest response, which is evicted last.
+     */
     private long answeredBelow;
   }
 
@@ -41,7 +44,9 @@ final class ResponseCache {
     return byKey.get(StoredResponse.keyOf(id.client(), id.sequence()));
   }
 
-  /** Whether the client has said that it has the answer, which may be forgotten therefore. */
+  /**
+   * Returns whether the client has acknowledged the response to this request, which may therefore have been evicted.
+   */
   boolean isAnswered(RequestId id) {
     return id.sequence() < answeredBelow(id.client());
   }
@@ -51,9 +56,12 @@ final class ResponseCache {
     return known == null ? 0 : known.answeredBelow;
   }
 
-  /** An answer that is given now, from feature level 2 on. */
+  /**
+   * Creates the cache entry for a new response. Used from feature level 2 on.
+   */
   StoredResponse next(RequestId id, Outcome.Applied answer, long atMillis) {
-    // Its own answer nobody has: without it, nothing would tell a retry from a new command.
+    // A request cannot acknowledge its own response. Without that response in the cache, a retry
+    // could not be distinguished from a new command.
     long answeredBelow = Math.min(id.answeredBelow(), id.sequence());
     boolean sameRevision = newest != null && newest.answer().revision() == answer.revision();
     return new StoredResponse(
@@ -75,7 +83,9 @@ final class ResponseCache {
     }
   }
 
-  /** Those that a client has, as it says. */
+  /**
+   * Returns the cached responses that the client has acknowledged.
+   */
   List<StoredResponse> answered(String client) {
     Client known = clients.get(client);
     return known == null
@@ -95,8 +105,7 @@ final class ResponseCache {
   }
 
   /**
-   * The oldest answer, if there are more than are always kept, and it was given before that time or
-   * there are more than ever are.
+   * Returns the oldest response if it can be evicted, and null otherwise. It can be evicted if the cache exceeds its guaranteed size, and either the response is older than {@code beforeMillis} or the cache exceeds its maximum size.
    */
   @Nullable StoredResponse needless(long beforeMillis) {
     if (byKey.size() <= StateLimits.ANSWERS_KEPT) {
@@ -108,7 +117,9 @@ final class ResponseCache {
         : null;
   }
 
-  /** Takes them in, in the order in which they were given. */
+  /**
+   * Replaces the contents of the cache with the given responses, in the order in which they were created.
+   */
   void restore(Collection<StoredResponse> answers) {
     byKey.clear();
     clients.clear();
@@ -116,8 +127,7 @@ final class ResponseCache {
   }
 
   /**
-   * Puts them in the order that a restart would find: at feature level 1 some of one revision stand
-   * in another.
+   * Sorts the responses into the order that a restart would produce. At feature level 1, responses with the same revision can be cached in a different order.
    */
   void order() {
     restore(List.copyOf(byKey.values()));

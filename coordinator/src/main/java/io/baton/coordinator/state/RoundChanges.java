@@ -28,8 +28,7 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a round has changed so far: what is to be written, who is to be told, what has to be looked
- * at because of it. Whoever changes an entity says so here.
+ * Accumulates the effects of one round: the entities to write, the sessions and watchers to notify, and the groups and sessions that are <em>unsettled</em>, which means that their follow-up decisions must be evaluated again. Code that changes an entity must record the change here.
  */
 public final class RoundChanges {
   private final ClusterState state;
@@ -49,32 +48,44 @@ public final class RoundChanges {
     this.atMillis = atMillis;
   }
 
-  /** The next command, in whose name its events stand. */
+  /**
+   * Starts the next command. Its events are attributed to {@code nextActor}.
+   */
   void begin(Actor nextActor) {
     actor = nextActor;
   }
 
-  /** In whose name the events stand that are applied now. */
+  /**
+   * Returns the actor to which the current events are attributed.
+   */
   Actor actor() {
     return actor;
   }
 
-  /** Whether the cluster is at feature level 2 or above. */
+  /**
+   * Returns whether the cluster is at feature level 2 or higher.
+   */
   boolean looksFurther() {
     return state.cluster().featureLevel() >= FeatureLevel.SECOND;
   }
 
-  /** The leader's clock, as of this round. */
+  /**
+   * Returns the leader's wall-clock time for this round.
+   */
   long atMillis() {
     return atMillis;
   }
 
-  /** Revision of the last change. */
+  /**
+   * Returns the revision of the last change.
+   */
   public long revision() {
     return state.revision();
   }
 
-  /** Gives the event its revision, and writes it into history. */
+  /**
+   * Assigns the event its revision and adds it to the history.
+   */
   void record(Event event) {
     ClusterInfo next = state.cluster().next(event.firstRevision());
     HistoryEvent line = event.line(state).at(next.revision(), atMillis, actor);
@@ -87,9 +98,11 @@ public final class RoundChanges {
     }
   }
 
-  // ------------------------------------------------------------------ what is written
+  // ------------------------------------------------------------------ entities to write
 
-  /** The entity is changed, or gone. */
+  /**
+   * Records that the entity was changed or removed.
+   */
   void touch(Entity.Key key) {
     touched.add(key);
   }
@@ -104,7 +117,9 @@ public final class RoundChanges {
     touched.add(chronicle.key());
   }
 
-  /** The oldest page of a chronicle is forgotten. */
+  /**
+   * Discards the oldest page of a group's retained history.
+   */
   void forget(String group) {
     HistoryRetention chronicle = state.chronicles().get(group);
     HistoryRetention rest = chronicle == null ? null : chronicle.forget();
@@ -115,7 +130,9 @@ public final class RoundChanges {
     }
   }
 
-  /** Where too many groups are gone, the one that nothing has happened to for longest. */
+  /**
+   * Discards the retained history of the removed group whose last event is oldest, if the history of too many removed groups is stored.
+   */
   void forgetOneGoneGroup() {
     List<HistoryRetention> gone =
         state.chronicles().values().stream()
@@ -168,7 +185,9 @@ public final class RoundChanges {
     unsettledGroups.add(group.info().name());
   }
 
-  /** What was recorded once is recorded again where it happens anew. */
+  /**
+   * Clears the withheld-failover marker of the selected slots, so that the next withheld failover is recorded again.
+   */
   void forgetWithheld(Group group, Predicate<Slot> which) {
     for (Slot slot : List.copyOf(group.slots().values())) {
       if (slot.withheldRevision() != 0 && which.test(slot)) {
@@ -184,9 +203,9 @@ public final class RoundChanges {
   }
 
   /**
-   * A pause has begun, of a group or of all ("").
-   *
-   * @param millis after which it ends by itself; 0: never
+   * Resets the timer that ends a pause.
+   * @param group the paused group, or empty for the whole cluster
+   * @param millis the time after which the pause ends automatically, or 0 for no limit
    */
   void paused(String group, long millis) {
     endWait(PendingDelay.keyOf(group, PendingDelay.Kind.PAUSE, 0));
@@ -201,43 +220,53 @@ public final class RoundChanges {
     }
   }
 
-  /** The slot, which exists; whether it does was decided before. */
+  /**
+   * Returns a slot that the decider has verified to exist.
+   */
   Slot slot(String group, int index) {
     Slot slot = state.groupThatExists(group).slots().get(index);
     if (slot == null) {
-      throw new IllegalStateException("there is no slot " + index + " of " + group);
+      throw new IllegalStateException("group " + group + " has no slot " + index);
     }
     return slot;
   }
 
-  /** The slot's lease, which exists. */
+  /**
+   * Returns the lease of a slot that the decider has verified to be held.
+   */
   Lease lease(String group, int slot) {
     Lease lease = state.groupThatExists(group).lease(slot);
     if (lease == null) {
-      throw new IllegalStateException("slot " + slot + " of " + group + " is free");
+      throw new IllegalStateException("slot " + slot + " of group " + group + " has no lease");
     }
     return lease;
   }
 
-  // ------------------------------------------------------------------ what is to be told
+  // ------------------------------------------------------------------ notifications
 
-  /** The session has to hear where its membership of the group stands. */
+  /**
+   * Records that the session must be sent its current assignment in the group.
+   */
   void order(long session, String group) {
     orders.add(new MembershipRef(session, group));
   }
 
-  /** Who follows the group has to hear who is active. */
+  /**
+   * Records that the group's watchers must be notified of its active members.
+   */
   void view(String group) {
     views.add(group);
   }
 
-  /** The holder and the group's followers have to hear of it. */
+  /**
+   * Records that the lease's holder and the group's watchers must be notified.
+   */
   void changed(Lease lease) {
     order(lease.session(), lease.group());
     view(lease.group());
   }
 
-  // ------------------------------------------------------------------ what is to be looked at
+  // ------------------------------------------------------------------ pending follow-up decisions
 
   void unsettle(String group) {
     unsettledGroups.add(group);
@@ -251,12 +280,16 @@ public final class RoundChanges {
     unsettledSessions.add(session);
   }
 
-  /** A lease that a drain took may not be on its way any more: it may be another group's turn. */
+  /**
+   * Records that a handover caused by a host drain may have finished, so that the drain may be able to continue with another group.
+   */
   void hostMayBeLeft() {
     hostMayBeLeft = true;
   }
 
-  /** Whether it may be another group's turn, which counts as looked at from now on. */
+  /**
+   * Returns and clears the flag that a host drain may be able to continue with another group.
+   */
   boolean takeHostMayBeLeft() {
     boolean may = hostMayBeLeft;
     hostMayBeLeft = false;
@@ -267,12 +300,16 @@ public final class RoundChanges {
     return unsettledGroups.isEmpty() && unsettledSessions.isEmpty();
   }
 
-  /** The groups to look at, which count as looked at from now on. */
+  /**
+   * Returns and clears the groups whose follow-up decisions must be evaluated.
+   */
   List<String> takeGroups() {
     return take(unsettledGroups);
   }
 
-  /** The sessions to look at, which count as looked at from now on. */
+  /**
+   * Returns and clears the sessions whose follow-up decisions must be evaluated.
+   */
   List<Long> takeSessions() {
     return take(unsettledSessions);
   }
@@ -283,7 +320,7 @@ public final class RoundChanges {
     return all;
   }
 
-  // ------------------------------------------------------------------ what the round leaves
+  // ------------------------------------------------------------------ results
 
   List<HistoryEvent> history() {
     return Collections.unmodifiableList(history);

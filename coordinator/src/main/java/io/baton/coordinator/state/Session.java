@@ -11,7 +11,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * One agent's stay in the cluster. Owned by the apply thread; others see it only within a query.
+ * The replicated state of one agent's session. The apply thread owns it, and other threads read it only through queries.
  */
 public final class Session {
   private final long id;
@@ -28,34 +28,44 @@ public final class Session {
     this.agent = agent;
   }
 
-  /** The revision at which it opened; never used again. */
+  /**
+   * Returns the session id, which is the revision at which the session was opened. Ids are never reused.
+   */
   public long id() {
     return id;
   }
 
-  /** The agent's own id. */
+  /**
+   * Returns the id that the agent reported for itself.
+   */
   public String agent() {
     return agent;
   }
 
-  /** Number of the last renewal applied. */
+  /**
+   * Returns the number of the last applied renewal.
+   */
   public long renewalNumber() {
     return renewalNumber;
   }
 
   /**
-   * Whether another incarnation took its place: it renews no more and waits for its leases to end.
+   * Returns whether a new incarnation has replaced this session. A superseded session cannot be renewed, and remains only until its leases have ended.
    */
   public boolean superseded() {
     return superseded;
   }
 
-  /** The session's member id in each group it belongs to. */
+  /**
+   * Returns the session's member id in each group that it has joined.
+   */
   public SortedMap<String, String> memberships() {
     return Collections.unmodifiableSortedMap(memberships);
   }
 
-  /** The groups in which something of this session can expire: a membership, a lease or a lock. */
+  /**
+   * Returns the groups in which this session has something that can expire: a membership, a lease or a lock.
+   */
   public NavigableSet<String> groups() {
     NavigableSet<String> all = new TreeSet<>(memberships.keySet());
     all.addAll(slots.keySet());
@@ -63,34 +73,46 @@ public final class Session {
     return all;
   }
 
-  /** The slots it holds in a group. */
+  /**
+   * Returns the slots that this session holds in a group.
+   */
   public Collection<Integer> slotsIn(String group) {
     TreeSet<Integer> held = slots.get(group);
     return held == null ? Collections.emptySet() : Collections.unmodifiableSet(held);
   }
 
-  /** The epochs of its claims in a group, by the numbers that its agent gave them. */
+  /**
+   * Returns the epochs of this session's lock claims in a group, keyed by the claim numbers that the agent assigned.
+   */
   public SortedMap<Long, Long> claimsIn(String group) {
     TreeMap<Long, Long> own = claims.get(group);
     return own == null ? Collections.emptySortedMap() : Collections.unmodifiableSortedMap(own);
   }
 
-  /** Whether it holds any lease. */
+  /**
+   * Returns whether this session holds any lease.
+   */
   public boolean holdsLeases() {
     return !slots.isEmpty();
   }
 
-  /** Whether it holds neither a lease nor a lock, and waits for no lock. */
+  /**
+   * Returns whether this session has no leases and no lock claims, either held or waiting.
+   */
   public boolean holdsNothing() {
     return slots.isEmpty() && claims.isEmpty();
   }
 
-  /** In how many groups it holds leases, but for that one. */
+  /**
+   * Returns the number of groups other than {@code group} in which this session holds a lease.
+   */
   public int activeGroupsBut(String group) {
     return slots.size() - (slots.containsKey(group) ? 1 : 0);
   }
 
-  /** How far the member is that this session has in a group. */
+  /**
+   * Returns the replication progress of this session's member in a group.
+   */
   public ReplicationProgress progress(String group) {
     return progress.getOrDefault(group, ReplicationProgress.NONE);
   }
@@ -117,7 +139,9 @@ public final class Session {
     memberships.put(group, member);
   }
 
-  /** How far it was counts until its last lease there has ended. */
+  /**
+   * Ends the membership in a group. The member's progress is kept until its last lease in that group has ended.
+   */
   void part(String group) {
     memberships.remove(group);
     forgetProgress(group);
@@ -129,7 +153,9 @@ public final class Session {
     }
   }
 
-  /** Takes in how far a member is, and says whether that is news. */
+  /**
+   * Stores a member's replication progress, and returns whether it has changed.
+   */
   boolean progress(String group, ReplicationProgress next) {
     return memberships.containsKey(group) && !next.equals(progress.put(group, next));
   }

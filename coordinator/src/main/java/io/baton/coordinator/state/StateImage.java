@@ -24,8 +24,7 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * The state as a set of entities, and back. Memberships and held slots of sessions are derived, not
- * stored.
+ * Converts the state to a set of entities and back. A session's memberships and held slots are derived from members and slots, and are not stored.
  */
 final class StateImage {
   private final ClusterState state;
@@ -34,12 +33,16 @@ final class StateImage {
     this.state = state;
   }
 
-  /** In the canonical order of their keys. */
+  /**
+   * Returns all entities in the canonical order of their keys.
+   */
   Stream<Entity> entities() {
     return with(state.answers().all().sorted(Comparator.comparing(StoredResponse::key)));
   }
 
-  /** In no order: there may be very many answers to sort. */
+  /**
+   * Returns all entities in no particular order, which avoids sorting a potentially large number of cached responses.
+   */
   Stream<Entity> unordered() {
     return with(state.answers().all());
   }
@@ -117,7 +120,9 @@ final class StateImage {
     }
   }
 
-  /** The order in which members went is the order in which they will be forgotten. */
+  /**
+   * Restores the members. Former members are inserted in the order in which they left, because that is their eviction order.
+   */
   private void restoreMembers(List<Member> members) {
     members.sort(Comparator.comparingLong(StateImage::goneRevision));
     for (Member member : members) {

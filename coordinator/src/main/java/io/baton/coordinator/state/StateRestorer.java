@@ -21,8 +21,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Rule 20: how a cluster goes on from a state of its past. Whatever happened after that state is
- * unknown: anybody may hold any lease, for the longest TTL, under an epoch that it does not show.
+ * Prepares a cluster to continue from an earlier state. Everything that happened after that state is unknown: any member may hold any lease, for up to the longest TTL, under an epoch that the state does not contain. A restore therefore skips all epochs that may have been used, and grants nothing for the longest TTL (protocol rule 20).
  */
 public final class StateRestorer {
   private static final Entity.Key HOLD = PendingDelay.keyOf("", PendingDelay.Kind.RESTORE, 0);
@@ -33,21 +32,21 @@ public final class StateRestorer {
   private StateRestorer() {}
 
   /**
-   * Above all that the cluster can have reached, also by another restore: none makes a million
-   * changes a second.
+   * Returns a first revision that is higher than any the cluster can have reached, even after another restore. This relies on no cluster making a million changes per second.
    */
   public static long firstRevision(long old, long unixSeconds) {
     return isBehind(unixSeconds, old) ? old + (1L << 32) : unixSeconds << 20;
   }
 
-  /** Whether that clock is of no use: an earlier restore has had a later one. */
+  /**
+   * Returns whether the wall clock is too far behind to derive a revision from it, because an earlier restore used a later time.
+   */
   public static boolean isBehind(long unixSeconds, long revision) {
     return unixSeconds << 20 <= revision;
   }
 
   /**
-   * How long nothing is granted: the longest TTL there can be, or a TTL with its lock delay, and 1
-   * % for drift.
+   * Returns how long no lease is granted after a restore: the cluster's maximum TTL or the longest TTL plus lock delay of any group, whichever is longer, plus 1% for clock drift.
    */
   public static long holdMillis(ClusterState state) {
     long longest =
@@ -58,7 +57,9 @@ public final class StateRestorer {
     return longest + longest / 100;
   }
 
-  /** Whether its active may work on without coordinators, so that no time proves it stopped. */
+  /**
+   * Returns whether the group must be paused after a restore. That is the case if its active member may keep running without coordinators, so that no timeout proves that it has stopped.
+   */
   public static boolean needsPause(ClusterState state, Group group) {
     return state.agreement(group.info().name()) != null
         || group.info().spec().failover().onCoordinatorLoss()
@@ -66,8 +67,7 @@ public final class StateRestorer {
   }
 
   /**
-   * What the new coordinators begin with: no sessions, members, leases, locks or coordinators, and
-   * no id, so that nobody is served before {@link ClusterCommand.Restore}.
+   * Returns the initial state of the new coordinators. It has no sessions, members, leases, locks or coordinators. It has no cluster id either, so that no client is served before {@link ClusterCommand.Restore} is applied.
    */
   public static ClusterState seed(ClusterState old) {
     ClusterInfo info = old.cluster();
@@ -104,7 +104,9 @@ public final class StateRestorer {
         && !(wait.kind() == PendingDelay.Kind.PAUSE && group != null && needsPause(old, group));
   }
 
-  /** Nobody counts as its last holder, who would get it back where failover is manual. */
+  /**
+   * Returns the slot without a lease and without a last holder, because under manual failover the last holder would get the slot back.
+   */
   private static Slot freed(ClusterState old, Slot slot) {
     Lease lease = slot.lease();
     Slot.Handover before = slot.handover();
@@ -118,7 +120,9 @@ public final class StateRestorer {
         new Slot.Handover("", 0, 0, Cause.FREE_SLOT, "", position, false, false, null));
   }
 
-  /** Why no slot of the group is granted, whatever an operator says of it; or null. */
+  /**
+   * Returns the rule that blocks all grants in the group, even those that an operator requests, or null if there is none.
+   */
   public static @Nullable FailoverRule holdingBack(ClusterState state, String group) {
     if (isOldCopy(state, group)) {
       return FailoverRule.OLD_COPY;

@@ -1,6 +1,5 @@
 /**
- * The replicated state machine: command and state in, events and the next state out. No clock, I/O,
- * thread or chance.
+ * The replicated state machine, which takes a state and a command and produces events and the next state. It uses no clock, I/O, threads or randomness.
  */
 @NullMarked
 package io.baton.coordinator.state;

@@ -3,9 +3,13 @@ package io.baton.coordinator.state.command;
 import io.baton.coordinator.state.model.Account;
 import io.baton.coordinator.state.spec.FeatureLevel;
 
-/** What an admin says of who may do what. */
+/**
+ * An admin command that changes access control.
+ */
 public sealed interface AccessCommand extends Command {
-  /** Hands this command to its case of {@code handler}. */
+  /**
+   * Calls the method of {@code handler} for this command.
+   */
   <R> R accept(Handler<R> handler);
 
   @Override
@@ -18,7 +22,9 @@ public sealed interface AccessCommand extends Command {
     return FeatureLevel.SECOND;
   }
 
-  /** Takes the place of an account of that name, whose token stays unless it brings one. */
+  /**
+   * Creates or replaces the account with the same name. The existing token is kept unless the new account has one.
+   */
   record GrantAccess(Account account) implements AccessCommand {
     @Override
     public <R> R accept(Handler<R> handler) {
@@ -26,7 +32,9 @@ public sealed interface AccessCommand extends Command {
     }
   }
 
-  /** Removes an account, with its token. */
+  /**
+   * Removes an account and its token.
+   */
   record RevokeAccess(String name) implements AccessCommand {
     @Override
     public <R> R accept(Handler<R> handler) {
@@ -34,7 +42,9 @@ public sealed interface AccessCommand extends Command {
     }
   }
 
-  /** Switches access control on or off. */
+  /**
+   * Enables or disables access control.
+   */
   record EnforceAccess(boolean enforced) implements AccessCommand {
     @Override
     public <R> R accept(Handler<R> handler) {
@@ -42,7 +52,9 @@ public sealed interface AccessCommand extends Command {
     }
   }
 
-  /** One method a command, so that javac finds the forgotten one. */
+  /**
+   * A visitor with one method per command, so that the compiler reports an unhandled command.
+   */
   interface Handler<R> {
     R grant(GrantAccess command);
 

@@ -10,9 +10,13 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** What an agent says. */
+/**
+ * A command sent by an agent.
+ */
 public sealed interface AgentCommand extends Command {
-  /** Hands this command to its case of {@code handler}. */
+  /**
+   * Calls the method of {@code handler} for this command.
+   */
   <R> R accept(Handler<R> handler);
 
   @Override
@@ -28,7 +32,9 @@ public sealed interface AgentCommand extends Command {
     }
   }
 
-  /** Ends a session that holds no lease. */
+  /**
+   * Closes a session. The session must not hold a lease or claim a lock.
+   */
   record CloseSession(long session) implements AgentCommand {
     @Override
     public <R> R accept(Handler<R> handler) {
@@ -37,15 +43,13 @@ public sealed interface AgentCommand extends Command {
   }
 
   /**
-   * Makes the session a member of a group; counts as a renewal.
-   *
-   * @param directory identity of the member's state directory; empty: none
-   * @param deadIncarnations those that are dead because the joining process holds the lock of that
-   *     directory
+   * Adds the session to a group as a member. A join also counts as a renewal.
+   * @param directory the id of the member's state directory, or empty if it has none
+   * @param deadIncarnations the incarnations that must be dead, because the joining process holds the lock on that directory
    * @param sharesOut whether the agent can hold several slots of a group
-   * @param runsChecks whether the agent runs the checks of the group's spec
-   * @param stoppedEpoch all that this process had up to that epoch has stopped; 0: it does not say
-   * @param handlesReleaseRequests whether the agent obeys release requests; since feature level 3
+   * @param runsChecks whether the agent runs the health checks in the group's spec
+   * @param stoppedEpoch the epoch up to which all work of this process has stopped, or 0 if not reported
+   * @param handlesReleaseRequests whether the agent handles release requests; available from feature level 3
    */
   record Join(
       long session,
@@ -68,7 +72,9 @@ public sealed interface AgentCommand extends Command {
       metadata = Map.copyOf(metadata);
     }
 
-    /** The join of an agent that does not handle release requests. */
+    /**
+     * Creates the join of an agent that does not handle release requests.
+     */
     public Join(
         long session,
         String group,
@@ -106,9 +112,7 @@ public sealed interface AgentCommand extends Command {
     }
 
     /**
-     * ⚠ Rule 18: the proof holds only if it names the registered incarnation, from the very
-     * directory that incarnation registered. Nobody proves its own death: the directory's file
-     * lists its lock's owner too.
+     * Returns whether this join proves that the registered member's process is dead, so that the new process need not wait for it to fall silent (protocol rule 18). The proof is valid only if the join lists the registered incarnation as dead and comes from the same directory that the incarnation registered. An incarnation cannot prove its own death, because the directory's file also lists the current owner of the lock.
      */
     public boolean provesDeathOf(Member registered) {
       return provesDeathOf(registered.directory(), registered.incarnation());
@@ -127,7 +131,9 @@ public sealed interface AgentCommand extends Command {
     }
   }
 
-  /** Ends a membership that holds no lease. */
+  /**
+   * Ends a membership. The member must not hold a lease or claim a lock.
+   */
   record Leave(long session, String group, long joinRevision) implements AgentCommand {
     @Override
     public <R> R accept(Handler<R> handler) {
@@ -136,9 +142,8 @@ public sealed interface AgentCommand extends Command {
   }
 
   /**
-   * Says whether a member is a candidate.
-   *
-   * @param detail why not, for people
+   * Reports whether a member is ready to be a candidate.
+   * @param detail a human-readable reason if the member is not ready
    */
   record SetReadiness(
       long session, String group, long joinRevision, Readiness readiness, String detail)
@@ -149,7 +154,9 @@ public sealed interface AgentCommand extends Command {
     }
   }
 
-  /** The member is about to leave, and its process comes back. */
+  /**
+   * Announces that the member is about to leave for a restart, and will join again.
+   */
   record Returns(long session, String group, long joinRevision) implements AgentCommand {
     @Override
     public int neededLevel() {
@@ -162,7 +169,9 @@ public sealed interface AgentCommand extends Command {
     }
   }
 
-  /** The holder's {@code onActive} has returned. */
+  /**
+   * Reports that the holder's {@code onActive} has returned.
+   */
   record Started(long session, String group, int slot, long epoch) implements AgentCommand {
     @Override
     public <R> R accept(Handler<R> handler) {
@@ -170,7 +179,9 @@ public sealed interface AgentCommand extends Command {
     }
   }
 
-  /** The holder's activity ended by itself or could not start (rule 14). */
+  /**
+   * Reports that the holder stopped being active on its own, or failed to start. The agent repeats the report until the lease is revoked (protocol rule 14).
+   */
   record Lapsed(long session, String group, int slot, long epoch, Cause cause, String detail)
       implements AgentCommand {
     @Override
@@ -185,13 +196,14 @@ public sealed interface AgentCommand extends Command {
   }
 
   /**
-   * The holder runs nothing under this epoch any more, nor ever will (rule 16).
-   *
-   * @param stop how its work ended; null: not reported. Since feature level 3
+   * Reports that the holder has permanently stopped all work under this epoch, so that the slot can move immediately (protocol rule 16).
+   * @param stop how the work ended, or null if not reported; available from feature level 3
    */
   record Stopped(long session, String group, int slot, long epoch, @Nullable StopRecord stop)
       implements AgentCommand {
-    /** A stop that is not reported as clean or forced. */
+    /**
+     * Creates a report that does not classify the stop as clean or forced.
+     */
     public Stopped(long session, String group, int slot, long epoch) {
       this(session, group, slot, epoch, null);
     }
@@ -207,7 +219,9 @@ public sealed interface AgentCommand extends Command {
     }
   }
 
-  /** The active asks everybody on the list that was offered at that revision. */
+  /**
+   * Confirms that the active member now queries every peer on the list that was offered at the given revision.
+   */
   record AcknowledgePeers(long session, String group, long epoch, long revision)
       implements AgentCommand {
     @Override
@@ -249,7 +263,9 @@ public sealed interface AgentCommand extends Command {
     }
   }
 
-  /** One method a command, so that javac finds the forgotten one. */
+  /**
+   * A visitor with one method per command, so that the compiler reports an unhandled command.
+   */
   interface Handler<R> {
     R openSession(OpenSession command);
 

@@ -1,4 +1,6 @@
 package io.baton.coordinator.state.command;
 
-/** A claim, as its agent knows it. */
+/**
+ * Identifies a lock claim by its session, its group and the number that the agent assigned to it.
+ */
 public record ClaimRef(long session, String group, long number) {}

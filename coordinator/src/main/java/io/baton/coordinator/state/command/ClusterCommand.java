@@ -5,9 +5,13 @@ import io.baton.coordinator.state.model.CoordinatorInfo;
 import io.baton.coordinator.state.spec.FeatureLevel;
 import java.util.List;
 
-/** What the cluster is asked to do with itself. */
+/**
+ * A command that changes the cluster itself.
+ */
 public sealed interface ClusterCommand extends Command {
-  /** Hands this command to its case of {@code handler}. */
+  /**
+   * Calls the method of {@code handler} for this command.
+   */
   <R> R accept(Handler<R> handler);
 
   @Override
@@ -16,11 +20,8 @@ public sealed interface ClusterCommand extends Command {
   }
 
   /**
-   * The first command of a cluster: who it is and who its coordinators are.
-   *
-   * @param firstRevision above all that an earlier cluster can have reached, so that a database
-   *     that has seen its epochs takes the new ones; 0: nothing is known of one. Since feature
-   *     level 2
+   * Bootstraps a cluster with its id and its coordinators. This is the first command of a new cluster.
+   * @param firstRevision a revision higher than any that an earlier cluster can have reached, so that a database that has seen the old epochs accepts the new ones; 0 if no earlier cluster is known. Available from feature level 2
    */
   record Found(
       String clusterId,
@@ -33,7 +34,9 @@ public sealed interface ClusterCommand extends Command {
       coordinators = List.copyOf(coordinators);
     }
 
-    /** Of a cluster whose revisions begin with 1. */
+    /**
+     * Creates the command for a cluster whose revisions start at 1.
+     */
     public Found(
         String clusterId,
         long maxTtlMillis,
@@ -53,7 +56,9 @@ public sealed interface ClusterCommand extends Command {
     }
   }
 
-  /** Makes a coordinator known, with its directory, before it gets a vote. */
+  /**
+   * Registers a coordinator and its data directory before it becomes a voter.
+   */
   record RegisterCoordinator(CoordinatorInfo coordinator) implements ClusterCommand {
     @Override
     public <R> R accept(Handler<R> handler) {
@@ -61,7 +66,9 @@ public sealed interface ClusterCommand extends Command {
     }
   }
 
-  /** Marks a coordinator that lost its vote; its id stays used. */
+  /**
+   * Marks a coordinator that is no longer a voter as retired. Its id cannot be reused.
+   */
   record RetireCoordinator(String id) implements ClusterCommand {
     @Override
     public <R> R accept(Handler<R> handler) {
@@ -70,10 +77,8 @@ public sealed interface ClusterCommand extends Command {
   }
 
   /**
-   * From now on all log and decide by that feature level. The leader proposes it only once every
-   * voter has said that it knows it: whoever doesn't ends here.
-   *
-   * @param version the first version that knows it
+   * Raises the feature level by which all coordinators write the log and decide commands. The leader proposes this command only after every voter has reported that it supports the level. A coordinator that does not support the level stops at this command.
+   * @param version the first Baton version that supports the level
    */
   record RaiseLevel(int level, String version) implements ClusterCommand {
     @Override
@@ -83,7 +88,7 @@ public sealed interface ClusterCommand extends Command {
   }
 
   /**
-   * The first command of a cluster that begins with a backup (rule 20): see {@link StateRestorer}.
+   * Starts a cluster from a backup, as its first command. See {@link StateRestorer}, which implements protocol rule 20.
    */
   record Restore(String clusterId, long unixSeconds, List<CoordinatorInfo> coordinators)
       implements ClusterCommand {
@@ -103,10 +108,8 @@ public sealed interface ClusterCommand extends Command {
   }
 
   /**
-   * Somebody knew a revision before the cluster had reached it: its data is an older copy, and its
-   * next epochs may have been granted before.
-   *
-   * @param groups patterns of those for which the witness's word counts
+   * Reports that a client or peer has seen a revision that the cluster had not reached. The cluster's data has therefore been rolled back, and its next epochs may have been granted before.
+   * @param groups name patterns of the groups for which the reporter is trusted
    */
   record Witness(long revision, List<String> groups) implements ClusterCommand {
     public Witness {
@@ -124,7 +127,9 @@ public sealed interface ClusterCommand extends Command {
     }
   }
 
-  /** One method a command, so that javac finds the forgotten one. */
+  /**
+   * A visitor with one method per command, so that the compiler reports an unhandled command.
+   */
   interface Handler<R> {
     R found(Found command);
 

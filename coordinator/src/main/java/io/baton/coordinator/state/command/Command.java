@@ -2,7 +2,9 @@ package io.baton.coordinator.state.command;
 
 import io.baton.coordinator.state.spec.FeatureLevel;
 
-/** What a round can ask of the state machine: a family each for who asks. */
+/**
+ * An input to the state machine, carried in a {@link Round}. Commands are grouped into families by sender or subject.
+ */
 public sealed interface Command
     permits ClusterCommand,
         GroupCommand,
@@ -11,15 +13,21 @@ public sealed interface Command
         LeaderCommand,
         AccessCommand,
         LockCommand {
-  /** Hands this command to its case of the handler of its family. */
+  /**
+   * Calls the method for this command on the handler of its family.
+   */
   <R> R accept(Handlers<R> handlers);
 
-  /** The first feature level that knows all of it: before that is reached it is not logged. */
+  /**
+   * Returns the lowest feature level that supports this command and all of its fields. The command is not written to the log until the cluster has reached that level.
+   */
   default int neededLevel() {
     return FeatureLevel.FIRST;
   }
 
-  /** A handler for each family. */
+  /**
+   * One handler for each command family.
+   */
   record Handlers<R>(
       ClusterCommand.Handler<R> cluster,
       GroupCommand.Handler<R> groups,

@@ -2,9 +2,13 @@ package io.baton.coordinator.state.command;
 
 import io.baton.coordinator.state.spec.GroupSpec;
 
-/** Makes, changes and ends groups. */
+/**
+ * A command that creates, updates or deletes a group.
+ */
 public sealed interface GroupCommand extends Command {
-  /** Hands this command to its case of {@code handler}. */
+  /**
+   * Calls the method of {@code handler} for this command.
+   */
   <R> R accept(Handler<R> handler);
 
   @Override
@@ -12,7 +16,9 @@ public sealed interface GroupCommand extends Command {
     return accept(handlers.groups());
   }
 
-  /** Makes a group. */
+  /**
+   * Creates a group.
+   */
   record CreateGroup(String group, GroupSpec spec) implements GroupCommand {
     @Override
     public int neededLevel() {
@@ -27,8 +33,7 @@ public sealed interface GroupCommand extends Command {
 
   /**
    * Replaces a group's spec.
-   *
-   * @param ifRevision 0, or the spec revision it must have now
+   * @param ifRevision the expected current spec revision, or 0 to update unconditionally
    */
   record UpdateGroup(String group, GroupSpec spec, long ifRevision) implements GroupCommand {
     @Override
@@ -43,8 +48,7 @@ public sealed interface GroupCommand extends Command {
   }
 
   /**
-   * Ends a group's memberships and revokes its leases; the name is free once each has ended (rule
-   * 17).
+   * Ends a group's memberships and revokes its leases. The name can be reused once all of the leases have ended.
    */
   record DeleteGroup(String group, long ifRevision) implements GroupCommand {
     @Override
@@ -53,7 +57,9 @@ public sealed interface GroupCommand extends Command {
     }
   }
 
-  /** One method a command, so that javac finds the forgotten one. */
+  /**
+   * A visitor with one method per command, so that the compiler reports an unhandled command.
+   */
   interface Handler<R> {
     R createGroup(CreateGroup command);
 

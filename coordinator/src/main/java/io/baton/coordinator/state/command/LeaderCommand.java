@@ -3,9 +3,13 @@ package io.baton.coordinator.state.command;
 import io.baton.coordinator.state.model.PendingDelay;
 import io.baton.coordinator.state.spec.FeatureLevel;
 
-/** What the leader finds in doing its duties. */
+/**
+ * A command that one of the leader's own tasks proposes, usually because a deadline has passed.
+ */
 public sealed interface LeaderCommand extends Command {
-  /** Hands this command to its case of {@code handler}. */
+  /**
+   * Calls the method of {@code handler} for this command.
+   */
   <R> R accept(Handler<R> handler);
 
   @Override
@@ -13,7 +17,9 @@ public sealed interface LeaderCommand extends Command {
     return accept(handlers.duties());
   }
 
-  /** A leader that lost most of its sessions says so before it hands leadership on (rule 10). */
+  /**
+   * Records that the leader lost most of its sessions at once. The leader assumes that it is at fault itself, and transfers leadership after this command (protocol rule 10).
+   */
   record SuspectSelf(String coordinator, long term, int lost, int renewed)
       implements LeaderCommand {
     @Override
@@ -22,7 +28,9 @@ public sealed interface LeaderCommand extends Command {
     }
   }
 
-  /** The old TTL of a lowering has passed and can be forgotten (rule 8). */
+  /**
+   * Reports that the old TTL has elapsed since a group's TTL was lowered. Until then nothing in the group expires, because an agent may still use the old TTL (protocol rule 8).
+   */
   record Settle(String group, long specRevision) implements LeaderCommand {
     @Override
     public <R> R accept(Handler<R> handler) {
@@ -31,16 +39,16 @@ public sealed interface LeaderCommand extends Command {
   }
 
   /**
-   * The session was silent for the group's TTL; void if it renewed since, or the spec changed (rule
-   * 7).
-   *
-   * @param silentMillis how long, by the leader's lease clock, for people; 0: not said
+   * Expires a session in a group after it has been silent for the group's TTL. Rejected if the session has been renewed or the spec has changed in the meantime (protocol rule 7).
+   * @param silentMillis how long the session was silent by the leader's lease clock, for display only; 0 if not reported
    */
   record Expire(
       long session, String group, long renewalNumber, long specRevision, long silentMillis)
       implements LeaderCommand {
 
-    /** The same verdict, whenever it is given. */
+    /**
+     * Returns this command without {@code silentMillis}, so that repeated proposals compare equal.
+     */
     public Expire timeless() {
       return new Expire(session, group, renewalNumber, specRevision, 0);
     }
@@ -51,7 +59,9 @@ public sealed interface LeaderCommand extends Command {
     }
   }
 
-  /** A session without memberships and leases was silent for the cluster's default TTL. */
+  /**
+   * Expires a session that has no memberships or leases and has been silent for the cluster's default TTL.
+   */
   record ExpireSession(long session, long renewalNumber) implements LeaderCommand {
     @Override
     public <R> R accept(Handler<R> handler) {
@@ -59,7 +69,9 @@ public sealed interface LeaderCommand extends Command {
     }
   }
 
-  /** A new incarnation takes a silent session's place; void if it renewed since (rule 18). */
+  /**
+   * Supersedes a silent session, so that a new incarnation can take its place. Rejected if the session has been renewed in the meantime (protocol rule 18).
+   */
   record Takeover(long session, long renewalNumber) implements LeaderCommand {
     @Override
     public <R> R accept(Handler<R> handler) {
@@ -67,7 +79,9 @@ public sealed interface LeaderCommand extends Command {
     }
   }
 
-  /** A revoked lease's holder did not say that it stopped within the TTL (rule 16). */
+  /**
+   * Ends a revoked lease whose holder did not report a stop within the TTL (protocol rule 16).
+   */
   record ForceFree(String group, int slot, long epoch, long revokedRevision, long specRevision)
       implements LeaderCommand {
     @Override
@@ -77,17 +91,16 @@ public sealed interface LeaderCommand extends Command {
   }
 
   /**
-   * The session's connection broke, and it did not return within the group's grace; void if it
-   * renewed since, or the spec changed (rule 19).
-   *
-   * @param silentMillis how long nothing was heard from it, by the leader's lease clock, for
-   *     people; 0: not said
+   * Expires a session in a group because its connection broke and it did not reconnect within the group's {@code disconnect-grace} (protocol rule 19). Rejected if the session has been renewed or the spec has changed in the meantime.
+   * @param silentMillis how long the session was silent by the leader's lease clock, for display only; 0 if not reported
    */
   record Disconnected(
       long session, String group, long renewalNumber, long specRevision, long silentMillis)
       implements LeaderCommand {
 
-    /** The same verdict, whenever it is given. */
+    /**
+     * Returns this command without {@code silentMillis}, so that repeated proposals compare equal.
+     */
     public Disconnected timeless() {
       return new Disconnected(session, group, renewalNumber, specRevision, 0);
     }
@@ -98,7 +111,9 @@ public sealed interface LeaderCommand extends Command {
     }
   }
 
-  /** The time of a wait has passed; void if it is another one by now. */
+  /**
+   * Reports that a {@link PendingDelay} has elapsed. Rejected if the delay has been ended or replaced in the meantime.
+   */
   record WaitOver(String group, PendingDelay.Kind kind, long number, long revision)
       implements LeaderCommand {
     @Override
@@ -107,7 +122,9 @@ public sealed interface LeaderCommand extends Command {
     }
   }
 
-  /** The oldest page of a chronicle is too old; void if it is another one by now. */
+  /**
+   * Discards the oldest page of a retained history because it has expired. Rejected if that page is no longer the oldest.
+   */
   record Forget(String group, long pageRevision) implements LeaderCommand {
     @Override
     public int neededLevel() {
@@ -137,7 +154,9 @@ public sealed interface LeaderCommand extends Command {
     }
   }
 
-  /** One method a command, so that javac finds the forgotten one. */
+  /**
+   * A visitor with one method per command, so that the compiler reports an unhandled command.
+   */
   interface Handler<R> {
     R suspectSelf(SuspectSelf command);
 

@@ -2,9 +2,13 @@ package io.baton.coordinator.state.command;
 
 import io.baton.coordinator.state.spec.FeatureLevel;
 
-/** What is asked of locks. None of it makes an event or a revision. */
+/**
+ * A command that changes a lock. Lock commands create no history events and no revisions.
+ */
 public sealed interface LockCommand extends Command {
-  /** Hands this command to its case of {@code handler}. */
+  /**
+   * Calls the method of {@code handler} for this command.
+   */
   <R> R accept(Handler<R> handler);
 
   @Override
@@ -18,9 +22,8 @@ public sealed interface LockCommand extends Command {
   }
 
   /**
-   * A member asks for a lock of its group. Asking again under the same number changes nothing.
-   *
-   * @param waits whether it joins the queue of a lock that is taken; otherwise it is refused
+   * Requests a lock of the member's group. Repeating the request with the same claim number has no effect.
+   * @param waits whether to join the queue if the lock is held; if false, the request is rejected instead
    */
   record Acquire(
       long session,
@@ -39,9 +42,8 @@ public sealed interface LockCommand extends Command {
   }
 
   /**
-   * The agent does nothing under that claim any more, nor ever will.
-   *
-   * @param restMillis for so long nobody gets its place, if it was held
+   * Releases a claim. The agent has permanently stopped all work under it.
+   * @param restMillis the remaining minimum hold time, during which a claim that was held keeps its place in the queue
    */
   record Release(long session, String group, long number, long restMillis) implements LockCommand {
     @Override
@@ -50,7 +52,9 @@ public sealed interface LockCommand extends Command {
     }
   }
 
-  /** The leader finds that a claim has rested for long enough. */
+  /**
+   * Reports that the minimum hold time of a claim has elapsed. Proposed by the leader.
+   */
   record Rested(long epoch) implements LockCommand {
     @Override
     public <R> R accept(Handler<R> handler) {
@@ -58,7 +62,9 @@ public sealed interface LockCommand extends Command {
     }
   }
 
-  /** One method a command, so that javac finds the forgotten one. */
+  /**
+   * A visitor with one method per command, so that the compiler reports an unhandled command.
+   */
   interface Handler<R> {
     R acquire(Acquire command);
 

@@ -1,6 +1,8 @@
 package io.baton.coordinator.state.command;
 
-/** A session's stay in a group. */
+/**
+ * Identifies a session's membership in a group.
+ */
 public record MembershipRef(long session, String group) implements Comparable<MembershipRef> {
   @Override
   public int compareTo(MembershipRef other) {

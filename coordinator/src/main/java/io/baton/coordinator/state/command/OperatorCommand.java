@@ -3,9 +3,13 @@ package io.baton.coordinator.state.command;
 import io.baton.coordinator.state.model.PeerAgreement;
 import io.baton.coordinator.state.spec.FeatureLevel;
 
-/** What operators order. */
+/**
+ * A command issued by an operator.
+ */
 public sealed interface OperatorCommand extends Command {
-  /** Hands this command to its case of {@code handler}. */
+  /**
+   * Calls the method of {@code handler} for this command.
+   */
   <R> R accept(Handler<R> handler);
 
   @Override
@@ -14,17 +18,16 @@ public sealed interface OperatorCommand extends Command {
   }
 
   /**
-   * Moves a lease between two healthy members; empty {@code from}: whoever holds it; empty {@code
-   * to}: the best.
-   *
-   * @param waitMillis how long to wait for {@code to} to become a candidate; 0: it has to be one
-   *     now
-   * @param force revoke the lease instead of requesting a release; since feature level 3
+   * Moves a lease between two healthy members.
+   * @param from the expected holder, or empty for any holder
+   * @param to the next holder, or empty for the best candidate
+   * @param waitMillis how long to wait for {@code to} to become a candidate, or 0 if it must be one already
+   * @param force whether to revoke the lease instead of requesting a release; available from feature level 3
    */
   record Switchover(String group, int slot, String from, String to, long waitMillis, boolean force)
       implements OperatorCommand {
     /**
-     * A switchover that waits for the holder if the cluster and the holder's agent support that.
+     * Creates a switchover that waits for the holder, if the cluster and the holder's agent support that.
      */
     public Switchover(String group, int slot, String from, String to, long waitMillis) {
       this(group, slot, from, to, waitMillis, false);
@@ -42,10 +45,9 @@ public sealed interface OperatorCommand extends Command {
   }
 
   /**
-   * Grants a slot that waits for an operator, or whose holder is unhealthy; {@code to} as above.
-   *
-   * @param holderIsDead the operator vouches that who may still be at work by its peers' word has
-   *     ended ({@link PeerAgreement})
+   * Fails over a slot that is waiting for an operator, or whose holder is unhealthy.
+   * @param to the next holder, or empty for the best candidate
+   * @param holderIsDead whether the operator asserts that the last holder has stopped, although it could still be running under a {@link PeerAgreement}
    */
   record Failover(String group, int slot, String to, boolean holderIsDead)
       implements OperatorCommand {
@@ -55,7 +57,10 @@ public sealed interface OperatorCommand extends Command {
     }
   }
 
-  /** Takes a lease away, whoever is there to have it; {@code from} as above. */
+  /**
+   * Revokes a lease, even if no other member can take over.
+   * @param from the expected holder, or empty for any holder
+   */
   record Revoke(String group, int slot, String from) implements OperatorCommand {
     @Override
     public <R> R accept(Handler<R> handler) {
@@ -63,7 +68,9 @@ public sealed interface OperatorCommand extends Command {
     }
   }
 
-  /** A member gives up its leases and gets none until it is undrained. */
+  /**
+   * Drains or undrains a member. A drained member gives up its leases and gets no new ones.
+   */
   record DrainMember(String group, String member, boolean drained) implements OperatorCommand {
     @Override
     public <R> R accept(Handler<R> handler) {
@@ -71,7 +78,9 @@ public sealed interface OperatorCommand extends Command {
     }
   }
 
-  /** The same for all members of a host, one after the other. */
+  /**
+   * Drains or undrains all members on a host. Their leases move one group at a time.
+   */
   record DrainHost(String host, boolean drained) implements OperatorCommand {
     @Override
     public <R> R accept(Handler<R> handler) {
@@ -80,10 +89,9 @@ public sealed interface OperatorCommand extends Command {
   }
 
   /**
-   * Nothing is moved by itself until it is resumed.
-   *
-   * @param group empty: all groups
-   * @param millis after which it resumes by itself; 0: never
+   * Pauses automatic failover and other automatic moves.
+   * @param group the group to pause, or empty for all groups
+   * @param millis the time after which the pause ends automatically, or 0 for no limit
    */
   record Pause(String group, long millis) implements OperatorCommand {
     @Override
@@ -92,7 +100,9 @@ public sealed interface OperatorCommand extends Command {
     }
   }
 
-  /** Ends a pause of that group, or that of the cluster (empty). */
+  /**
+   * Ends the pause of a group, or the pause of the cluster if {@code group} is empty.
+   */
   record Resume(String group) implements OperatorCommand {
     @Override
     public <R> R accept(Handler<R> handler) {
@@ -100,7 +110,9 @@ public sealed interface OperatorCommand extends Command {
     }
   }
 
-  /** An operator has seen why the group used up its flap budget: it may go on. */
+  /**
+   * Acknowledges that a group has exhausted its flap budget or that its data was rolled back, so that the group can continue.
+   */
   record Acknowledge(String group) implements OperatorCommand {
     @Override
     public <R> R accept(Handler<R> handler) {
@@ -134,7 +146,9 @@ public sealed interface OperatorCommand extends Command {
     }
   }
 
-  /** One method a command, so that javac finds the forgotten one. */
+  /**
+   * A visitor with one method per command, so that the compiler reports an unhandled command.
+   */
   interface Handler<R> {
     R switchover(Switchover command);
 

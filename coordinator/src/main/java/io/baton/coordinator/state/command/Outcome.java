@@ -1,18 +1,23 @@
 package io.baton.coordinator.state.command;
 
-/** What became of a command. */
+/**
+ * The outcome of a command, which was either applied or rejected.
+ */
 public sealed interface Outcome {
 
-  /** It was taken; {@code revision} is that of the state after it. */
+  /**
+   * The command was applied. {@code revision} is the revision of the resulting state.
+   */
   record Applied(long revision, Result result) implements Outcome {}
 
   /**
-   * It was refused and changed nothing. {@code field} is the command's field that is wrong, or
-   * empty.
+   * The command was rejected and changed nothing. {@code field} names the offending field of the command, or is empty.
    */
   record Rejected(Code code, String field, String message) implements Outcome {}
 
-  /** Why a command was refused; one-to-one with a gRPC status. */
+  /**
+   * The reason for a rejection. Each code maps to one error code of the gRPC API.
+   */
   enum Code {
     INVALID,
     NOT_FOUND,
@@ -24,28 +29,42 @@ public sealed interface Outcome {
     LIMIT
   }
 
-  /** What an applied command gives back. */
+  /**
+   * The value that an applied command returns.
+   */
   sealed interface Result {}
 
-  /** Nothing but the revision. */
+  /**
+   * The result of a command that returns no value.
+   */
   record Done() implements Result {
-    /** The one instance. */
+    /**
+     * The shared instance.
+     */
     public static final Done DONE = new Done();
   }
 
-  /** The session that was opened. */
+  /**
+   * The id of the session that was opened.
+   */
   record Opened(long session) implements Result {}
 
-  /** The revision of the join, which names the membership. */
+  /**
+   * The revision of the join, which identifies the membership.
+   */
   record Joined(long joinRevision) implements Result {}
 
   /** The group's spec revision after the command. */
   record GroupStored(long specRevision) implements Result {}
 
-  /** How many pending handovers were forced or aborted. */
+  /**
+   * The number of pending handovers that were forced or aborted.
+   */
   record HandoversChanged(int count) implements Result {}
 
-  /** The handover that began; {@code to} is empty where the best candidate will be chosen. */
+  /**
+   * The handover that the command started. {@code to} is empty if the best candidate will be chosen.
+   */
   record HandoverBegun(long revokedRevision, String from, String to, long epoch)
       implements Result {}
 }

@@ -6,21 +6,24 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * A keepalive that waits for its round (rule 1).
- *
- * @param progress how far the session's members are, by group; empty: nothing new
+ * A keepalive that renews a session. Renewals are batched with commands into a {@link Round}.
+ * @param progress the replication progress of the session's members by group, or empty if it has not changed
  */
 public record Renewal(long session, long keepalive, Map<String, ReplicationProgress> progress) {
   public Renewal {
     progress = Collections.unmodifiableSortedMap(new TreeMap<>(progress));
   }
 
-  /** A keepalive that says nothing else. */
+  /**
+   * Creates a renewal that reports no progress.
+   */
   public Renewal(long session, long keepalive) {
     this(session, keepalive, Map.of());
   }
 
-  /** The same keepalive with how far the members are. */
+  /**
+   * Returns a copy of this renewal with the given replication progress.
+   */
   public Renewal with(Map<String, ReplicationProgress> said) {
     return new Renewal(session, keepalive, said);
   }

@@ -1,12 +1,13 @@
 package io.baton.coordinator.state.command;
 
 /**
- * What became of a renewal.
- *
- * @param renewalNumber the session's number after it; 0: the session is gone
+ * The result of a {@link Renewal}.
+ * @param renewalNumber the session's new renewal number, or 0 if the session is gone
  */
 public record RenewalResult(long session, long keepalive, long renewalNumber) {
-  /** Whether the session does not exist, or another incarnation took its place. */
+  /**
+   * Returns whether the session does not exist or has been superseded by a new incarnation.
+   */
   public boolean gone() {
     return renewalNumber == 0;
   }

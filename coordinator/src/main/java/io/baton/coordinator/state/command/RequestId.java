@@ -1,15 +1,16 @@
 package io.baton.coordinator.state.command;
 
 /**
- * Names a command across its retries.
- *
- * @param client one per client process
- * @param sequence grows with each command of the client; a retry keeps it
- * @param baseRevision a revision of the cluster from before the first try
- * @param answeredBelow the client tries no command below it again; 0: it doesn't say
+ * Identifies a command across its retries.
+ * @param client an id that is unique to the client process
+ * @param sequence a number that increases with each command of the client, and stays the same for a retry
+ * @param baseRevision a cluster revision from before the first attempt
+ * @param answeredBelow the sequence number below which the client will not retry any command, or 0 if not reported
  */
 public record RequestId(String client, long sequence, long baseRevision, long answeredBelow) {
-  /** Of a client that doesn't say which answers it has. */
+  /**
+   * Creates the id for a client that does not acknowledge responses.
+   */
   public RequestId(String client, long sequence, long baseRevision) {
     this(client, sequence, baseRevision, 0);
   }

@@ -4,11 +4,9 @@ import io.baton.coordinator.state.spec.FeatureLevel;
 import java.util.List;
 
 /**
- * One log entry: every renewal and every command that waited for it (rule 1). Renewals are applied
- * first, then the commands in order.
- *
- * @param atMillis the proposer's wall clock, for people
- * @param level the cluster's feature level when it was proposed
+ * One Raft log entry, which batches all renewals and commands that were waiting to be proposed (protocol rule 1). The renewals are applied first, and then the commands in order.
+ * @param atMillis the proposer's wall-clock time, which is never used to expire a lease
+ * @param level the cluster's feature level when the round was proposed
  */
 public record Round(
     RoundId id, long atMillis, List<Renewal> renewals, List<CommandRequest> requests, int level) {
@@ -17,7 +15,9 @@ public record Round(
     requests = List.copyOf(requests);
   }
 
-  /** A round of the first level. */
+  /**
+   * Creates a round at feature level 1.
+   */
   public Round(RoundId id, long atMillis, List<Renewal> renewals, List<CommandRequest> requests) {
     this(id, atMillis, renewals, requests, FeatureLevel.FIRST);
   }

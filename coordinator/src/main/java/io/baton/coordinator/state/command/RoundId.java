@@ -3,9 +3,7 @@ package io.baton.coordinator.state.command;
 import java.util.UUID;
 
 /**
- * The identity of a round in flight, by which its proposer knows it again: a log index would not
- * do, since another leader may fill it.
- *
- * @param proposer one per start of a coordinator process
+ * Identifies a round in flight, so that its proposer can recognize it when it is applied. A log index would not be sufficient, because another leader may write a different entry at that index.
+ * @param proposer an id that is unique to each start of a coordinator process
  */
 public record RoundId(UUID proposer, long sequence) {}

@@ -8,16 +8,14 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * What a round changed.
- *
- * @param renewals one a renewal of the round, in its order
- * @param outcomes one a request of the round, in its order
- * @param lasting those of the events that outlive the newest ones
- * @param touched new values by key; empty: the entity is gone. Renewal numbers don't count as a
- *     change
- * @param orders memberships whose orders changed, or that ended
- * @param views groups whose active members changed
- * @param claims that were granted or ended without a word of their agents
+ * The result of applying a round.
+ * @param renewals one result for each renewal of the round, in order
+ * @param outcomes one outcome for each request of the round, in order
+ * @param lasting the subset of {@code events} that belongs to the retained history
+ * @param touched the new value of each changed entity, or empty if the entity was removed. A new renewal number does not count as a change
+ * @param orders the memberships that ended or whose assignments changed
+ * @param views the groups whose active members changed
+ * @param claims the lock claims that were granted or ended without a request from their agents
  */
 public record RoundResult(
     Round round,

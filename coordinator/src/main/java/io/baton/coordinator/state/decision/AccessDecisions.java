@@ -8,7 +8,9 @@ import io.baton.coordinator.state.model.AccessControl;
 import io.baton.coordinator.state.model.Account;
 import io.baton.coordinator.state.spec.StateLimits;
 
-/** Decides the commands about accounts. Reads the state, changes nothing. */
+/**
+ * Decides {@link AccessCommand}s. Reads the state but does not change it.
+ */
 public final class AccessDecisions implements AccessCommand.Handler<Decision> {
   private final ClusterState state;
 
@@ -25,14 +27,12 @@ public final class AccessDecisions implements AccessCommand.Handler<Decision> {
       return Decision.refuse(
           Outcome.Code.LIMIT,
           "accounts",
-          "there are "
-              + StateLimits.MAX_ACCOUNTS
-              + " accounts: let one stand for many names, such as 'web-*'");
+          "the limit of " + StateLimits.MAX_ACCOUNTS + " accounts is reached; use a pattern such as 'web-*' to cover many names with one account");
     }
     if (!wanted.tokenHash().isEmpty()
         && access.ofToken(wanted.tokenHash()).filter(other -> !other.equals(before)).isPresent()) {
       return Decision.refuse(
-          Outcome.Code.ALREADY_EXISTS, "grant.token_hash", "another account has that token");
+          Outcome.Code.ALREADY_EXISTS, "grant.token_hash", "another account already uses this token");
     }
     Account next =
         before != null && wanted.tokenHash().isEmpty()
@@ -48,9 +48,10 @@ public final class AccessDecisions implements AccessCommand.Handler<Decision> {
     Account account = state.access().accounts().get(command.name());
     if (account == null) {
       return Decision.refuse(
-          Outcome.Code.NOT_FOUND, "revoke", "there is no account " + command.name());
+          Outcome.Code.NOT_FOUND, "revoke", "account " + command.name() + " does not exist");
     }
-    // A removal must never give more.
+    // Removing an account must never grant more permissions, as it could if a pattern then matched
+    // the name.
     return state
         .access()
         .without(command.name())
@@ -61,10 +62,7 @@ public final class AccessDecisions implements AccessCommand.Handler<Decision> {
                 Decision.refuse(
                     Outcome.Code.PRECONDITION,
                     "revoke",
-                    command.name()
-                        + " would get the rights of "
-                        + next.name()
-                        + ": give it the role none instead, or these rights first"))
+                    "removing the account would give " + command.name() + " the permissions of " + next.name() + "; set its role to none instead, or grant it those permissions first"))
         .orElseGet(() -> Decision.accept(new ClusterEvent.AccessRevoked(command.name())));
   }
 

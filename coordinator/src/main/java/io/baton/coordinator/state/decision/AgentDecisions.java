@@ -24,7 +24,9 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Decides what agents say. Reads the state, changes nothing. */
+/**
+ * Decides {@link AgentCommand}s. Reads the state but does not change it.
+ */
 public final class AgentDecisions implements AgentCommand.Handler<Decision> {
   private final ClusterState state;
   private final AgreementDecisions agreements;
@@ -57,14 +59,13 @@ public final class AgentDecisions implements AgentCommand.Handler<Decision> {
     }
     if (!session.holdsNothing()) {
       return Decision.refuse(
-          Code.PRECONDITION, "session", "session " + command.session() + " still claims a lock");
+          Code.PRECONDITION, "session", "session " + command.session() + " still holds or waits for a lock");
     }
     return Decision.accept(Outcome.Done.DONE, LeaseTerminations.end(state, session, Cause.LEFT));
   }
 
   /**
-   * Admits a member; a restarted one takes its old place at once only with proof of death (rule
-   * 18).
+   * Admits a member. A restarted member replaces its previous incarnation immediately only if it proves that the previous incarnation is dead (protocol rule 18).
    */
   @Override
   public Decision join(AgentCommand.Join command) {
@@ -84,9 +85,7 @@ public final class AgentDecisions implements AgentCommand.Handler<Decision> {
       return Decision.refuse(
           Code.PRECONDITION,
           "shares_out",
-          "group "
-              + command.group()
-              + " is sharded, and this member's agent or listener is not made for that");
+          "group " + command.group() + " is sharded, but this member's agent or listener does not support sharded groups");
     }
     Decision rejoin = rejoin(command, session, group);
     if (rejoin != null) {
@@ -119,7 +118,9 @@ public final class AgentDecisions implements AgentCommand.Handler<Decision> {
     return Decision.accept(new Outcome.Joined(state.revision() + events.size()), locks, events);
   }
 
-  /** Whether its checks pass it does not know yet: it learns of them now. */
+  /**
+   * Returns the initial readiness. A member that has to run the group's health checks starts as {@code SYNCING}, because it learns of the checks only by joining.
+   */
   private static Readiness readiness(AgentCommand.Join command, Group group) {
     return waitsForChecks(command, group) ? Readiness.SYNCING : command.readiness();
   }
@@ -131,8 +132,7 @@ public final class AgentDecisions implements AgentCommand.Handler<Decision> {
   }
 
   /**
-   * A session that is a member already gets its standing membership, or is refused under another id
-   * or incarnation.
+   * Decides a join by a session that is already a member of the group. Returns the existing membership, or a rejection if the member id or the incarnation differs. Returns null if the session is not a member.
    */
   private static @Nullable Decision rejoin(
       AgentCommand.Join command, Session session, Group group) {
@@ -145,15 +145,13 @@ public final class AgentDecisions implements AgentCommand.Handler<Decision> {
       return Decision.refuse(
           Code.ALREADY_EXISTS,
           "member",
-          "this session is member " + standing + " of group " + command.group());
+          "this session has already joined group " + command.group() + " as member " + standing);
     }
     if (!member.incarnation().equals(command.incarnation())) {
       return Decision.refuse(
           Code.ALREADY_EXISTS,
           "incarnation",
-          "this session joined as incarnation "
-              + member.incarnation()
-              + "; a new process opens a new session");
+          "this session joined as incarnation " + member.incarnation() + "; a new process must open a new session");
     }
     List<Event> events =
         member.readiness() == command.readiness() || waitsForChecks(command, group)
@@ -168,11 +166,7 @@ public final class AgentDecisions implements AgentCommand.Handler<Decision> {
     return Decision.refuse(
         Code.ALREADY_EXISTS,
         "member",
-        "member "
-            + command.member()
-            + " of group "
-            + command.group()
-            + " is alive in another process; two processes must not share an id");
+        "member " + command.member() + " of group " + command.group() + " is alive in another process; two processes must not share a member id");
   }
 
   @Override
@@ -184,11 +178,11 @@ public final class AgentDecisions implements AgentCommand.Handler<Decision> {
     Session session = state.session(command.session());
     if (session != null && !session.slotsIn(command.group()).isEmpty()) {
       return Decision.refuse(
-          Code.PRECONDITION, "group", "the member still holds a lease of " + command.group());
+          Code.PRECONDITION, "group", "the member still holds a lease in group " + command.group());
     }
     if (session != null && !session.claimsIn(command.group()).isEmpty()) {
       return Decision.refuse(
-          Code.PRECONDITION, "group", "the member still claims a lock of " + command.group());
+          Code.PRECONDITION, "group", "the member still holds or waits for a lock in group " + command.group());
     }
     return Decision.accept(new MemberEvent.MemberGone(command.group(), member.id(), Cause.LEFT));
   }
@@ -226,7 +220,9 @@ public final class AgentDecisions implements AgentCommand.Handler<Decision> {
             new MemberEvent.MemberReturns(command.group(), member.id(), command.session()));
   }
 
-  /** What a reason is about: its figures change all the time, and are not worth an event each. */
+  /**
+   * Returns the part of a readiness detail before the first colon. The rest contains measurements that change too often to justify an event for each change.
+   */
   private static String subject(String detail) {
     int colon = detail.indexOf(':');
     return colon < 0 ? detail : detail.substring(0, colon);
@@ -234,12 +230,12 @@ public final class AgentDecisions implements AgentCommand.Handler<Decision> {
 
   private static Decision noSession(long session) {
     return Decision.refuse(
-        Code.NOT_FOUND, "session", "session " + session + " is gone; open a new one");
+        Code.NOT_FOUND, "session", "session " + session + " no longer exists; open a new session");
   }
 
   static Decision noMembership(String group) {
     return Decision.refuse(
-        Code.NOT_FOUND, "join_revision", "the session has no such membership of " + group);
+        Code.NOT_FOUND, "join_revision", "the session has no membership with this join revision in group " + group);
   }
 
   // ------------------------------------------------------------------ leases
@@ -258,8 +254,7 @@ public final class AgentDecisions implements AgentCommand.Handler<Decision> {
   }
 
   /**
-   * Rule 14: the holder's activity ended by itself; the lease is revoked, and ends when the holder
-   * has stopped.
+   * Revokes the lease of a holder that stopped being active on its own (protocol rule 14). The lease ends once the holder has stopped.
    */
   @Override
   public Decision lapsed(AgentCommand.Lapsed command) {
@@ -272,7 +267,9 @@ public final class AgentDecisions implements AgentCommand.Handler<Decision> {
         : Decision.accept(LeaseTerminations.revokeLost(lease, command.cause(), command.detail()));
   }
 
-  /** Rule 16: an exact match of session, slot and epoch, and the lease moves. */
+  /**
+   * Ends the lease so that the slot can move, but only if session, slot and epoch all match (protocol rule 16).
+   */
   @Override
   public Decision stopped(AgentCommand.Stopped command) {
     Lease lease = find(command.group(), command.slot(), command.session(), command.epoch());

@@ -20,8 +20,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides on whom an active may rely, and when that is over ({@link PeerAgreement}). Reads the
- * state, changes nothing.
+ * Decides which peers an active member may rely on, and when its {@link PeerAgreement} ends. Reads the state but does not change it.
  */
 final class AgreementDecisions {
   private final ClusterState state;
@@ -30,7 +29,9 @@ final class AgreementDecisions {
     this.state = state;
   }
 
-  /** Void where the lease has ended meanwhile, or a newer list is on its way. */
+  /**
+   * Decides the acknowledgement of a peer list. It is rejected if the lease has been revoked or has ended, or if a newer list has been offered.
+   */
   Decision acknowledge(AgentCommand.AcknowledgePeers command) {
     PeerAgreement agreement = state.agreement(command.group());
     Group group = state.group(command.group());
@@ -40,7 +41,7 @@ final class AgreementDecisions {
         || lease.revoked()
         || !agreement.isOf(lease)
         || agreement.offered().revision() != command.revision()) {
-      return Decision.overtaken("no such list is offered");
+      return Decision.overtaken("the acknowledged peer list is not the one currently offered");
     }
     return agreement.acknowledged().revision() == command.revision()
         ? Decision.nothing()
@@ -48,7 +49,9 @@ final class AgreementDecisions {
             new AgreementEvent.PeersAcknowledged(command.group(), agreement.holder().member()));
   }
 
-  /** A new list for the group's active, or null. */
+  /**
+   * Returns an event that offers a new peer list to the group's active member, or null if no new list is needed.
+   */
   static @Nullable Event offer(GroupRules rules) {
     Slot slot = rules.group().slots().get(0);
     Lease lease = slot == null ? null : slot.lease();
@@ -67,7 +70,9 @@ final class AgreementDecisions {
         : new AgreementEvent.PeersOffered(lease.group(), lease.epoch(), Peer.of(holder), wanted);
   }
 
-  /** Everybody else who answers other members; nobody where the active can't ask, or must not. */
+  /**
+   * Returns the peers to offer, which are the other members that have a peer address. The list is empty if the holder has no peer address, or if the group does not use hold-if-peers-agree.
+   */
   private static List<Peer> wanted(GroupRules rules, Member holder) {
     boolean mayAsk =
         rules.spec().failover().onCoordinatorLoss()
@@ -82,7 +87,9 @@ final class AgreementDecisions {
         : List.of();
   }
 
-  /** What a join says of those that an agreement names: that they have stopped, or are dead. */
+  /**
+   * Returns the events for a join that proves that the agreement's holder has stopped or died, or that one of its peers has died.
+   */
   List<Event> joined(AgentCommand.Join join) {
     PeerAgreement agreement = state.agreement(join.group());
     if (agreement == null) {
@@ -106,7 +113,9 @@ final class AgreementDecisions {
     return events;
   }
 
-  /** The holder says that it has stopped, after its lease had ended; or null. */
+  /**
+   * Returns the event that ends the agreement if its holder reports a stop after its lease has ended. Returns null otherwise.
+   */
   @Nullable Event stopped(AgentCommand.Stopped command) {
     PeerAgreement agreement = state.agreement(command.group());
     Group group = state.group(command.group());
@@ -126,8 +135,7 @@ final class AgreementDecisions {
   }
 
   /**
-   * The holder itself joins again only when what it had under that epoch has stopped; a late copy
-   * of an earlier join names an earlier epoch.
+   * Returns the cause for which the join ends the agreement, or null if it does not. The holder rejoins only after its work under the agreement's epoch has stopped. A delayed duplicate of an earlier join carries an earlier epoch, and so does not end the agreement.
    */
   private static @Nullable Cause over(PeerAgreement agreement, AgentCommand.Join join) {
     Peer holder = agreement.holder();

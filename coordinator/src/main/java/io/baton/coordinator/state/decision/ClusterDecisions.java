@@ -15,7 +15,9 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Decides the commands about the cluster itself. Reads the state, changes nothing. */
+/**
+ * Decides {@link ClusterCommand}s. Reads the state but does not change it.
+ */
 public final class ClusterDecisions implements ClusterCommand.Handler<Decision> {
   private final ClusterState state;
 
@@ -27,7 +29,7 @@ public final class ClusterDecisions implements ClusterCommand.Handler<Decision> 
   public Decision found(ClusterCommand.Found command) {
     if (!state.cluster().id().isEmpty()) {
       return Decision.refuse(
-          Code.ALREADY_EXISTS, "cluster_id", "the cluster is " + state.cluster().id() + " already");
+          Code.ALREADY_EXISTS, "cluster_id", "the cluster has already been bootstrapped with id " + state.cluster().id());
     }
     List<Event> events = new ArrayList<>();
     events.add(
@@ -43,7 +45,7 @@ public final class ClusterDecisions implements ClusterCommand.Handler<Decision> 
   @Override
   public Decision restore(ClusterCommand.Restore command) {
     if (!state.cluster().id().isEmpty()) {
-      return Decision.overtaken("the cluster is restored already");
+      return Decision.overtaken("the cluster has already been restored");
     }
     List<Event> events = new ArrayList<>();
     events.add(
@@ -56,8 +58,7 @@ public final class ClusterDecisions implements ClusterCommand.Handler<Decision> 
   }
 
   /**
-   * Only a witness for all groups fits the empty name, which stands for those that are yet to be
-   * made.
+   * Marks the groups that match the reporter's patterns as rolled back. The empty name stands for groups that are created later, and matches only if the reporter is trusted for all groups.
    */
   @Override
   public Decision witness(ClusterCommand.Witness command) {
@@ -96,7 +97,7 @@ public final class ClusterDecisions implements ClusterCommand.Handler<Decision> 
       return Decision.refuse(
           Code.ALREADY_EXISTS,
           "id",
-          "coordinator " + wanted.id() + " has been used by another directory; choose a new id");
+          "coordinator id " + wanted.id() + " has already been used with another data directory; choose a new id");
     }
     return known.equals(wanted)
         ? Decision.nothing()
@@ -110,7 +111,7 @@ public final class ClusterDecisions implements ClusterCommand.Handler<Decision> 
         ? new Outcome.Rejected(
             Code.PRECONDITION,
             raft ? "raft_address" : "api_address",
-            "is coordinator " + other.id() + "'s: remove that one first")
+            "the address is already used by coordinator " + other.id() + "; remove that coordinator first")
         : null;
   }
 
@@ -118,7 +119,7 @@ public final class ClusterDecisions implements ClusterCommand.Handler<Decision> 
   public Decision retireCoordinator(ClusterCommand.RetireCoordinator command) {
     CoordinatorInfo known = state.coordinators().get(command.id());
     if (known == null) {
-      return Decision.refuse(Code.NOT_FOUND, "id", "there is no coordinator " + command.id());
+      return Decision.refuse(Code.NOT_FOUND, "id", "coordinator " + command.id() + " does not exist");
     }
     return known.retired()
         ? Decision.nothing()

@@ -5,9 +5,13 @@ import io.baton.coordinator.state.LockEvent;
 import io.baton.coordinator.state.command.Outcome;
 import java.util.List;
 
-/** What a command would do: the events of it and what it gives back, or why it is refused. */
+/**
+ * The decision on a command: either the events to apply and the result to return, or a rejection.
+ */
 public sealed interface Decision {
-  /** The steps of locks come before the events. */
+  /**
+   * Accepts a command. The lock events are applied before the other events.
+   */
   record Accept(List<LockEvent> locks, List<Event> events, Outcome.Result result)
       implements Decision {}
 
@@ -29,7 +33,9 @@ public sealed interface Decision {
     return new Accept(List.of(), List.of(events), Outcome.Done.DONE);
   }
 
-  /** The command is fine and there is nothing to do. */
+  /**
+   * Accepts a command that has nothing to change.
+   */
   static Decision nothing() {
     return accept();
   }
@@ -38,7 +44,9 @@ public sealed interface Decision {
     return new Refuse(new Outcome.Rejected(code, field, message));
   }
 
-  /** A verdict of the leader's duties that a later renewal, or another change, has made void. */
+  /**
+   * Rejects a command that a later renewal or another change has made obsolete, such as a session expiry proposed by the leader.
+   */
   static Decision overtaken(String message) {
     return refuse(Outcome.Code.CONFLICT, "", message);
   }

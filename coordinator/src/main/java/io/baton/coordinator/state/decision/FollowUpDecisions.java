@@ -20,9 +20,7 @@ import java.util.SortedSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What follows from the state by itself after a command: free slots are granted (rule 17), leases
- * are moved that should be elsewhere, a deleted group without leases is removed, a superseded
- * session without leases ends. Level-triggered: derived from the state, never remembered.
+ * Computes the events that follow automatically from the state after a command. Free slots are granted, leases are moved as the policy requires, a deleted group without leases is removed, and a superseded session without leases is ended. <p>These decisions are level-triggered: they are derived from the state alone and are never stored, so none can be left half done (protocol rule 17).
  */
 public final class FollowUpDecisions {
   private final ClusterState state;
@@ -31,14 +29,15 @@ public final class FollowUpDecisions {
     this.state = state;
   }
 
-  /** The next ones of a group: each changes what follows after it. */
+  /**
+   * Returns the next follow-up events of a group. Applying them can lead to further events.
+   */
   public List<Event> of(String groupName) {
     return of(groupName, "");
   }
 
   /**
-   * What drains of hosts take next, of these groups; asked for when nothing else follows. One group
-   * at a time, by name, since it is another's turn then.
+   * Returns the next events that host drains cause in the given groups. Call this only when there are no other follow-up events. Returns the events of one group at most, the first by name, because applying them changes whose turn it is.
    */
   public List<Event> ofHostDrains(SortedSet<String> groupNames) {
     if (state.hostDrains().isEmpty()) {

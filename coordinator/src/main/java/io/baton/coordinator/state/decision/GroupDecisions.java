@@ -17,7 +17,9 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Decides the commands about groups. Reads the state, changes nothing. */
+/**
+ * Decides {@link GroupCommand}s. Reads the state but does not change it.
+ */
 public final class GroupDecisions implements GroupCommand.Handler<Decision> {
   private final ClusterState state;
 
@@ -40,10 +42,10 @@ public final class GroupDecisions implements GroupCommand.Handler<Decision> {
       String last = state.locks().count(command.group()).owned() > 0 ? "lock" : "lease";
       String deleting =
           known.info().deleting()
-              ? " and is being deleted: its last " + last + " has not ended"
+              ? " and is being deleted; its last " + last + " has not ended yet"
               : "";
       return Decision.refuse(
-          Code.ALREADY_EXISTS, "name", "group " + command.group() + " exists" + deleting);
+          Code.ALREADY_EXISTS, "name", "group " + command.group() + " already exists" + deleting);
     }
     return Decision.accept(
         new Outcome.GroupStored(state.revision() + 1),
@@ -77,8 +79,7 @@ public final class GroupDecisions implements GroupCommand.Handler<Decision> {
   }
 
   /**
-   * Memberships end at once, leases are revoked; the name is free when each lease has ended (rule
-   * 17).
+   * Ends all memberships immediately and revokes all leases. The name can be reused once all of the leases have ended.
    */
   @Override
   public Decision deleteGroup(GroupCommand.DeleteGroup command) {
@@ -109,6 +110,7 @@ public final class GroupDecisions implements GroupCommand.Handler<Decision> {
     return group == null || group.info().deleting() ? null : group;
   }
 
+  /** Rejects a command for an unknown group. The CLI matches the wording of this message. */
   static Decision noGroup(String field, String name) {
     return Decision.refuse(Code.NOT_FOUND, field, "there is no group " + name);
   }
@@ -120,6 +122,6 @@ public final class GroupDecisions implements GroupCommand.Handler<Decision> {
         : Decision.refuse(
             Code.CONFLICT,
             "if_revision",
-            "the spec's revision is " + specRevision + ", not " + ifRevision);
+            "the current spec revision is " + specRevision + ", not " + ifRevision);
   }
 }

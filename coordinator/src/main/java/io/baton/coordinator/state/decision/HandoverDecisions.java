@@ -25,8 +25,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides an operator's order to force or abort pending handovers. Reads the state, changes
- * nothing.
+ * Decides an operator's request to force or abort pending handovers. Reads the state but does not change it.
  */
 final class HandoverDecisions {
   private final ClusterState state;
@@ -105,14 +104,18 @@ final class HandoverDecisions {
         .toList();
   }
 
-  /** The leases that the selected members of a group hold. */
+  /**
+   * Returns the leases that the selected members of a group hold.
+   */
   static Stream<Lease> leasesOf(Group group, Predicate<Member> selected) {
     return group
         .leases()
         .filter(lease -> Optional.ofNullable(group.holder(lease)).filter(selected).isPresent());
   }
 
-  /** The rejection of a selector that names something that does not exist, or null. */
+  /**
+   * Returns a rejection if the selector is invalid or names something that does not exist, and null otherwise.
+   */
   private @Nullable Decision unknown(HandoverSelector selector) {
     if (selector instanceof HandoverSelector.OfSlot slot) {
       Group group = state.group(slot.group());

@@ -18,7 +18,9 @@ import io.baton.coordinator.state.model.Slot;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Decides whether what the leader found still holds. Reads the state, changes nothing. */
+/**
+ * Decides {@link LeaderCommand}s by verifying that the condition that the leader detected still holds. Reads the state but does not change it.
+ */
 public final class LeaderDecisions implements LeaderCommand.Handler<Decision> {
   private final ClusterState state;
 
@@ -29,7 +31,7 @@ public final class LeaderDecisions implements LeaderCommand.Handler<Decision> {
   @Override
   public Decision suspectSelf(LeaderCommand.SuspectSelf command) {
     return command.term() <= state.cluster().suspectedTerm()
-        ? Decision.overtaken("term " + command.term() + " has suspected itself already")
+        ? Decision.overtaken("the leader of term " + command.term() + " has already reported a mass session loss")
         : Decision.accept(
             new ClusterEvent.LeaderSuspectedItself(
                 command.coordinator(), command.term(), command.lost(), command.renewed()));
@@ -39,11 +41,13 @@ public final class LeaderDecisions implements LeaderCommand.Handler<Decision> {
   public Decision settle(LeaderCommand.Settle command) {
     Group group = state.group(command.group());
     return group == null || !group.info().isHeldBy(command.specRevision())
-        ? Decision.overtaken("no such lowering of the TTL")
+        ? Decision.overtaken("no TTL reduction is pending for this spec revision")
         : Decision.accept(new GroupEvent.TtlSettled(command.group(), command.specRevision()));
   }
 
-  /** Rule 7: void if a later renewal stands in the log before it, or a newer spec. */
+  /**
+   * Expires the session in the group, unless a later renewal or a newer spec precedes the command in the log (protocol rule 7).
+   */
   @Override
   public Decision expire(LeaderCommand.Expire command) {
     return lose(
@@ -55,12 +59,14 @@ public final class LeaderDecisions implements LeaderCommand.Handler<Decision> {
         command.silentMillis());
   }
 
-  /** Rule 19: the same, sooner, where the group's spec takes a broken connection for a sign. */
+  /**
+   * Expires a disconnected session before its TTL has passed. A broken connection ends nothing unless the group sets {@code disconnect-grace} (protocol rule 19).
+   */
   @Override
   public Decision disconnected(LeaderCommand.Disconnected command) {
     Group group = state.group(command.group());
     if (group != null && group.info().spec().failover().disconnectGraceMillis() == 0) {
-      return Decision.overtaken("a broken connection proves nothing in this group");
+      return Decision.overtaken("the group does not set disconnect-grace");
     }
     return lose(
         command.session(),
@@ -81,10 +87,10 @@ public final class LeaderDecisions implements LeaderCommand.Handler<Decision> {
     Session session = state.session(sessionId);
     Group group = state.group(groupName);
     if (session == null || group == null) {
-      return Decision.overtaken("session or group is gone");
+      return Decision.overtaken("the session or the group no longer exists");
     }
     if (session.renewalNumber() != renewalNumber || group.info().specRevision() != specRevision) {
-      return Decision.overtaken("renewed since, or another spec");
+      return Decision.overtaken("the session was renewed or the spec has changed");
     }
     List<Event> events = LeaseTerminations.endLeases(state, session, group, cause, silentMillis);
     String member = session.memberships().get(groupName);
@@ -99,16 +105,16 @@ public final class LeaderDecisions implements LeaderCommand.Handler<Decision> {
   public Decision expireSession(LeaderCommand.ExpireSession command) {
     Session session = state.session(command.session());
     if (session == null || session.renewalNumber() != command.renewalNumber()) {
-      return Decision.overtaken("renewed since, or gone");
+      return Decision.overtaken("the session was renewed or has ended");
     }
     if (!session.memberships().isEmpty() || !session.holdsNothing()) {
-      return Decision.overtaken("the session belongs to a group");
+      return Decision.overtaken("the session still has a membership, a lease or a lock");
     }
     return Decision.accept(new MemberEvent.SessionEnded(session.id(), Cause.SESSION_EXPIRED));
   }
 
   /**
-   * Rule 18: a new incarnation takes a silent session's place; its leases wait for its deadline.
+   * Supersedes a silent session, so that a new incarnation can join (protocol rule 18). The session's leases are revoked, but do not end before its deadline.
    */
   @Override
   public Decision takeover(LeaderCommand.Takeover command) {
@@ -116,7 +122,7 @@ public final class LeaderDecisions implements LeaderCommand.Handler<Decision> {
     if (session == null
         || session.superseded()
         || session.renewalNumber() != command.renewalNumber()) {
-      return Decision.overtaken("renewed since, or gone");
+      return Decision.overtaken("the session was renewed or has ended");
     }
     List<Event> events = new ArrayList<>();
     for (String name : session.groups()) {
@@ -134,7 +140,9 @@ public final class LeaderDecisions implements LeaderCommand.Handler<Decision> {
     return Decision.accept(Outcome.Done.DONE, events);
   }
 
-  /** Rule 16: a forced move names epoch and revocation; a changed spec makes it void (rule 8). */
+  /**
+   * Ends a revoked lease whose holder has not reported a stop (protocol rule 16). The command must match the lease's epoch and revocation. It is rejected if the spec, and so possibly the TTL, has changed (protocol rule 8).
+   */
   @Override
   public Decision forceFree(LeaderCommand.ForceFree command) {
     Group group = state.group(command.group());
@@ -145,13 +153,15 @@ public final class LeaderDecisions implements LeaderCommand.Handler<Decision> {
         || lease.revocation() == null
         || lease.revocation().revision() != command.revokedRevision()
         || group.info().specRevision() != command.specRevision()) {
-      return Decision.overtaken("the lease has moved, or another spec");
+      return Decision.overtaken("the lease has moved or the spec has changed");
     }
     return Decision.accept(
         Outcome.Done.DONE, LeaseTerminations.take(state, lease, Cause.FORCED, 0));
   }
 
-  /** Void where the wait is over already, or another one stands under its name. */
+  /**
+   * Ends a pending delay, unless it has already ended or another delay has replaced it under the same key.
+   */
   @Override
   public Decision waitOver(LeaderCommand.WaitOver command) {
     PendingDelay wait =
@@ -159,7 +169,7 @@ public final class LeaderDecisions implements LeaderCommand.Handler<Decision> {
     if (wait == null
         || wait.revision() != command.revision()
         || wait.kind() == PendingDelay.Kind.RELEASE) {
-      return Decision.overtaken("no such wait");
+      return Decision.overtaken("the delay is no longer pending");
     }
     return Decision.accept(Outcome.Done.DONE, events(wait));
   }
@@ -168,7 +178,7 @@ public final class LeaderDecisions implements LeaderCommand.Handler<Decision> {
   public Decision forget(LeaderCommand.Forget command) {
     HistoryRetention chronicle = state.chronicles().get(command.group());
     return chronicle == null || chronicle.oldest().revision() != command.pageRevision()
-        ? Decision.overtaken("no such page")
+        ? Decision.overtaken("the page is not the oldest page of the retained history")
         : Decision.accept(new ClusterEvent.HistoryForgotten(command.group()));
   }
 
@@ -182,7 +192,7 @@ public final class LeaderDecisions implements LeaderCommand.Handler<Decision> {
     return switch (wait.kind()) {
       case LOCK_DELAY, COOL_DOWN, FLAP, CALM, GATHER, RETURN, RESTORE, OLD_COPY, RECOVERY ->
           List.of(passed);
-      case RELEASE -> throw new IllegalStateException("only ReleaseOverdue ends " + wait);
+      case RELEASE -> throw new IllegalStateException("only ReleaseOverdue may end " + wait);
       case PAUSE ->
           List.of(
               wait.group().isEmpty()

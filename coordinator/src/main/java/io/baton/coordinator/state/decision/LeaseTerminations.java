@@ -17,7 +17,9 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** What ends leases, and sessions with all that they have. */
+/**
+ * Builds the events that move, revoke or end leases, and the events that end a session with all of its leases and memberships.
+ */
 public final class LeaseTerminations {
   private LeaseTerminations() {}
 
@@ -72,8 +74,7 @@ public final class LeaseTerminations {
   }
 
   /**
-   * Ends a lease whose holder has not reported a stop. A lease that is being released is revoked
-   * first, so that every planned move has the revocation event by which released clients follow it.
+   * Ends a lease whose holder has not reported a stop. A lease that is being released is revoked first, because clients of earlier versions follow a planned move by its revocation event.
    */
   static List<Event> take(ClusterState state, Lease lease, Cause cause, long silentMillis) {
     GracefulRelease move = pendingMove(lease);
@@ -94,7 +95,9 @@ public final class LeaseTerminations {
     return release == null || release.followsAbort() ? null : release;
   }
 
-  /** Ends a session with everything it has, at once. */
+  /**
+   * Returns the events that immediately end a session and all of its leases and memberships.
+   */
   static List<Event> end(ClusterState state, Session session, Cause cause) {
     List<Event> events = new ArrayList<>();
     for (String name : session.groups()) {

@@ -20,9 +20,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides who has a lock: the first to ask, and with it as many of the next as every one of them
- * permits. A lock has no deadline of its own: it is held under its member's, and ends by the same
- * verdicts as a lease. Reads the state, changes nothing.
+ * Decides {@link LockCommand}s. Reads the state but does not change it. <p>A lock is granted in request order: to the first claim, and to as many of the following claims as the permits of all of them allow. A lock has no deadline of its own. It is held under its member's deadline, and is ended by the same expiry commands as a lease.
  */
 public final class LockDecisions implements LockCommand.Handler<Decision> {
   private final ClusterState state;
@@ -60,7 +58,7 @@ public final class LockDecisions implements LockCommand.Handler<Decision> {
   private @Nullable Decision obstacle(Member member, Collection<LockClaimState> queue) {
     FailoverRule rule = StateRestorer.holdingBack(state, member.group());
     if (rule != null) {
-      return Decision.refuse(Code.PRECONDITION, "", "locks are held back by " + rule);
+      return Decision.refuse(Code.PRECONDITION, "", "locks are blocked by rule " + rule);
     }
     if (MemberRules.drained(state, state.groupThatExists(member.group()), member)) {
       return Decision.refuse(Code.CONFLICT, "", "member " + member.id() + " is drained");
@@ -81,10 +79,12 @@ public final class LockDecisions implements LockCommand.Handler<Decision> {
   }
 
   private static Decision full(String what, int most) {
-    return Decision.refuse(Code.LIMIT, "", what + " has at most " + most + " claims at once");
+    return Decision.refuse(Code.LIMIT, "", what + " can have at most " + most + " lock claims at a time");
   }
 
-  /** Nobody overtakes one that waits, or readers would starve a writer. */
+  /**
+   * Returns whether a new claim can be granted immediately. A new claim never overtakes a waiting one, because readers could otherwise starve a writer.
+   */
   private static boolean hasRoom(Collection<LockClaimState> queue, int permits) {
     return queue.size() < permits
         && queue.stream()
@@ -110,11 +110,13 @@ public final class LockDecisions implements LockCommand.Handler<Decision> {
   public Decision rested(LockCommand.Rested command) {
     LockClaimState claim = state.locks().claim(command.epoch());
     return claim == null || claim.phase() != Phase.RESTING
-        ? Decision.overtaken("no such claim rests")
+        ? Decision.overtaken("the claim is not waiting for its minimum hold time to end")
         : Decision.ofLocks(new LockEvent.Ended(claim, 0, false));
   }
 
-  /** Rule 17: who gets a lock now, of those that wait for it. */
+  /**
+   * Returns the events that grant a lock to the waiting claims that can now hold it. The result depends on the state alone (protocol rule 17).
+   */
   public static List<LockEvent> grants(ClusterState state, String group, String name) {
     List<LockEvent> grants = new ArrayList<>();
     int holders = 0;
@@ -131,7 +133,9 @@ public final class LockDecisions implements LockCommand.Handler<Decision> {
     return grants;
   }
 
-  /** Its agent is known to have stopped believing: by its silence (rule 7), or by its death. */
+  /**
+   * Returns the events that end all of a session's claims in a group. Call this only if the agent can no longer consider them valid, because its session has expired (protocol rule 7) or its process is dead.
+   */
   static List<LockEvent> endAll(ClusterState state, Session session, String group) {
     return state.claims(session, group).stream()
         .<LockEvent>map(

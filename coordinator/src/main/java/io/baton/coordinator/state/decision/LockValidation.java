@@ -5,7 +5,9 @@ import io.baton.coordinator.state.command.Outcome;
 import io.baton.coordinator.state.spec.StateLimits;
 import org.jspecify.annotations.Nullable;
 
-/** What a claim may say. */
+/**
+ * Validates the fields of lock commands.
+ */
 final class LockValidation {
   private LockValidation() {}
 
@@ -16,9 +18,9 @@ final class LockValidation {
         || name.chars().anyMatch(Character::isISOControl)) {
       return invalid(
           "name",
-          "takes 1 to " + StateLimits.MAX_LOCK_NAME_CHARS + " characters, and no control ones");
+          "must have 1 to " + StateLimits.MAX_LOCK_NAME_CHARS + " characters and no control characters");
     }
-    return command.permits() < 1 ? invalid("permits", "is below 1") : rest(command.restMillis());
+    return command.permits() < 1 ? invalid("permits", "must be at least 1") : rest(command.restMillis());
   }
 
   static Outcome.@Nullable Rejected rest(long millis) {

@@ -16,8 +16,7 @@ public final class MoveInitiators {
   private MoveInitiators() {}
 
   /**
-   * The operator behind a move that begins now, or null if the coordinator decided it by itself.
-   *
+   * Returns the operator behind a move that begins now, or null if the move is automatic.
    * @param current the actor of the command that is being applied
    */
   public static @Nullable Actor of(
@@ -26,7 +25,9 @@ public final class MoveInitiators {
     return earlier == null && (cause.isOrder() || cause == Cause.GROUP_DELETED) ? current : earlier;
   }
 
-  /** The operator whose earlier order, a waiting switchover or a drain, this move carries out. */
+  /**
+   * Returns the operator whose earlier command (a planned switchover or a drain) this move carries out, or null if there is none.
+   */
   public static @Nullable Actor standing(
       ClusterState state, Group group, Lease lease, Cause cause, String target) {
     if (cause == Cause.DRAINED) {

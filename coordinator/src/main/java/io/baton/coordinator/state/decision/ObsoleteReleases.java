@@ -19,7 +19,9 @@ import java.util.stream.Stream;
 public final class ObsoleteReleases {
   private ObsoleteReleases() {}
 
-  /** The withdrawals of requests whose reason is gone. */
+  /**
+   * Returns the events that withdraw the requests whose reason no longer applies.
+   */
   static List<Event> withoutReason(GroupRules rules) {
     List<Event> events = new ArrayList<>();
     for (Lease lease : rules.releasing()) {
@@ -38,8 +40,7 @@ public final class ObsoleteReleases {
   }
 
   /**
-   * The withdrawals that keep a group active after its last candidate has gone. The holder could
-   * not take these slots back by itself, as it can after a switchover or a failback.
+   * Returns the withdrawals that keep a group active after its last candidate has gone. After these moves the holder could not get its slot back, as it can after a switchover or a failback.
    */
   public static Stream<Event> withoutSuccessor(GroupRules rules) {
     return rules.releasing().stream()

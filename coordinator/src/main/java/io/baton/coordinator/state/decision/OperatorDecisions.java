@@ -31,8 +31,7 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides what operators order. Reads the state, changes nothing. Long, since it has a method for
- * each order.
+ * Decides {@link OperatorCommand}s. Reads the state but does not change it.
  */
 public final class OperatorDecisions implements OperatorCommand.Handler<Decision> {
   private final ClusterState state;
@@ -41,7 +40,7 @@ public final class OperatorDecisions implements OperatorCommand.Handler<Decision
     this.state = state;
   }
 
-  // ------------------------------------------------------------------ one lease
+  // ------------------------------------------------------------------ leases
 
   @Override
   public Decision switchover(OperatorCommand.Switchover command) {
@@ -56,7 +55,7 @@ public final class OperatorDecisions implements OperatorCommand.Handler<Decision
       return Decision.refuse(
           Code.INVALID,
           "wait_millis",
-          command.waitMillis() + " is more than " + StateLimits.MAX_POLICY_MILLIS);
+          command.waitMillis() + " exceeds the maximum of " + StateLimits.MAX_POLICY_MILLIS);
     }
     Group group = state.groupThatExists(command.group());
     Decision notByHand = notByHand(group, "group");
@@ -65,13 +64,12 @@ public final class OperatorDecisions implements OperatorCommand.Handler<Decision
     }
     Lease lease = group.lease(command.slot());
     if (lease == null) {
-      return precondition("group", "group " + command.group() + " has no active to switch from");
+      return precondition("group", "group " + command.group() + " has no active member to switch from");
     }
     if (command.slot() >= group.info().spec().slots()) {
       return precondition(
           "slot",
-          "slot %d goes when enough others are active: the group's slots are %d now"
-              .formatted(command.slot(), group.info().spec().slots()));
+          "slot %d will be removed once enough other slots are active, because the group's slot count is now %d".formatted(command.slot(), group.info().spec().slots()));
     }
     Decision wrongHolder = wrongHolder(lease, command.from());
     if (wrongHolder != null) {
@@ -134,21 +132,18 @@ public final class OperatorDecisions implements OperatorCommand.Handler<Decision
     return mode.sharesOut() || mode.growsWithMembers()
         ? precondition(
             field,
-            "slots of a group of mode "
-                + mode
-                + " have the place that its members' weights and health give them: drain a member,"
-                + " or change its weight")
+            "slots of a group in mode " + mode + " are assigned by member weight and health and cannot be moved manually; drain a member or change its weight")
         : null;
   }
 
   private static @Nullable Decision wrongHolder(Lease lease, String from) {
     if (lease.revoked()) {
       return precondition(
-          "group", "a handover from " + lease.member() + " is under way; wait for its end");
+          "group", "a handover from " + lease.member() + " is in progress; wait for it to finish");
     }
     return from.isEmpty() || from.equals(lease.member())
         ? null
-        : precondition("from", "the active is " + lease.member() + ", not " + from);
+        : precondition("from", "the active member is " + lease.member() + ", not " + from);
   }
 
   private static @Nullable Decision wrongTarget(
@@ -164,7 +159,7 @@ public final class OperatorDecisions implements OperatorCommand.Handler<Decision
           : nobodyToSpare(rules, command) ? allAreNeeded(command) : null;
     }
     if (command.to().equals(lease.member())) {
-      return precondition("to", command.to() + " is the active already");
+      return precondition("to", command.to() + " is already the active member");
     }
     Member target = group.member(command.to());
     if (target == null) {
@@ -177,12 +172,14 @@ public final class OperatorDecisions implements OperatorCommand.Handler<Decision
     FailoverRule why = rules.members().excluded(target);
     boolean mayBecomeFit = never == null || never == FailoverRule.SYNCING;
     if (why != null && !(waits && mayBecomeFit)) {
-      return precondition("to", command.to() + " is no candidate: " + why.text());
+      return precondition("to", command.to() + " is not a candidate: " + why.text());
     }
     return !waits && nobodyToSpare(rules, command) ? allAreNeeded(command) : null;
   }
 
-  /** Whether who could have the slot has to take over another one that is on the move. */
+  /**
+   * Returns whether every candidate for the slot is needed for another slot that is being handed over.
+   */
   private static boolean nobodyToSpare(GroupRules rules, OperatorCommand.Switchover command) {
     return new Placement(rules).bestToSpare(command.slot()) == null;
   }
@@ -190,12 +187,12 @@ public final class OperatorDecisions implements OperatorCommand.Handler<Decision
   private static Decision allAreNeeded(OperatorCommand.Switchover command) {
     return precondition(
         "to",
-        "every member of "
-            + command.group()
-            + " that could have it is about to take over another slot");
+        "every candidate in group " + command.group() + " is about to take over another slot");
   }
 
-  /** Ends a wait for an operator, or a lease whose holder is unhealthy. */
+  /**
+   * Approves the failover of a slot that is waiting for an operator, or revokes the lease of an unhealthy holder.
+   */
   @Override
   public Decision failover(OperatorCommand.Failover command) {
     List<Event> vouched = vouched(command);
@@ -224,8 +221,7 @@ public final class OperatorDecisions implements OperatorCommand.Handler<Decision
     if (holder != null && holder.readiness() != Readiness.UNHEALTHY) {
       return precondition(
           "group",
-          lease.member()
-              + " is active and does not say that it is unhealthy: use switchover, or revoke");
+          lease.member() + " is active and does not report itself as unhealthy; use switchover or revoke instead");
     }
     if (command.to().isEmpty() && rules.members().candidates() == 0) {
       return nobody(group);
@@ -244,8 +240,7 @@ public final class OperatorDecisions implements OperatorCommand.Handler<Decision
   }
 
   /**
-   * The operator knows of the last holder what the cluster can't know; its group may be gone, or
-   * have no such slot any more.
+   * Returns the event that ends the peer agreement if the operator asserts that its holder is dead, which the cluster cannot verify. This also works if the group or the slot no longer exists.
    */
   private List<Event> vouched(OperatorCommand.Failover command) {
     PeerAgreement agreement = state.agreement(command.group());
@@ -263,7 +258,7 @@ public final class OperatorDecisions implements OperatorCommand.Handler<Decision
     Decision notByHand = notByHand(group, "group");
     return notByHand != null
         ? notByHand
-        : precondition("to", "nobody is a candidate; name who is to have it all the same");
+        : precondition("to", "no member is a candidate; name a target member to fail over anyway");
   }
 
   private static @Nullable Decision wrongTarget(GroupRules rules, String to) {
@@ -276,7 +271,7 @@ public final class OperatorDecisions implements OperatorCommand.Handler<Decision
       return noMember("to", rules.group().info().name(), to);
     }
     FailoverRule never = rules.members().excludedWhateverHappens(target);
-    return never == null ? null : precondition("to", to + " is no candidate: " + never.text());
+    return never == null ? null : precondition("to", to + " is not a candidate: " + never.text());
   }
 
   @Override
@@ -292,7 +287,7 @@ public final class OperatorDecisions implements OperatorCommand.Handler<Decision
     }
     Lease lease = group.lease(command.slot());
     if (lease == null) {
-      return precondition("group", "group " + command.group() + " has no active to revoke");
+      return precondition("group", "group " + command.group() + " has no lease to revoke");
     }
     Decision wrongHolder = wrongHolder(lease, command.from());
     return wrongHolder != null
@@ -304,7 +299,9 @@ public final class OperatorDecisions implements OperatorCommand.Handler<Decision
     return handover(lease, to, List.of(event));
   }
 
-  /** The last event begins it. */
+  /**
+   * Accepts the events of a handover. The last of them must be the event that begins it.
+   */
   private Decision handover(Lease lease, String to, List<Event> events) {
     long revision = state.revision() + events.size();
     return Decision.accept(
@@ -340,7 +337,7 @@ public final class OperatorDecisions implements OperatorCommand.Handler<Decision
       return noMember("member", command.group(), command.member());
     }
     return group.info().operating().drained().size() >= StateLimits.MAX_DRAINED
-        ? precondition("member", "more than " + StateLimits.MAX_DRAINED + " members are drained")
+        ? precondition("member", "the limit of " + StateLimits.MAX_DRAINED + " drained members is reached")
         : Decision.accept(new MemberEvent.MemberDrained(command.group(), command.member()));
   }
 
@@ -366,11 +363,13 @@ public final class OperatorDecisions implements OperatorCommand.Handler<Decision
       return Decision.accept(new ClusterEvent.HostUndrained(command.host()));
     }
     return state.hostDrains().size() >= StateLimits.MAX_DRAINED
-        ? precondition("host", "more than " + StateLimits.MAX_DRAINED + " hosts are drained")
+        ? precondition("host", "the limit of " + StateLimits.MAX_DRAINED + " drained hosts is reached")
         : Decision.accept(new ClusterEvent.HostDrained(command.host()));
   }
 
-  /** Whether repeating a drain has something to try again, because a handover was aborted. */
+  /**
+   * Returns whether a selected member holds a lease that an aborted handover has pinned. If so, repeating the drain retries the handover.
+   */
   private static boolean hasPinnedLease(Group group, Predicate<Member> holders) {
     return HandoverDecisions.leasesOf(group, holders).anyMatch(Lease::pinned);
   }
@@ -393,7 +392,7 @@ public final class OperatorDecisions implements OperatorCommand.Handler<Decision
       return Decision.refuse(
           Code.INVALID,
           "millis",
-          command.millis() + " is more than " + StateLimits.MAX_PAUSE_MILLIS);
+          command.millis() + " exceeds the maximum of " + StateLimits.MAX_PAUSE_MILLIS);
     }
     if (command.group().isEmpty()) {
       return Decision.accept(new ClusterEvent.ClusterPaused(command.millis()));
@@ -432,7 +431,7 @@ public final class OperatorDecisions implements OperatorCommand.Handler<Decision
         : Decision.nothing();
   }
 
-  // ------------------------------------------------------------------ what there is not
+  // ------------------------------------------------------------------ lookups and rejections
 
   private @Nullable Decision noGroup(String name) {
     Group group = state.group(name);
@@ -452,7 +451,7 @@ public final class OperatorDecisions implements OperatorCommand.Handler<Decision
   private static Slot slotThatExists(Group group, int index) {
     Slot slot = group.slots().get(index);
     if (slot == null) {
-      throw new IllegalStateException("no slot " + index);
+      throw new IllegalStateException("slot " + index + " does not exist");
     }
     return slot;
   }

@@ -11,7 +11,9 @@ import org.jspecify.annotations.Nullable;
 final class StopClassifier {
   private StopClassifier() {}
 
-  /** The holder reported a stop. Work that failed before the report did not finish cleanly. */
+  /**
+   * Classifies a stop that the holder reported. Work that failed before the report did not finish cleanly.
+   */
   static @Nullable StopRecord reported(Lease lease, @Nullable StopRecord report) {
     Lease.Revocation revocation = lease.revocation();
     if (report == null || report.forced() || revocation == null) {
@@ -24,7 +26,9 @@ final class StopClassifier {
     return isLoss(revocation.cause()) ? null : report;
   }
 
-  /** The lease ends without a report. That is a forced stop if the holder was expected to stop. */
+  /**
+   * Classifies a lease that ends without a report. This is a forced stop if the holder was expected to stop.
+   */
   static @Nullable StopRecord unreported(ClusterInfo cluster, Lease lease, Cause ending) {
     Cause leaving = lease.leavingCause();
     if (!cluster.hasReleases() || leaving == null || isLoss(leaving)) {
@@ -36,7 +40,9 @@ final class StopClassifier {
             : failedWhileStopping(ending));
   }
 
-  /** An unhealthy holder is told to stop. After any other failure, its work has already ended. */
+  /**
+   * Returns whether the cause means that the holder's work has already ended. That is true of every failure except {@code UNHEALTHY}, where the holder is still running and is instructed to stop.
+   */
   private static boolean isLoss(Cause cause) {
     return cause.isFailure() && cause != Cause.UNHEALTHY;
   }

@@ -25,12 +25,16 @@ public enum AbortReason {
     return cause;
   }
 
-  /** Whether the reason for the move remains, so that it would be requested again at once. */
+  /**
+   * Returns whether the reason for the move still applies, so that the move would be requested again immediately unless the lease is pinned.
+   */
   public boolean pinsLease() {
     return this == DEADLINE || this == OPERATOR;
   }
 
-  /** The name of this reason in events and metrics. */
+  /**
+   * Returns the name of this reason in events and metrics.
+   */
   public String label() {
     return name().toLowerCase(Locale.ROOT);
   }

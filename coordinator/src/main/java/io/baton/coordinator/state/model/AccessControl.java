@@ -8,14 +8,15 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Who may do what. One immutable entity, so that any thread may judge a call by it.
- *
- * @param enforced whether callers may do only what their accounts allow
- * @param accounts by name
+ * The cluster's access control settings and accounts. They form a single immutable entity, so that any thread can use them to authorize a call.
+ * @param enforced whether callers are restricted to what their accounts allow
+ * @param accounts the accounts by name
  */
 public record AccessControl(boolean enforced, SortedMap<String, Account> accounts)
     implements Entity {
-  /** Of a cluster that was never told; it is not part of the image. */
+  /**
+   * The value for a cluster whose access control has never been configured. It is omitted from snapshots.
+   */
   public static final AccessControl NONE = new AccessControl(false, new TreeMap<>());
 
   public static final Entity.Key KEY = new Entity.Key(Entity.Kind.ACCESS, "", "", 0);
@@ -29,7 +30,9 @@ public record AccessControl(boolean enforced, SortedMap<String, Account> account
     return KEY;
   }
 
-  /** The account of that very name, or else that of the longest pattern which fits. */
+  /**
+   * Returns the account with exactly this name or, failing that, the account with the longest matching pattern.
+   */
   public Optional<Account> of(String name) {
     return Optional.ofNullable(accounts.get(name))
         .or(
@@ -39,7 +42,9 @@ public record AccessControl(boolean enforced, SortedMap<String, Account> account
                     .max(Comparator.comparingInt(account -> account.name().length())));
   }
 
-  /** The account whose token has that hash. */
+  /**
+   * Returns the account whose token has the given hash.
+   */
   public Optional<Account> ofToken(String hash) {
     return accounts.values().stream()
         .filter(account -> account.tokenHash().equals(hash))

@@ -5,12 +5,11 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * What those may do who prove a name.
- *
- * @param name or a {@link NamePattern} of names
- * @param groups of an agent: patterns of its groups
- * @param members of an agent: a pattern of its member ids; empty: the name that it has proven
- * @param tokenHash of the token that proves the name; empty: only a certificate does
+ * The permissions of the callers that authenticate under a name.
+ * @param name the name, or a {@link NamePattern} that matches several names
+ * @param groups for an agent, the patterns of the groups that it may use
+ * @param members for an agent, the pattern of the member ids that it may use; if empty, the member id must equal the authenticated name
+ * @param tokenHash the hash of the token that authenticates the name, or empty if only a certificate is accepted
  */
 public record Account(
     String name, Role role, List<String> groups, String members, String tokenHash) {
@@ -18,7 +17,9 @@ public record Account(
     groups = List.copyOf(groups);
   }
 
-  /** Of people and tools each includes the one before; an agent is none of them. */
+  /**
+   * The role of an account. {@code VIEWER}, {@code OPERATOR} and {@code ADMIN} are for people and tools, and each includes the previous one. {@code AGENT} is separate from them.
+   */
   public enum Role {
     NONE,
     AGENT,
@@ -26,23 +27,31 @@ public record Account(
     OPERATOR,
     ADMIN;
 
-    /** Whether it may do what the other may. */
+    /**
+     * Returns whether this role has all permissions of {@code other}.
+     */
     public boolean includes(Role other) {
       return other == AGENT ? this == AGENT : compareTo(other) >= 0;
     }
 
-    /** As it is typed. */
+    /**
+     * Returns the name of the role as users type it.
+     */
     public String word() {
       return name().toLowerCase(Locale.ROOT);
     }
   }
 
-  /** Whether that is one of an agent's groups. */
+  /**
+   * Returns whether the group matches one of this agent account's group patterns.
+   */
   public boolean covers(String group) {
     return NamePattern.anyMatches(groups, group);
   }
 
-  /** Whether who has proven that name may be that member. */
+  /**
+   * Returns whether a caller with the given authenticated name may act as the member.
+   */
   public boolean mayBe(String proven, String member) {
     return members.isEmpty() ? member.equals(proven) : NamePattern.matches(members, member);
   }

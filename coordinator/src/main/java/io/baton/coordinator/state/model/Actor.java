@@ -1,7 +1,11 @@
 package io.baton.coordinator.state.model;
 
-/** Who asked for a change and why, in their own words; both may be empty. */
+/**
+ * The requester of a change and the reason that the requester gave. Both may be empty.
+ */
 public record Actor(String name, String reason) {
-  /** A coordinator's own decision. */
+  /**
+   * The actor of changes that the coordinators make automatically.
+   */
   public static final Actor SYSTEM = new Actor("system", "");
 }

@@ -1,58 +1,108 @@
 package io.baton.coordinator.state.model;
 
-/** Why something changed. */
+/**
+ * The reason for a state change.
+ */
 public enum Cause {
-  /** A command of an operator or client that needs no other word. */
+  /**
+   * An operator or a client requested the change, and no more specific cause applies.
+   */
   REQUESTED,
-  /** An operator moves the lease between two healthy members. */
+  /**
+   * An operator moved the lease between two healthy members.
+   */
   SWITCHOVER,
-  /** The session was silent for the TTL. */
+  /**
+   * The session was not renewed within the TTL.
+   */
   SESSION_EXPIRED(true),
-  /** The holder said that its activity ended by itself. */
+  /**
+   * The holder reported that it stopped being active on its own.
+   */
   LAPSED(true),
-  /** The holder could not start its activity. */
+  /**
+   * The holder failed to become active.
+   */
   PROMOTION_FAILED(true),
-  /** The holder gave the lease back. */
+  /**
+   * The holder gave up the lease voluntarily.
+   */
   RESIGNED,
-  /** The member left in good order. */
+  /**
+   * The member left gracefully.
+   */
   LEFT,
   /** The group was deleted. */
   GROUP_DELETED,
-  /** A new incarnation took the member's place. */
+  /**
+   * A new incarnation replaced the member.
+   */
   SUPERSEDED(true),
-  /** A new incarnation took the member's place and proved that the old one is dead. */
+  /**
+   * A new incarnation replaced the member and proved that the old one is dead.
+   */
   PROVEN_DEAD(true),
-  /** The holder said that it stopped. */
+  /**
+   * The holder reported that it had stopped.
+   */
   STOPPED,
-  /** The holder did not say that it stopped within the TTL. */
+  /**
+   * The holder did not report a stop within the TTL.
+   */
   FORCED,
-  /** A slot was free and a candidate was there. */
+  /**
+   * A slot was free and a candidate was available.
+   */
   FREE_SLOT,
   /** A member joined. */
   JOINED,
-  /** The cluster was formed. */
+  /**
+   * The cluster was bootstrapped.
+   */
   CLUSTER_FORMED,
-  /** The leader lost most of its sessions at once and suspects itself. */
+  /**
+   * The leader lost most of its sessions at once, and assumes that it is at fault itself.
+   */
   SELF_SUSPICION,
-  /** The holder's connection broke, and it did not return within the group's grace. */
+  /**
+   * The holder's connection broke, and it did not reconnect within {@code disconnect-grace}.
+   */
   DISCONNECTED(true),
-  /** The holder's health checks fail, and somebody healthier is there. */
+  /**
+   * The holder's health checks failed, and a healthier member was available.
+   */
   UNHEALTHY(true),
-  /** An operator drains the member or its host. */
+  /**
+   * An operator drained the member or its host.
+   */
   DRAINED,
-  /** An operator takes the lease away. */
+  /**
+   * An operator revoked the lease.
+   */
   REVOKED,
-  /** An operator orders a failover. */
+  /**
+   * An operator requested a failover.
+   */
   FAILOVER,
-  /** The lease goes back to a member that is preferred. */
+  /**
+   * The lease moved back to a preferred member.
+   */
   FAILBACK,
-  /** Slots are shared out anew. */
+  /**
+   * The slots were rebalanced.
+   */
   REBALANCED,
-  /** The group's spec has changed. */
+  /**
+   * The group's spec changed.
+   */
   SPEC_CHANGED,
-  /** The group's flap budget is used up. */
+  /**
+   * The group's flap budget was exhausted.
+   */
   FLAPPING,
-  /** It could not begin in time. */
+  /**
+   * A deadline passed, such as that of a planned switchover or a pause.
+   */
   DEADLINE_PASSED,
   /** The holder reported that its service crashed or failed. Since feature level 3. */
   SERVICE_FAILED(true),
@@ -70,8 +120,7 @@ public enum Cause {
   }
 
   /**
-   * Whether a lease that ends for this was taken from its holder, by an order or by the rules: then
-   * it goes on to another, whatever has held the group back since.
+   * Returns whether this cause means that an operator or the policy took the lease from its holder. Such a handover is completed even if grants in the group have been blocked since.
    */
   public boolean isHandover() {
     return switch (this) {
@@ -89,17 +138,23 @@ public enum Cause {
     };
   }
 
-  /** Whether its holder failed, or an operator said so. */
+  /**
+   * Returns whether the holder failed or an operator requested a failover.
+   */
   public boolean isFailover() {
     return failure || this == FAILOVER;
   }
 
-  /** Whether an operator took it. */
+  /**
+   * Returns whether an operator explicitly moved or revoked the lease.
+   */
   public boolean isOrder() {
     return this == SWITCHOVER || this == REVOKED || this == FAILOVER;
   }
 
-  /** Whether a lease that ends for this was lost to a failure of its holder, and nobody's wish. */
+  /**
+   * Returns whether this cause means that the lease was lost to a failure of its holder, rather than moved on purpose.
+   */
   public boolean isFailure() {
     return failure;
   }

@@ -4,17 +4,16 @@ import io.baton.coordinator.state.spec.FeatureLevel;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What belongs to the cluster as a whole.
- *
- * @param id empty until the cluster is founded
- * @param revision of the last change
- * @param compactedRevision events at or below it are gone
- * @param answersFloor a retry whose base revision is below it can't be judged any more
- * @param featureLevel by which everybody logs and decides
- * @param levelVersion the first version that knows that level, for who doesn't; empty at the first
- * @param suspectedTerm term of the leader that last suspected itself; 0: none
- * @param pause null: the cluster is not paused
- * @param firstRevision of its first change; 0: 1
+ * The cluster-wide part of the replicated state.
+ * @param id the cluster id, or empty until the cluster is bootstrapped
+ * @param revision the revision of the last change
+ * @param compactedRevision the revision up to which, inclusive, events have been compacted away
+ * @param answersFloor the lowest base revision for which a retry can still be recognized
+ * @param featureLevel the level by which all coordinators write the log and decide commands
+ * @param levelVersion the first Baton version that supports the feature level, for coordinators that do not; empty at level 1
+ * @param suspectedTerm the term of the last leader that reported a mass session loss, or 0 if none has
+ * @param pause the cluster-wide pause, or null if the cluster is not paused
+ * @param firstRevision the revision of the cluster's first change, where 0 means 1
  */
 public record ClusterInfo(
     String id,
@@ -33,7 +32,9 @@ public record ClusterInfo(
   public static final ClusterInfo UNFOUNDED =
       new ClusterInfo("", 0, 0, 0, 60_000, 5_000, FeatureLevel.FIRST, 0, null, "", 0);
 
-  /** Before the first command. */
+  /**
+   * Returns the value before the cluster is bootstrapped.
+   */
   public static ClusterInfo unfounded() {
     return UNFOUNDED;
   }
@@ -43,7 +44,9 @@ public record ClusterInfo(
     return KEY;
   }
 
-  /** Whether the cluster's feature level has graceful releases. */
+  /**
+   * Returns whether the cluster's feature level supports graceful releases.
+   */
   public boolean hasReleases() {
     return featureLevel >= FeatureLevel.THIRD;
   }
@@ -78,7 +81,9 @@ public record ClusterInfo(
         firstRevision);
   }
 
-  /** At another feature level, which that version was the first to know. */
+  /**
+   * Returns a copy with the given feature level and the first version that supports it.
+   */
   public ClusterInfo raised(int level, String version) {
     return new ClusterInfo(
         id,
@@ -94,7 +99,9 @@ public record ClusterInfo(
         firstRevision);
   }
 
-  /** One revision further, or more where the change has to have at least another. */
+  /**
+   * Returns a copy with the next revision, or with revision {@code atLeast} if that is higher.
+   */
   public ClusterInfo next(long atLeast) {
     return with(Math.max(revision + 1, atLeast), compactedRevision, answersFloor, suspectedTerm);
   }

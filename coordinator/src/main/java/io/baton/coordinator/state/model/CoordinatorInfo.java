@@ -1,10 +1,9 @@
 package io.baton.coordinator.state.model;
 
 /**
- * A coordinator that is or was registered. Its id is never given to another directory.
- *
- * @param directory random id of its data directory
- * @param retired it has lost its vote
+ * A coordinator that is or was registered. Its id is never reused with another data directory.
+ * @param directory the random id of its data directory
+ * @param retired whether it has been removed from the voters
  */
 public record CoordinatorInfo(
     String id,

@@ -1,9 +1,8 @@
 package io.baton.coordinator.state.model;
 
 /**
- * An operator's word that a member, or all of a host, gives up its leases and gets none.
- *
- * @param revision at which it was said
- * @param actor who said it
+ * Records that an operator drained a member or a host. Drained members give up their leases and get no new ones.
+ * @param revision the revision of the drain
+ * @param actor the operator who requested it
  */
 public record DrainRecord(long revision, Actor actor) {}

@@ -1,8 +1,7 @@
 package io.baton.coordinator.state.model;
 
 /**
- * One immutable piece of the state, under a key of its own. The image of the state is the set of
- * its entities; storage writes those whose key a round touched.
+ * An immutable piece of the state with its own key. A snapshot of the state is the set of its entities, and storage writes the entities whose keys a round has touched.
  */
 public sealed interface Entity
     permits ClusterInfo,
@@ -19,10 +18,14 @@ public sealed interface Entity
         AccessControl,
         LockClaimState,
         LockEpoch {
-  /** The key under which this entity stands. */
+  /**
+   * Returns the key of this entity.
+   */
   Key key();
 
-  /** What an entity is about. The order of declaration is the order of the canonical image. */
+  /**
+   * The type of an entity. The declaration order defines the canonical order in a snapshot.
+   */
   enum Kind {
     CLUSTER,
     COORDINATOR,
@@ -41,15 +44,15 @@ public sealed interface Entity
   }
 
   /**
-   * Key of an entity.
-   *
-   * @param name group, coordinator, host or client; empty where the kind has none
-   * @param part member within a group, kind of a wait; empty where the kind has none
-   * @param number slot, session, request sequence, number of a wait, epoch of a claim; 0 where the
-   *     kind has none
+   * The key of an entity. Components that the kind does not use are empty or 0.
+   * @param name the group, coordinator, host or client
+   * @param part the member within a group, or the kind of a delay
+   * @param number the slot, session, request sequence number, delay number or claim epoch
    */
   record Key(Kind kind, String name, String part, long number) implements Comparable<Key> {
-    /** As a record's own, which is slow before C2 has compiled it. */
+    /**
+     * Written by hand, because the generated method of a record is slow until the C2 JIT has compiled it.
+     */
     @Override
     public int hashCode() {
       return 31 * (31 * name.hashCode() + part.hashCode()) + Long.hashCode(number);

@@ -1,78 +1,81 @@
 package io.baton.coordinator.state.model;
 
 /**
- * The rules by which leases are given and taken, in the order in which they are asked within their
- * kind: the first that fits decides, and is what an explanation names. docs/concepts/failover.md is
- * this table.
+ * The rules that decide which member gets a lease. Rules of the same kind are evaluated in declaration order. The first rule that matches decides, and is the one that an explanation reports. The table in docs/concepts/failover.md must match this enum.
  */
 public enum FailoverRule {
-  // ------------------------------------------------------------------ who is no candidate
-  SYNCING(Kind.EXCLUDES, "its data are not up to date yet, or it resigned a moment ago"),
+  // ------------------------------------------------------------------ rules that exclude a member
+  SYNCING(Kind.EXCLUDES, "it is still syncing its data, or it resigned recently"),
   NOT_ITS_TURN(
       Kind.EXCLUDES,
-      "it keeps its lease for now: its host is drained one group after another, and another is on"
-          + " its way"),
-  DRAINED(Kind.EXCLUDES, "an operator drained it, or its host"),
-  NEVER(Kind.EXCLUDES, "its priority is below 0"),
-  HOLDS_A_LEASE(Kind.EXCLUDES, "it holds a lease of this group already"),
+      "it keeps its lease for now: its host is drained one group at a time, and another group is moving"),
+  DRAINED(Kind.EXCLUDES, "an operator drained it or its host"),
+  NEVER(Kind.EXCLUDES, "its priority is negative"),
+  HOLDS_A_LEASE(Kind.EXCLUDES, "it already holds a lease in this group"),
   NOT_IN_LIST(
-      Kind.EXCLUDES, "the last holder may still be at work, and does not rely on this member"),
-  UNHEALTHY(Kind.EXCLUDES, "a check fails, or it failed a moment ago"),
-  LAGS(Kind.EXCLUDES, "its position is further behind than max-lag allows"),
+      Kind.EXCLUDES, "the previous holder may still be running, and this member is not on its peer list"),
+  UNHEALTHY(Kind.EXCLUDES, "a health check is failing, or it failed recently"),
+  LAGS(Kind.EXCLUDES, "its position lags by more than max-lag"),
 
-  // ------------------------------------------------------------------ when nobody gets it
+  // ------------------------------------------------------------------ rules that block a grant
   OLD_COPY(
-      Kind.HOLDS_BACK, "the coordinators run on an older copy of their data: epochs could repeat"),
-  RESTORED(Kind.HOLDS_BACK, "the cluster was restored: every earlier lease has to run out"),
+      Kind.HOLDS_BACK, "the coordinators' data was rolled back, so epochs could repeat"),
+  RESTORED(Kind.HOLDS_BACK, "the cluster was restored, and all earlier leases must expire first"),
   LOCK_DELAY(
-      Kind.HOLDS_BACK, "the last holder did not say that it stopped: lock-delay has to pass"),
+      Kind.HOLDS_BACK, "the previous holder did not report a stop, so lock-delay must pass first"),
   FLAPPING(
       Kind.HOLDS_BACK,
-      "the group failed over more often than flap-budget allows: an operator has to acknowledge"),
+      "the group has exhausted its flap-budget, and an operator must acknowledge that"),
   PAUSED(
       Kind.HOLDS_BACK,
-      "the group or the cluster is paused: only the last holder gets it, or whom an operator"
-          + " names"),
+      "the group or the cluster is paused: only the previous holder or an operator's choice gets the slot"),
   MANUAL(
       Kind.HOLDS_BACK,
-      "failover is manual: only the last holder gets it, or whom an operator names"),
+      "failover is manual: only the previous holder or an operator's choice gets the slot"),
   OBSERVE(
       Kind.HOLDS_BACK,
-      "failover is only observed: as if it were manual, and history notes what would have been"
-          + " done"),
-  RETURNING(Kind.HOLDS_BACK, "the last holder said that it comes back: return-grace has to pass"),
-  GATHERING(Kind.HOLDS_BACK, "the group is new: gather has to pass, or another member to join"),
+      "failover is in observe mode: it acts as manual, and the history records what would have happened"),
+  RETURNING(Kind.HOLDS_BACK, "the previous holder announced a restart, so its slots are reserved for return-grace"),
+  GATHERING(Kind.HOLDS_BACK, "the group is new, and waits until gather has passed or another member joins"),
 
-  // ------------------------------------------------------------------ who gets it
+  // ------------------------------------------------------------------ rules that choose a member
   TARGET(
       Kind.CHOOSES,
-      "an operator named it, or it was the best when the slot was taken from another"),
-  FORMER_HOLDER(Kind.CHOOSES, "it was the last holder, and only an operator may choose another"),
+      "an operator named it, or it was the best candidate when the handover began"),
+  FORMER_HOLDER(Kind.CHOOSES, "it was the previous holder, and only an operator may choose another member"),
   LEAST_BAD(
-      Kind.CHOOSES, "nobody is READY or about to be, and this one was not tried since it started"),
-  SHARE(Kind.CHOOSES, "its weight allows it more slots than it has"),
-  ONLY_CANDIDATE(Kind.CHOOSES, "there is no other"),
-  MOST_CAUGHT_UP(Kind.CHOOSES, "its position is furthest"),
-  PRIORITY(Kind.CHOOSES, "its priority is highest"),
+      Kind.CHOOSES, "no member is READY or about to be, and this one has not been tried since it started"),
+  SHARE(Kind.CHOOSES, "its weight entitles it to more slots than it holds"),
+  ONLY_CANDIDATE(Kind.CHOOSES, "it is the only candidate"),
+  MOST_CAUGHT_UP(Kind.CHOOSES, "it has the highest position"),
+  PRIORITY(Kind.CHOOSES, "it has the highest priority"),
   ZONE(Kind.CHOOSES, "its zone is preferred"),
-  SPREAD(Kind.CHOOSES, "its host or zone has fewer of the group's actives"),
-  WEIGHT(Kind.CHOOSES, "its weight is largest"),
-  FEWEST_FAILURES(Kind.CHOOSES, "the others have failed in this group, more than once or just now"),
+  SPREAD(Kind.CHOOSES, "its host or zone has fewer of the group's active members"),
+  WEIGHT(Kind.CHOOSES, "it has the highest weight"),
+  FEWEST_FAILURES(Kind.CHOOSES, "the other candidates have failed in this group, repeatedly or recently"),
   FEWEST_LEASES(Kind.CHOOSES, "it is active in fewer other groups"),
-  LEAST_RECENT_YIELD(Kind.CHOOSES, "it has given up a lease less recently, or never"),
-  SMALLEST_ID(Kind.CHOOSES, "the smallest id among equals"),
-  NOT_FIRST(Kind.EXCLUDES, "another one came first"),
+  LEAST_RECENT_YIELD(Kind.CHOOSES, "it gave up a lease less recently than the others, or never"),
+  SMALLEST_ID(Kind.CHOOSES, "it has the smallest id among equal candidates"),
+  NOT_FIRST(Kind.EXCLUDES, "another candidate ranks higher"),
 
-  // ------------------------------------------------------------------ in old decisions only
-  NOT_READY(Kind.EXCLUDES, "was not READY; a version from before there were reasons says so");
+  // ------------------------------------------------------------------ retired rules
+  NOT_READY(Kind.EXCLUDES, "it was not READY (recorded by an older version that stored no reason)");
 
-  /** What a rule decides. */
+  /**
+   * The question that a rule answers.
+   */
   public enum Kind {
-    /** Who is no candidate. */
+    /**
+     * The rule excludes a member from the candidates.
+     */
     EXCLUDES,
-    /** When nobody gets a free slot. */
+    /**
+     * The rule blocks the grant of a free slot.
+     */
     HOLDS_BACK,
-    /** Who gets it. */
+    /**
+     * The rule chooses the candidate that gets the slot.
+     */
     CHOOSES
   }
 
@@ -84,22 +87,30 @@ public enum FailoverRule {
     this.text = text;
   }
 
-  /** What it decides. */
+  /**
+   * Returns the kind of this rule.
+   */
   public Kind kind() {
     return kind;
   }
 
-  /** Why it fits, for people. */
+  /**
+   * Returns a human-readable description of why this rule applies.
+   */
   public String text() {
     return text;
   }
 
-  /** Whether it stands in history only: nothing is decided by it any more. */
+  /**
+   * Returns whether this rule appears only in old history, and is no longer used in decisions.
+   */
   public boolean retired() {
     return this == NOT_READY;
   }
 
-  /** Whether it gives the lease. */
+  /**
+   * Returns whether this rule chooses the member that gets the lease.
+   */
   public boolean chosen() {
     return kind == Kind.CHOOSES;
   }

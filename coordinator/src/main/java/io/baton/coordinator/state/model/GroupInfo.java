@@ -5,11 +5,10 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A group without its slots and members.
- *
- * @param deleting its memberships have ended; its last leases have not
- * @param operating what operators and failures have made of it
- * @param holds lowerings of the TTL whose old TTL may still be counted on
+ * The state of a group, excluding its slots and members.
+ * @param deleting whether the group is being deleted: its memberships have ended, but its last leases have not
+ * @param operating the state that results from operator commands and failures
+ * @param holds the TTL reductions whose old TTL an agent may still be using
  */
 public record GroupInfo(
     String name,
@@ -25,8 +24,7 @@ public record GroupInfo(
   }
 
   /**
-   * After a lowering at {@code specRevision}, nothing expires before {@code oldTtlMillis} have
-   * passed (rule 8).
+   * A TTL reduction at {@code specRevision}. Nothing in the group expires until {@code oldTtlMillis} have passed, because an agent may still use the old TTL (protocol rule 8).
    */
   public record Hold(long specRevision, long oldTtlMillis) {}
 
@@ -40,8 +38,7 @@ public record GroupInfo(
   }
 
   /**
-   * A lowering outlasts every earlier one from the same TTL or a shorter one. What was observed
-   * ends with the kind of failover under which it was.
+   * Returns a copy with a new spec. A TTL reduction adds a hold, which replaces all earlier holds with the same or a shorter old TTL because it outlasts them. The count of withheld failovers is reset if the failover kind changes.
    */
   public GroupInfo withSpec(GroupSpec next, long revision) {
     List<Hold> nextHolds = new ArrayList<>(holds);

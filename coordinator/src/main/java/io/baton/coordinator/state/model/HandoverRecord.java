@@ -4,31 +4,23 @@ import io.baton.coordinator.state.LeaseEvent;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How a slot passed from one active to the next: what was seen, and when. The slot keeps it from
- * the end of the lease until the next holder is active; the event that says so carries it on. For
- * people: no decision is taken by it.
- *
- * <p>Each time is the wall clock of the round's proposer; 0: not known, or not yet. Between two of
- * them leadership may have changed, and with it the clock.
- *
+ * Describes how and when a slot passed from one active member to the next. The slot stores the record from the end of the old lease until the next holder is active, and then the record moves to the history event for that start. The record is informational, and no decision depends on it. <p>Each timestamp is the wall-clock time of a round's proposer, or 0 if it is unknown or still in the future. Two timestamps can come from different clocks if leadership changed between them.
  * @param from the member that lost the lease
- * @param session whose lease it was
- * @param epoch of that lease
- * @param cause why it was taken, or lost
- * @param detail what was seen: the check that failed and what it answered, an exception's text
- * @param orderedBy the operator who ordered it; null: nobody did
- * @param position how far the former holder was, by what it said last
- * @param silentMillis how long at least nothing was heard from the session, by the leader's lease
- *     clock; 0: it did not fall silent
- * @param detectedMillis the cluster learnt of it
- * @param decidedMillis the release began, or the lease was revoked, or ended at once
- * @param ended how the lease ended: its holder stopped, or it was taken
- * @param freedMillis the lease ended
- * @param failedAttempts leases that were granted after it and ended before their holders were
- *     active, unless an operator took them
- * @param grantedMillis the lease was granted under which the slot is active again
- * @param activeMillis that one's holder was active
- * @param stop how the former holder's work ended; null: not known
+ * @param session the session that held the lease
+ * @param epoch the epoch of the lease
+ * @param cause why the lease was taken or lost
+ * @param detail the observed failure, such as the failed check and its output, or an exception message
+ * @param orderedBy the operator who requested the handover, or null if there is none
+ * @param position the last position that the former holder reported
+ * @param silentMillis the minimum time for which the session was silent by the leader's lease clock, or 0 if it did not fall silent
+ * @param detectedMillis when the cluster detected the cause
+ * @param decidedMillis when the release began, or the lease was revoked or ended directly
+ * @param ended how the lease ended: its holder stopped, or it was taken away
+ * @param freedMillis when the lease ended
+ * @param failedAttempts the number of later leases that ended before their holders became active, excluding those that an operator moved
+ * @param grantedMillis when the lease was granted under which the slot became active again
+ * @param activeMillis when the holder of that lease became active
+ * @param stop how the former holder's work ended, or null if that is unknown
  */
 public record HandoverRecord(
     String from,
@@ -48,7 +40,9 @@ public record HandoverRecord(
     long activeMillis,
     @Nullable StopRecord stop) {
 
-  /** A record that does not say how the former holder's work ended. */
+  /**
+   * Creates a record for which it is unknown how the former holder's work ended.
+   */
   public HandoverRecord(
       String from,
       long session,
@@ -84,7 +78,9 @@ public record HandoverRecord(
         null);
   }
 
-  /** The record of a lease that ends now. */
+  /**
+   * Creates the record for a lease that ends now.
+   */
   public static HandoverRecord begin(
       Lease lease, LeaseEvent.LeaseEnded how, long position, long atMillis) {
     Lease.Revocation revocation = lease.revocation();
@@ -107,22 +103,30 @@ public record HandoverRecord(
         how.stop());
   }
 
-  /** Whether the former holder failed, or an operator said so; any other handover is planned. */
+  /**
+   * Returns whether the former holder failed or an operator requested a failover. Any other handover is planned.
+   */
   public boolean isFailover() {
     return cause.isFailover();
   }
 
-  /** Who was to be next did not become active. */
+  /**
+   * Returns a copy with one more failed attempt, for a successor that did not become active.
+   */
   public HandoverRecord failAgain() {
     return copy(orderedBy, failedAttempts + 1, 0, 0);
   }
 
-  /** An operator says that it is to go on, or to whom. */
+  /**
+   * Returns a copy that names the operator who approved or redirected the handover.
+   */
   public HandoverRecord orderedBy(Actor operator) {
     return copy(operator, failedAttempts, 0, 0);
   }
 
-  /** The next holder is active. */
+  /**
+   * Returns the completed record, once the next holder is active.
+   */
   public HandoverRecord end(long granted, long active) {
     return copy(orderedBy, failedAttempts, granted, active);
   }

@@ -6,13 +6,13 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One change as history keeps and watches deliver it.
- *
- * @param atMillis the proposer's wall clock, for people; never compared
- * @param group empty where the change is not a group's; {@code member} likewise
- * @param epoch 0 where the change is not a lease's
- * @param session 0 where the change is not a session's
- * @param handover null where the change does not end one
+ * A state change as it is stored in the history and delivered to watches.
+ * @param atMillis the proposer's wall-clock time, which is never used to order events
+ * @param group the affected group, or empty if there is none
+ * @param member the affected member, or empty if there is none
+ * @param epoch the epoch of the affected lease, or 0 if there is none
+ * @param session the affected session, or 0 if there is none
+ * @param handover the handover that this event completes, or null if there is none
  */
 public record HistoryEvent(
     long revision,
@@ -34,7 +34,9 @@ public record HistoryEvent(
     details = java.util.Collections.unmodifiableMap(new TreeMap<>(details));
   }
 
-  /** One that ends no handover. */
+  /**
+   * Creates an event that does not complete a handover.
+   */
   public HistoryEvent(
       long revision,
       long atMillis,
@@ -66,7 +68,9 @@ public record HistoryEvent(
         null);
   }
 
-  /** What changed. Names are part of the API: they are never renamed. */
+  /**
+   * The type of an event. The names are part of the API and must never change.
+   */
   public enum Type {
     CLUSTER_FOUNDED,
     COORDINATOR_REGISTERED,
@@ -108,17 +112,14 @@ public record HistoryEvent(
     AGREEMENT_ENDED,
     LEVEL_RAISED("The cluster's feature level was raised to {level}."),
     MEMBER_RETURNS(
-        "Member {member} of group {group} leaves and comes back: its slots are kept for it."),
+        "Member {member} of group {group} is restarting; its slots are reserved for it."),
     HISTORY_FORGOTTEN(
-        "The oldest events that were kept, from revision {from_revision} on, are forgotten: their"
-            + " time has passed."),
+        "The oldest retained events, starting at revision {from_revision}, have expired and were discarded."),
     CLUSTER_RESTORED(
-        "The cluster was restored from revision {from_revision}; nothing is granted for {millis}"
-            + " ms."),
+        "The cluster was restored from revision {from_revision}; no leases are granted for {millis} ms."),
     OLD_COPY_NOTICED(
-        "Somebody knows revision {witnessed}, so the data is an older copy; groups that grant"
-            + " nothing now: {groups}."),
-    ACCESS_GRANTED("Account {account} has the role {role}."),
+        "Revision {witnessed} was seen before the cluster reached it, so the data was rolled back; groups in which grants are now blocked: {groups}."),
+    ACCESS_GRANTED("Account {account} was granted the role {role}."),
     ACCESS_REVOKED("Account {account} was removed."),
     ACCESS_SWITCHED("Access control was switched {to}."),
     LEASE_RELEASE_REQUESTED(PicturePart.SLOT),
@@ -130,7 +131,9 @@ public record HistoryEvent(
     private final PicturePart picture;
     private final String sentence;
 
-    /** Of no group's members and slots. */
+    /**
+     * Creates a type that affects no group's members or slots.
+     */
     Type() {
       this(PicturePart.NOTHING);
     }
@@ -143,27 +146,32 @@ public record HistoryEvent(
       this(PicturePart.NOTHING, sentence);
     }
 
-    /** One since feature level 2: it brings its sentence. */
+    /**
+     * Creates a type with a sentence template, as used by types added from feature level 2 on.
+     */
     Type(PicturePart picture, String sentence) {
       this.picture = picture;
       this.sentence = sentence;
     }
 
     /**
-     * For people, with the names of its parts in braces: {@code group}, {@code member}, {@code
-     * slot} or a detail's; empty for those that are told apart.
+     * Returns the template of the human-readable description, or an empty string for types that are formatted by dedicated code. Placeholders are in braces, and are {@code group}, {@code member}, {@code slot} or the name of a detail.
      */
     public String sentence() {
       return sentence;
     }
 
-    /** What it may change of what followers of a group see. */
+    /**
+     * Returns the part of a group's view that an event of this type can change.
+     */
     public PicturePart picture() {
       return picture;
     }
   }
 
-  /** What of a group's members and slots an event may change. */
+  /**
+   * The part of a group's view, as its watchers see it, that an event can change.
+   */
   public enum PicturePart {
     OUTLINE,
     SLOT,

@@ -9,13 +9,9 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How far back a group's lasting history reaches, from feature level 2 on: who was active and why,
- * and what operators did, which outlives the newest events of the whole cluster. It is kept in
- * pages, and forgotten page by page, the oldest first: where there are too many, or where one is
- * too old. The events themselves are not in the state.
- *
- * @param group empty: of the cluster itself; it may be a group that is gone
- * @param pages at least one, the oldest first
+ * Tracks the extent of a group's retained history, from feature level 2 on. The retained history records which member was active and why, and what operators did, and it survives the compaction of the cluster's recent events. <p>Events are counted in pages. The oldest page is discarded when there are too many pages or when it expires. The events themselves are not part of the state.
+ * @param group the group, which may have been removed, or empty for the cluster itself
+ * @param pages at least one page, oldest first
  */
 public record HistoryRetention(String group, List<Page> pages) implements Entity {
   private static final Set<HistoryEvent.Type> PASSING =
@@ -37,18 +33,15 @@ public record HistoryRetention(String group, List<Page> pages) implements Entity
   }
 
   /**
-   * Events that are forgotten together.
-   *
-   * @param revision of the first
-   * @param lastMillis when the last one happened, by a leader's wall clock
+   * A run of events that are discarded together.
+   * @param revision the revision of the first event
+   * @param lastMillis the leader's wall-clock time of the last event
    */
   public record Page(long revision, int events, long lastMillis) {}
 
   /**
-   * Whether an event outlives the newest ones. A group's slots that are shared out come and go in
-   * hundreds: of these only the first of a failover lasts, done or withheld.
-   *
-   * @param group as it is before the event
+   * Returns whether an event belongs to the retained history. A sharded group moves hundreds of slots at a time, so only the first slot event of each failover is retained, whether the failover was performed or withheld.
+   * @param group the event's group, before the event is applied
    */
   public static boolean lasts(HistoryEvent event, @Nullable Group group) {
     if (group == null || !group.info().spec().mode().sharesOut()) {
@@ -66,7 +59,9 @@ public record HistoryRetention(String group, List<Page> pages) implements Entity
     };
   }
 
-  /** Who has it, or had it last. */
+  /**
+   * Returns the slot's current or last holder, or an empty string if there is none.
+   */
   private static String holder(Slot slot) {
     Lease lease = slot.lease();
     Slot.Handover handover = slot.handover();
@@ -82,13 +77,17 @@ public record HistoryRetention(String group, List<Page> pages) implements Entity
         && !group.info().operating().hasCounted(handover.session(), handover.epoch());
   }
 
-  /** The first event of a chronicle. */
+  /**
+   * Starts a retained history with its first event.
+   */
   public static HistoryRetention begin(HistoryEvent event) {
     return new HistoryRetention(
         event.group(), List.of(new Page(event.revision(), 1, event.atMillis())));
   }
 
-  /** With one event more, and without the oldest page where that makes too many. */
+  /**
+   * Returns a copy with one more event. The oldest page is dropped if there would be too many pages.
+   */
   public HistoryRetention add(HistoryEvent event) {
     List<Page> next = new ArrayList<>(pages);
     Page last = next.get(next.size() - 1);
@@ -101,17 +100,23 @@ public record HistoryRetention(String group, List<Page> pages) implements Entity
         group, next.subList(Math.max(0, next.size() - StateLimits.PAGES_KEPT), next.size()));
   }
 
-  /** Without its oldest page; null: nothing is left. */
+  /**
+   * Returns a copy without the oldest page, or null if no page would remain.
+   */
   public @Nullable HistoryRetention forget() {
     return pages.size() == 1 ? null : new HistoryRetention(group, pages.subList(1, pages.size()));
   }
 
-  /** The oldest page. */
+  /**
+   * Returns the oldest page.
+   */
   public Page oldest() {
     return pages.get(0);
   }
 
-  /** The page that the next event comes to, unless it is full. */
+  /**
+   * Returns the newest page, which receives the next event unless it is full.
+   */
   public Page newest() {
     return pages.get(pages.size() - 1);
   }
@@ -121,7 +126,9 @@ public record HistoryRetention(String group, List<Page> pages) implements Entity
     return keyOf(group);
   }
 
-  /** The key of a group's lasting history, or of the cluster's (""). */
+  /**
+   * Returns the key of a group's retained history, or of the cluster's if {@code group} is empty.
+   */
   public static Key keyOf(String group) {
     return new Key(Kind.CHRONICLE, group, "", 0);
   }

@@ -1,6 +1,8 @@
 package io.baton.coordinator.state.model;
 
-/** A host whose members are drained, those that come later included. */
+/**
+ * A drained host. All members on the host are drained, including those that join later.
+ */
 public record HostDrain(String host, DrainRecord drain) implements Entity {
   @Override
   public Key key() {

@@ -3,17 +3,14 @@ package io.baton.coordinator.state.model;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Who holds a slot. A lease belongs to a session: it outlives the membership under which it was
- * granted where that ends first.
- *
- * @param epoch the fencing token: the revision of the grant
- * @param ordered an operator moved it here: no preference takes it away again
- * @param started the holder's {@code onActive} has returned
- * @param revocation null: it is valid
- * @param release the graceful release that has begun, kept if a revocation follows; null: none
- * @param withdrawn a release request was withdrawn, so the holder may report a stop that the
- *     coordinator no longer wants
- * @param abortedRevision the revision of the abort that {@linkplain #pinned pins} it; 0: none
+ * A member's right to a slot. A lease belongs to a session, so it can outlive the membership under which it was granted.
+ * @param epoch the fencing token, which is the revision of the grant
+ * @param ordered whether an operator moved the slot to this member, in which case failback does not move it again
+ * @param started whether the holder's {@code onActive} has returned
+ * @param revocation the revocation, or null if the lease is valid
+ * @param release the graceful release that has begun, or null if there is none; it is kept if a revocation follows
+ * @param withdrawn whether a release request was withdrawn, so that the holder may report a stop that the coordinator no longer wants
+ * @param abortedRevision the revision of the abort that {@linkplain #pinned pins} the lease, or 0 if there is none
  */
 public record Lease(
     String group,
@@ -30,7 +27,9 @@ public record Lease(
     boolean withdrawn,
     long abortedRevision) {
 
-  /** A lease that has never been part of a graceful release. */
+  /**
+   * Creates a lease that has never been part of a graceful release.
+   */
   public Lease(
       String group,
       int slot,
@@ -59,15 +58,13 @@ public record Lease(
   }
 
   /**
-   * The order to give the lease up; never withdrawn (rule 16).
-   *
-   * @param atMillis the proposer's wall clock, for people
-   * @param target the member that is to be next; empty: the best
-   * @param detail what was seen of a failure, for people
-   * @param detectedMillis wall clock when that was seen
-   * @param orderedBy the operator behind it; null: none
-   * @param trigger what ended the graceful release that this revocation continues; null: it
-   *     continues none
+   * The instruction to give up a lease. A revocation is never withdrawn: the slot moves once the holder has stopped or the lease must have expired (protocol rule 16).
+   * @param atMillis the proposer's wall-clock time, for display only
+   * @param target the intended successor, or empty for the best candidate
+   * @param detail a human-readable description of the failure, if there was one
+   * @param detectedMillis the wall-clock time at which the cause was detected
+   * @param orderedBy the operator who requested the revocation, or null if there is none
+   * @param trigger what ended the preceding graceful release, or null if there was no such release
    */
   public record Revocation(
       long revision,
@@ -79,7 +76,9 @@ public record Lease(
       @Nullable Actor orderedBy,
       @Nullable Cause trigger) {
 
-    /** A revocation that continues no graceful release. */
+    /**
+     * Creates a revocation that does not follow a graceful release.
+     */
     public Revocation(
         long revision,
         long atMillis,
@@ -92,34 +91,44 @@ public record Lease(
     }
   }
 
-  /** Whether the holder was told to stop. */
+  /**
+   * Returns whether the lease has been revoked.
+   */
   public boolean revoked() {
     return revocation != null;
   }
 
-  /** Whether the holder is giving the lease up, gracefully or because it was revoked. */
+  /**
+   * Returns whether the holder is giving up the lease, gracefully or because it was revoked.
+   */
   public boolean leaving() {
     return revocation != null || release != null;
   }
 
-  /** Whether the slot needs a successor. After an abort, the holder stops only to start again. */
+  /**
+   * Returns whether the slot needs a successor. After an abort it does not, because the holder stops only to start again.
+   */
   public boolean goesToAnother() {
     return leaving() && leavingCause() != Cause.HANDOVER_ABORTED;
   }
 
   /**
-   * The release that the coordinator is waiting for; null if there is none, or after a revocation.
+   * Returns the release that the coordinator is waiting for, or null if there is none or the lease has been revoked.
    */
   public @Nullable GracefulRelease pendingRelease() {
     return revocation == null ? release : null;
   }
 
-  /** Whether planned moves that no operator has requested again must leave this lease alone. */
+  /**
+   * Returns whether an aborted handover has pinned this lease. Planned moves skip a pinned lease until an operator requests them again.
+   */
   public boolean pinned() {
     return abortedRevision != 0;
   }
 
-  /** Whether it changes anything if the holder reports that it is stopping for this cause. */
+  /**
+   * Returns whether a report that the holder is stopping for this cause would change the lease.
+   */
   public boolean acceptsRelease(Cause cause) {
     if (cause == Cause.HANDOVER_ABORTED) {
       return withdrawn && !leaving();
@@ -127,7 +136,9 @@ public record Lease(
     return revocation == null && (release == null || release.followsAbort());
   }
 
-  /** Why the holder is giving the lease up; null if it is not. */
+  /**
+   * Returns why the holder is giving up the lease, or null if it is not.
+   */
   public @Nullable Cause leavingCause() {
     return revocation != null ? revocation.cause() : release != null ? release.cause() : null;
   }
@@ -144,7 +155,9 @@ public record Lease(
     return copy(started, order, release, withdrawn, abortedRevision);
   }
 
-  /** A new request is a new attempt, so it lifts the effect of an earlier abort. */
+  /**
+   * Returns a copy with the given release. A new request is a new attempt, so it unpins the lease.
+   */
   public Lease beginRelease(GracefulRelease next) {
     return copy(started, revocation, next, withdrawn, next.isRequest() ? 0 : abortedRevision);
   }
@@ -153,7 +166,9 @@ public record Lease(
     return copy(started, revocation, null, true, abortedRevision);
   }
 
-  /** Pins the lease because of an abort at that revision; 0 unpins it. */
+  /**
+   * Returns a copy that is pinned by the abort at the given revision, or unpinned if the revision is 0.
+   */
   public Lease pin(long revision) {
     return copy(started, revocation, release, withdrawn, revision);
   }

@@ -1,16 +1,13 @@
 package io.baton.coordinator.state.model;
 
 /**
- * A member's place in the queue of a lock. A lock is nothing but its claims, so it is gone with the
- * last of them.
- *
- * @param epoch its place: greater than that of every earlier claim, of any lock
- * @param session whose it is; 0 while it rests
- * @param number what its agent calls it
- * @param permits how many may hold the lock at once, by this claim's word
- * @param restMillis for how long it rests if it is held and its session ends; while it rests, how
- *     long that is
- * @param restEndMillis when the rest is meant to be over, by the wall clock; 0 while it waits
+ * A member's place in the queue of a lock. A lock consists only of its claims, and disappears with the last one.
+ * @param epoch the claim's place in the queue, which is greater than the epoch of every earlier claim on any lock
+ * @param session the owning session, or 0 in phase {@code RESTING}
+ * @param number the number that the agent assigned to the claim
+ * @param permits the maximum number of concurrent holders that this claim allows
+ * @param restMillis the minimum hold time that applies if the session ends while the lock is held; in phase {@code RESTING}, the duration of that phase
+ * @param restEndMillis the wall-clock time at which the minimum hold time should end, or 0 while the claim is waiting
  */
 public record LockClaimState(
     String group,
@@ -23,13 +20,21 @@ public record LockClaimState(
     long restEndMillis,
     Phase phase)
     implements Entity {
-  /** Each follows the one before; any may be the last. */
+  /**
+   * The phases of a claim, in order. A claim can be removed in any phase.
+   */
   public enum Phase {
-    /** Behind others. */
+    /**
+     * The claim is queued behind other claims.
+     */
     WAITING,
-    /** Its member has the lock, for as long as its membership is confirmed. */
+    /**
+     * The member holds the lock for as long as its membership is confirmed.
+     */
     HELD,
-    /** Nobody's, and it keeps its place until a time has passed. */
+    /**
+     * The claim has no owner, but keeps its place until its minimum hold time has passed.
+     */
     RESTING
   }
 

@@ -5,18 +5,13 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A node of a group.
- *
- * @param readinessDetail why it is not READY, in its own words: the check that failed and what it
- *     answered
- * @param readinessMillis wall clock when it got its present readiness, for people
- * @param yieldedRevision when a lease of this member id last ended, for whatever cause; who yielded
- *     last is chosen last
- * @param startFailed whether a lease that it was given since it joined could not be started, and
- *     none was since; such a member gets none back for being preferred
- * @param gone null: PRESENT
- * @param handlesReleaseRequests whether its agent obeys release requests; false below feature level
- *     3
+ * A current or former member of a group.
+ * @param readinessDetail the reason that the member reported for not being READY, such as the failed check and its output
+ * @param readinessMillis the wall-clock time at which the readiness last changed, for display only
+ * @param yieldedRevision the revision at which a lease of this member id last ended, for any cause; the member that gave up a lease most recently is chosen last
+ * @param startFailed whether the member has failed to start under a lease since it joined, and has not started successfully since; failback skips such a member
+ * @param gone how the membership ended, or null for a current member
+ * @param handlesReleaseRequests whether the member's agent handles release requests; false below feature level 3
  */
 public record Member(
     String group,
@@ -40,7 +35,9 @@ public record Member(
     metadata = java.util.Collections.unmodifiableMap(new TreeMap<>(metadata));
   }
 
-  /** A member whose agent does not handle release requests. */
+  /**
+   * Creates a member whose agent does not handle release requests.
+   */
   public Member(
       String group,
       String id,
@@ -76,7 +73,9 @@ public record Member(
         false);
   }
 
-  /** When and why the member went. */
+  /**
+   * Records when and why a membership ended.
+   */
   public record Gone(long revision, long atMillis, Cause cause) {}
 
   @Override
@@ -88,7 +87,9 @@ public record Member(
     return new Key(Kind.MEMBER, group, id, 0);
   }
 
-  /** Whether the member is here: its membership has not ended. */
+  /**
+   * Returns whether this is a current member, that is, whether its membership has not ended.
+   */
   public boolean present() {
     return gone == null;
   }
@@ -130,7 +131,9 @@ public record Member(
         true);
   }
 
-  /** Whether it was given a lease since it joined, and gave it up. */
+  /**
+   * Returns whether the member has held and given up a lease since it joined.
+   */
   public boolean hasYieldedSinceItJoined() {
     return yieldedRevision > joinRevision;
   }

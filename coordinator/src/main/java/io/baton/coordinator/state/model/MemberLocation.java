@@ -1,14 +1,15 @@
 package io.baton.coordinator.state.model;
 
 /**
- * Where a member runs, as it says itself.
- *
- * @param host empty: not said; members of one host are drained together
- * @param zone empty: not said
- * @param weight its share of a sharded group, beside the others' weights
- * @param peerAddress where it answers other members of its groups; empty: nowhere
+ * The location and weight that a member reports for itself.
+ * @param host the host, or empty if not reported; members on the same host are drained together
+ * @param zone the zone, or empty if not reported
+ * @param weight the member's share of a sharded group, relative to the other members' weights
+ * @param peerAddress the address at which the member serves the other members of its groups, or empty if there is none
  */
 public record MemberLocation(String host, String zone, int weight, String peerAddress) {
-  /** Nothing is said. */
+  /**
+   * The location of a member that reports none.
+   */
   public static final MemberLocation UNKNOWN = new MemberLocation("", "", 1, "");
 }

@@ -8,17 +8,14 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What operators and failures have made of a group, beside its spec.
- *
- * @param pause null: not paused
- * @param flappingSince revision at which it used up its flap budget; 0: it has not
- * @param failovers revisions of those that count against the budget
- * @param counted whose failover has counted and is not over: by session, the revision at which the
- *     first of its leases was granted anew
- * @param drained members that are drained, present or not
- * @param withheld what was only observed; nothing where failover is of another kind
- * @param failures by member, how often it has failed since the group was last calm; twice at once
- *     where its process lives on
+ * The part of a group's state that results from operator commands and failures, as opposed to its spec.
+ * @param pause the group's pause, or null if it is not paused
+ * @param flappingSince the revision at which the group exhausted its flap budget, or 0 if it has not
+ * @param failovers the revisions of the failovers that count against the flap budget
+ * @param counted the failovers that have been counted and are still in progress; maps the failed session to the revision at which the first of its slots was granted again
+ * @param drained the drained members by id, including those that have left
+ * @param withheld the failovers that were withheld in observe mode; none in other modes
+ * @param failures the number of failures of each member since the group last had a flap window without any; a failure counts twice if the process kept running
  */
 public record OperatingState(
     @Nullable PauseRecord pause,
@@ -28,7 +25,9 @@ public record OperatingState(
     Map<String, DrainRecord> drained,
     WithheldFailovers withheld,
     Map<String, Integer> failures) {
-  /** Nothing has happened. */
+  /**
+   * The initial state of a group.
+   */
   public static final OperatingState NORMAL =
       new OperatingState(null, 0, List.of(), Map.of(), Map.of(), WithheldFailovers.NONE, Map.of());
 
@@ -39,14 +38,15 @@ public record OperatingState(
     failures = Collections.unmodifiableSortedMap(new TreeMap<>(failures));
   }
 
-  /** Whether the group waits for an operator's acknowledgement. */
+  /**
+   * Returns whether the group has exhausted its flap budget and is waiting for an operator's acknowledgement.
+   */
   public boolean flapping() {
     return flappingSince != 0;
   }
 
   /**
-   * Whether the loss of that lease belongs to a failover that has counted: its session had it
-   * already when the first of its leases was granted anew.
+   * Returns whether the loss of the given lease belongs to a failover that has already been counted. That is the case if the session already held the lease when the first of its slots was granted again.
    */
   public boolean hasCounted(long session, long epoch) {
     return epoch < counted.getOrDefault(session, 0L);
@@ -60,14 +60,18 @@ public record OperatingState(
     return new OperatingState(pause, revision, failovers, counted, drained, withheld, failures);
   }
 
-  /** The failover of that session has begun to count. */
+  /**
+   * Returns a copy in which the session's failover is marked as counted.
+   */
   public OperatingState begin(long session, long revision) {
     Map<Long, Long> more = new TreeMap<>(counted);
     more.put(session, revision);
     return new OperatingState(pause, flappingSince, failovers, more, drained, withheld, failures);
   }
 
-  /** The failover of that session is over; its next one is another. */
+  /**
+   * Returns a copy in which the session's failover is finished, so that its next failure counts as a new failover.
+   */
   public OperatingState end(long session) {
     Map<Long, Long> fewer = new TreeMap<>(counted);
     fewer.remove(session);
@@ -103,14 +107,18 @@ public record OperatingState(
     return new OperatingState(pause, flappingSince, failovers, counted, drained, next, failures);
   }
 
-  /** That member has failed, and whatever it has just failed at it would try again. */
+  /**
+   * Returns a copy that adds {@code times} failures to the member's count. The count keeps the member from being chosen again for what it has just failed at.
+   */
   public OperatingState fail(String member, int times) {
     Map<String, Integer> more = new TreeMap<>(failures);
     more.merge(member, times, Integer::sum);
     return new OperatingState(pause, flappingSince, failovers, counted, drained, withheld, more);
   }
 
-  /** Nobody has failed for a while. */
+  /**
+   * Returns a copy without failure counts, for a group in which no member has failed for a while.
+   */
   public OperatingState calm() {
     return new OperatingState(
         pause, flappingSince, failovers, counted, drained, withheld, Map.of());

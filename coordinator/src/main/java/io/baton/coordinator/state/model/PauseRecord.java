@@ -1,9 +1,8 @@
 package io.baton.coordinator.state.model;
 
 /**
- * An operator's word that nothing is to be moved.
- *
- * @param revision at which it was said
- * @param actor who said it
+ * Records that an operator paused automatic moves in a group or in the cluster.
+ * @param revision the revision of the pause
+ * @param actor the operator who requested it
  */
 public record PauseRecord(long revision, Actor actor) {}

@@ -5,9 +5,8 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /**
- * One start of a member's process, as another member asks it.
- *
- * @param address where it answers other members
+ * One incarnation of a member, with the address at which other members can reach it.
+ * @param address the address at which the member serves peer requests
  */
 public record Peer(String member, String incarnation, String directory, String address) {
   public static Peer of(Member member) {
@@ -15,7 +14,9 @@ public record Peer(String member, String incarnation, String directory, String a
         member.id(), member.incarnation(), member.directory(), member.site().peerAddress());
   }
 
-  /** Who they are, for people. */
+  /**
+   * Returns the comma-separated member ids of the peers, for display.
+   */
   public static String names(List<Peer> peers) {
     return peers.stream().map(Peer::member).collect(Collectors.joining(","));
   }
@@ -24,7 +25,9 @@ public record Peer(String member, String incarnation, String directory, String a
     return member.equals(other.id()) && incarnation.equals(other.incarnation());
   }
 
-  /** The same member's next process, where the joining one proves that this one is dead. */
+  /**
+   * Returns the peer for the member's next incarnation, whose join has proved that this one is dead.
+   */
   public Peer succeededBy(AgentCommand.Join join) {
     return new Peer(member, join.incarnation(), join.directory(), join.site().peerAddress());
   }

@@ -3,20 +3,10 @@ package io.baton.coordinator.state.model;
 import io.baton.coordinator.state.Group;
 
 /**
- * On whom an active may rely while no coordinator confirms its lease, where its group says
- * hold-if-peers-agree. It works on for as long as everybody on a list that it has acknowledged
- * promises, again and again, to start nothing.
- *
- * <p>While its lease stands the agreement restricts nobody. Once the lease has ended, and nobody
- * knows whether its holder has stopped, only who is on the acknowledged list may be granted:
- * whoever is not was never asked. That is over when the holder is known to have stopped, or when
- * somebody on the list is active, who promises nothing any more. It outlives its group for the same
- * reason.
- *
- * @param holder the active
- * @param offered the newest list; the active may rely on it and on the acknowledged one until it
- *     hears that this one is acknowledged
- * @param acknowledged the list that the active is known to ask; empty: it relies on nobody
+ * Records the peers on which an active member may rely while no coordinator confirms its lease, in a group that uses hold-if-peers-agree. The member stays active for as long as every peer on a list that it has acknowledged keeps renewing its promise not to become active. <p>While the lease exists, the agreement restricts no member. Once the lease has ended and it is unknown whether the holder has stopped, only members on the acknowledged list may be granted the slot, because the others have never promised anything. The agreement ends when the holder is known to have stopped, or when a member on the list becomes active and therefore stops promising. Because the holder may still be running, the agreement also outlives its group.
+ * @param holder the active member
+ * @param offered the newest list; the holder may rely on both this list and the acknowledged one until it is notified that this list has been acknowledged
+ * @param acknowledged the list that the holder is known to query; if it is empty, the holder relies on no peers
  */
 public record PeerAgreement(
     String group, Peer holder, long session, long epoch, PeerList offered, PeerList acknowledged)
@@ -34,17 +24,23 @@ public record PeerAgreement(
     return lease.is(session, epoch);
   }
 
-  /** Whether that member is the active's process, in whatever session. */
+  /**
+   * Returns whether the member is the holder's process, in any session.
+   */
   public boolean isOf(Member member) {
     return holder.is(member);
   }
 
-  /** Whether its active may rely on anybody. */
+  /**
+   * Returns whether the holder has acknowledged any peers on which it may rely.
+   */
   public boolean binds() {
     return !acknowledged.peers().isEmpty();
   }
 
-  /** Whether its active may be at work without a lease, for all that is known. */
+  /**
+   * Returns whether the holder may still be running under this agreement although its lease has ended.
+   */
   public boolean isOpen(Group group) {
     return binds() && group.slots().values().stream().noneMatch(this::isHeldIn);
   }
@@ -62,7 +58,9 @@ public record PeerAgreement(
     return new PeerAgreement(group, holder, session, epoch, offered, offered);
   }
 
-  /** The dead process of a peer has a successor, who starts nothing while its word may stand. */
+  /**
+   * Returns a copy in which a dead peer is replaced by its next incarnation. The new incarnation does not become active while a promise of the dead one may still be valid.
+   */
   public PeerAgreement succeed(Peer dead, Peer next) {
     return new PeerAgreement(
         group,

@@ -5,13 +5,14 @@ import java.util.List;
 import java.util.function.UnaryOperator;
 
 /**
- * Whom an active may rely on.
- *
- * @param revision at which it was offered; 0: none was
- * @param peers sorted by member
+ * A list of peers on which an active member may rely.
+ * @param revision the revision at which the list was offered, or 0 if none was offered
+ * @param peers the peers, sorted by member id
  */
 public record PeerList(long revision, List<Peer> peers) {
-  /** Nobody. */
+  /**
+   * The empty list.
+   */
   public static final PeerList NONE = new PeerList(0, List.of());
 
   public PeerList {

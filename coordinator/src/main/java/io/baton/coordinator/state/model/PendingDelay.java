@@ -3,46 +3,63 @@ package io.baton.coordinator.state.model;
 import io.baton.coordinator.state.spec.StateLimits;
 
 /**
- * Something that is over when a time has passed. The state machine has no clock: the leader notes
- * when it learned of a wait, and says when its time is up, which {@code apply} believes only if
- * that very wait still stands. After a change of leader a wait may take longer, never less.
- *
- * @param group empty: of the whole cluster
- * @param number tells waits of one kind apart: the slot, the revision of a failover, or a session
- * @param revision at which it began
+ * A timer in the replicated state. The state machine has no clock, so the leader records when it first saw the delay, and proposes a command when the time is up. That command takes effect only if the same delay is still pending. After a leader change, a delay can last longer than specified, but never shorter.
+ * @param group the group, or empty for a cluster-wide delay
+ * @param number distinguishes delays of the same kind: a slot, the revision of a failover, or a session
+ * @param revision the revision at which the delay began
  */
 public record PendingDelay(String group, Kind kind, long number, long revision, long millis)
     implements Entity {
 
-  /** A century: it fits into nanoseconds. */
+  /**
+   * The duration of a delay that never elapses. It is a century, which still fits into a {@code long} of nanoseconds.
+   */
   public static final long FOR_EVER_MILLIS = 36_500 * StateLimits.DAY_MILLIS;
 
-  /** What is over then. */
+  /**
+   * The kind of a delay. Each constant describes what happens when the delay ends.
+   */
   public enum Kind {
     /** The slot may be granted again. */
     LOCK_DELAY,
-    /** What could stay as it is may be moved again. */
+    /**
+     * Optional automatic moves are allowed again.
+     */
     COOL_DOWN,
-    /** A failover counts no more against the flap budget. */
+    /**
+     * A failover no longer counts against the flap budget.
+     */
     FLAP,
     /** The pause ends. */
     PAUSE,
-    /** A switchover that could not begin is given up. */
+    /**
+     * A planned switchover that could not begin is dropped.
+     */
     SWITCHOVER,
-    /** What members have failed at in a group is forgotten. */
+    /**
+     * The failure counts of the group's members are reset.
+     */
     CALM,
     /** The first members of a new group have had time to join. */
     GATHER,
-    /** A member that said that it comes back has had time to. */
+    /**
+     * The slots of a member that announced a restart are no longer reserved for it.
+     */
     RETURN,
-    /** Every lease from before a restore has run out. */
+    /**
+     * All leases from before a restore have expired.
+     */
     RESTORE,
-    /** The group's data is an older copy; no time ends that, but an operator or a restore. */
+    /**
+     * Grants resume after a rollback of the group's data. This delay never elapses; only an operator or a restore ends it.
+     */
     OLD_COPY,
-    /** The holder of a slot has used up {@code demote-deadline} to release its lease. */
+    /**
+     * The holder of a slot has exceeded {@code demote-deadline} without releasing its lease.
+     */
     RELEASE,
     /**
-     * The holder of a slot has had time to recover from an aborted handover: health counts again.
+     * The holder of a slot has had time to recover from an aborted handover, so its health counts again.
      */
     RECOVERY
   }
@@ -52,7 +69,9 @@ public record PendingDelay(String group, Kind kind, long number, long revision, 
     return keyOf(group, kind, number);
   }
 
-  /** The key of a group's wait, or of the cluster's (""). */
+  /**
+   * Returns the key of a group's delay, or of a cluster-wide delay if {@code group} is empty.
+   */
   public static Key keyOf(String group, Kind kind, long number) {
     return new Key(Entity.Kind.WAIT, group, kind.name(), number);
   }

@@ -1,12 +1,13 @@
 package io.baton.coordinator.state.model;
 
 /**
- * How far a member's data are.
- *
- * @param position opaque to us: larger is further; 0: not said
- * @param resyncPermille how much of its catching up is done; -1: not said
+ * Describes how up to date a member's data is.
+ * @param position an application-defined position, where larger is more recent, or 0 if not reported
+ * @param resyncPermille the completed fraction of the member's resync in thousandths, or -1 if not reported
  */
 public record ReplicationProgress(long position, int resyncPermille) {
-  /** Nothing is said. */
+  /**
+   * The progress of a member that has reported none.
+   */
   public static final ReplicationProgress NONE = new ReplicationProgress(0, -1);
 }

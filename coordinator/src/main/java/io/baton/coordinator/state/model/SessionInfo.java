@@ -5,11 +5,10 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * The image of a session; its memberships and leases follow from members and slots.
- *
- * @param renewalNumber of the last renewal applied
- * @param superseded another incarnation took its place; it waits for its leases to end
- * @param progress how far its members are, by group; absent: not said
+ * The stored form of a session. Its memberships and leases are derived from the members and slots.
+ * @param renewalNumber the number of the last applied renewal
+ * @param superseded whether a new incarnation has replaced the session, which then remains only until its leases have ended
+ * @param progress the replication progress of the session's members by group, for those that have reported it
  */
 public record SessionInfo(
     long id,

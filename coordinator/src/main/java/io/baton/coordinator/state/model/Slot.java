@@ -3,13 +3,11 @@ package io.baton.coordinator.state.model;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A unit of activity and who holds it.
- *
- * @param lease null: free
- * @param handover how it became free; null where it never was held, or where its holder is active
- * @param planned a switchover that waits for its target; null: none
- * @param withheldRevision at which it was recorded that another member would have got it; 0: it was
- *     not
+ * A unit of a group's work, which at most one member holds at a time.
+ * @param lease the current lease, or null if the slot is free
+ * @param handover how the previous lease ended, or null if the slot has never been held or its current holder is active
+ * @param planned a switchover that is waiting for its target, or null if there is none
+ * @param withheldRevision the revision at which a withheld failover of this slot was recorded, or 0 if none was
  */
 public record Slot(
     String group,
@@ -21,15 +19,14 @@ public record Slot(
     implements Entity {
 
   /**
-   * The lease that ended before; decides who is next and explains the next grant.
-   *
-   * @param session whose lease it was; 0: nobody's
-   * @param epoch of that lease
-   * @param target the member that is to be next; empty: the best
-   * @param position how far the last holder was
-   * @param approved an operator said that it is to be granted, whatever holds it back
-   * @param resumed a handover that was not finished, since its new holder never started, goes on
-   * @param record for people; null: nobody was active
+   * Describes the slot's previous lease. It is used to choose the next holder and to explain the next grant.
+   * @param session the session that held the lease, or 0 if there was none
+   * @param epoch the epoch of the lease
+   * @param target the intended successor, or empty for the best candidate
+   * @param position the replication position of the previous holder
+   * @param approved whether an operator has approved the grant, even if the group is paused, flapping or in manual failover
+   * @param resumed whether this continues a handover that was not completed because its new holder never started
+   * @param record the informational record of the handover, or null if no member has been active
    */
   public record Handover(
       String from,
@@ -55,16 +52,18 @@ public record Slot(
           record == null ? null : record.orderedBy(operator));
     }
 
-    /** Whether the slot is to be granted, whatever holds the group back. */
+    /**
+     * Returns whether the handover has already been decided, so that the slot is granted even if the group is paused, flapping or in manual failover.
+     */
     public boolean isUnderWay() {
       return approved || resumed || cause.isHandover();
     }
   }
 
   /**
-   * A switchover that begins when {@code to} is fit; empty: when anybody is.
-   *
-   * @param force it revokes the lease instead of requesting a release
+   * A switchover that begins once its target is a candidate.
+   * @param to the target member, or empty for any candidate
+   * @param force whether to revoke the lease instead of requesting a release
    */
   public record Planned(String to, long revision, Actor actor, boolean force) {
     public boolean isFor(String member) {
@@ -72,12 +71,16 @@ public record Slot(
     }
   }
 
-  /** A slot that nobody ever held. */
+  /**
+   * Creates a slot that has never been held.
+   */
   public static Slot fresh(String group, int index) {
     return new Slot(group, index, null, null, null, 0);
   }
 
-  /** The member that is to have it next; empty: nobody in particular. */
+  /**
+   * Returns the intended next holder, or an empty string if there is none.
+   */
   public String target() {
     Lease.Revocation revocation = lease == null ? null : lease.revocation();
     if (revocation != null) {
@@ -93,12 +96,16 @@ public record Slot(
     return lease == null && handover != null ? handover.target() : "";
   }
 
-  /** Whether its next grant ends a handover that was ordered or decided before. */
+  /**
+   * Returns whether the next grant completes a handover that has already been requested or decided.
+   */
   public boolean isUnderWay() {
     return handover != null && handover.isUnderWay();
   }
 
-  /** Whether its next grant is a failover: its holder failed, and no operator said what to do. */
+  /**
+   * Returns whether the next grant is an automatic failover: the holder failed, and no operator has intervened.
+   */
   public boolean countsAsFailover() {
     return handover != null
         && handover.cause().isFailure()
@@ -106,7 +113,9 @@ public record Slot(
         && !handover.resumed();
   }
 
-  /** From whom a drain has taken it, until the next one is active; or null. */
+  /**
+   * Returns the member from which a drain is moving this slot, until the next holder is active. Returns null otherwise.
+   */
   public @Nullable String drainedFrom() {
     if (lease != null && lease.leavingCause() == Cause.DRAINED) {
       return lease.member();
@@ -117,12 +126,16 @@ public record Slot(
         : null;
   }
 
-  /** Whether an operator says where it goes. */
+  /**
+   * Returns whether an operator requested the current handover.
+   */
   public boolean isOrdered() {
     return handover != null && (handover.approved() || handover.cause().isOrder());
   }
 
-  /** Whose failure made it free; 0: nobody's. */
+  /**
+   * Returns the session that held the previous lease, or 0 if there is none.
+   */
   public long failedSession() {
     return handover == null ? 0 : handover.session();
   }
@@ -135,7 +148,9 @@ public record Slot(
     return new Slot(group, index, started, null, planned, withheldRevision);
   }
 
-  /** Its lease has been revoked, or is being released. */
+  /**
+   * Returns a copy with a lease that has been revoked or is being released. This drops any planned switchover.
+   */
   public Slot leave(Lease leaving) {
     return new Slot(group, index, leaving, handover, null, 0);
   }

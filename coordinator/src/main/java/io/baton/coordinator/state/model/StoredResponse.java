@@ -3,11 +3,10 @@ package io.baton.coordinator.state.model;
 import io.baton.coordinator.state.command.Outcome;
 
 /**
- * The first answer to a command that was taken, for its retries (rule 4).
- *
- * @param atMillis the leader's clock when it was given; 0 at feature level 1
- * @param place how many were given at the same revision before it; 0 at feature level 1
- * @param answeredBelow the client tries no command below it again; 0: it has not said so
+ * The cached response to an accepted command, which is returned for retries of that command (protocol rule 4).
+ * @param atMillis the leader's wall-clock time of the response; 0 at feature level 1
+ * @param place the number of earlier responses with the same revision; 0 at feature level 1
+ * @param answeredBelow the sequence number below which the client will not retry any command, or 0 if not reported
  */
 public record StoredResponse(
     String client,

@@ -3,10 +3,8 @@ package io.baton.coordinator.state.model;
 import io.baton.coordinator.state.LeaseEvent;
 
 /**
- * What a group would have done by itself while its failover was only observed: one for each {@link
- * LeaseEvent.FailoverWithheld}, so for each slot, since its failover is of that kind.
- *
- * @param lastAtMillis wall-clock time of the last one; 0: there was none
+ * Counts the failovers that a group would have performed automatically since its failover was set to observe mode. Each {@link LeaseEvent.FailoverWithheld} counts once, so the count is per slot.
+ * @param lastAtMillis the wall-clock time of the last withheld failover, or 0 if there was none
  */
 public record WithheldFailovers(long count, long lastAtMillis) {
   static final WithheldFailovers NONE = new WithheldFailovers(0, 0);

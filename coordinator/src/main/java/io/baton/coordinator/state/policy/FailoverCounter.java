@@ -11,7 +11,9 @@ import io.baton.coordinator.state.model.Readiness;
 import io.baton.coordinator.state.model.Slot;
 import io.baton.coordinator.state.spec.FailoverPolicy;
 
-/** Counts failovers against the flap budget and the cool-down: by session, each as a whole. */
+/**
+ * Counts failovers against the flap budget and starts their cool-down. All slots that one session loses count as a single failover.
+ */
 public final class FailoverCounter {
   private final RoundChanges changes;
 
@@ -19,7 +21,9 @@ public final class FailoverCounter {
     this.changes = changes;
   }
 
-  /** Whoever loses several slots, at once or one after the other, fails over once. */
+  /**
+   * Counts the failover of a slot, unless it is part of a failover that has been counted already. A session that loses several slots, at once or one after another, counts once.
+   */
   public void count(Group group, Slot slot) {
     GroupInfo info = group.info();
     Slot.Handover handover = slot.handover();
@@ -39,7 +43,9 @@ public final class FailoverCounter {
     }
   }
 
-  /** A failover is over when nothing that its session had is on its way, or about to be. */
+  /**
+   * Ends each counted failover in which none of the session's slots is still moving or about to move.
+   */
   public void end(Group group) {
     for (long session : group.info().operating().counted().keySet()) {
       if (group.slots().values().stream().noneMatch(slot -> isFailing(group, slot, session))) {

@@ -18,8 +18,7 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A group as the rules see it: what holds its slots back, and whether anything may move. Made anew
- * for each decision; pure.
+ * Evaluates the failover policy for a group: what blocks the grant of its slots, and whether its leases may move. It does not change the state, but caches results, so create a new instance for each decision.
  */
 public final class GroupRules {
   private final ClusterState state;
@@ -34,12 +33,17 @@ public final class GroupRules {
     this(state, group, "");
   }
 
-  /** As it is where a drain of that host may begin to take leases of the group; empty: of none. */
+  /**
+   * Creates the rules for a decision in which a host drain may begin to move the group's leases.
+   * @param hostOnTurn the host whose drain may begin, or empty for none
+   */
   public GroupRules(ClusterState state, Group group, String hostOnTurn) {
     this(state, group, hostOnTurn, state.agreement(group.info().name()));
   }
 
-  /** As it is once nobody can be at work by its peers' word. */
+  /**
+   * Creates the rules that apply once the group's peer agreement has ended.
+   */
   public static GroupRules ofNoAgreement(ClusterState state, Group group) {
     return new GroupRules(state, group, "", null);
   }
@@ -76,7 +80,9 @@ public final class GroupRules {
     return waits(PendingDelay.Kind.COOL_DOWN, 0);
   }
 
-  /** Whether the coordinator may move a lease that could stay where it is. */
+  /**
+   * Returns whether the coordinator may automatically move a lease that could stay with its holder.
+   */
   boolean mayMoveByItself() {
     return spec.failover().kind() == FailoverPolicy.Kind.AUTOMATIC
         && !paused()
@@ -85,8 +91,7 @@ public final class GroupRules {
   }
 
   /**
-   * As above, for want of health; and what has begun goes on, through the cool-down of its own.
-   * Others wait until it is known what those count that have begun before.
+   * Returns whether the lease may be moved automatically because its holder is unhealthy. A failover that has already been counted continues despite its own cool-down. A new failover must fit into the flap budget together with those that have begun but have not been counted yet.
    */
   boolean mayMoveForHealth(Lease unhealthy) {
     if (isRecovering(unhealthy)) {
@@ -103,7 +108,9 @@ public final class GroupRules {
             || group.info().operating().failovers().size() + begunBut(unhealthy) < budget);
   }
 
-  /** Whether one that may not be moved for want of health is what stops the group. */
+  /**
+   * Returns whether only the exhausted flap budget prevents moving this unhealthy holder's lease, in which case the group must be marked as flapping.
+   */
   boolean stopsForHealth(Lease unhealthy) {
     return mayMoveByItself()
         && !isRecovering(unhealthy)
@@ -111,12 +118,16 @@ public final class GroupRules {
         && flapBudgetUsedUp();
   }
 
-  /** Whether the holder's failing checks may still be the effect of an aborted handover. */
+  /**
+   * Returns whether the holder's failing checks may still be the effect of an aborted handover.
+   */
   boolean isRecovering(Lease lease) {
     return waits(PendingDelay.Kind.RECOVERY, lease.slot());
   }
 
-  /** The leases whose holders are finishing their work. That can take hours. */
+  /**
+   * Returns the leases whose holders are finishing their work, which can take hours.
+   */
   public List<Lease> releasing() {
     if (releasing == null) {
       releasing =
@@ -127,12 +138,16 @@ public final class GroupRules {
     return releasing;
   }
 
-  /** Whether the spec no longer has this slot. */
+  /**
+   * Returns whether the spec no longer has this slot.
+   */
   public boolean isSurplus(int slot) {
     return slot >= spec.slots() && !spec.mode().growsWithMembers();
   }
 
-  /** Failovers of others that have begun and do not count yet. */
+  /**
+   * Returns the number of other sessions whose failovers have begun but have not been counted yet.
+   */
   private int begunBut(Lease unhealthy) {
     if (begun == null) {
       begun = new TreeSet<>();
@@ -142,7 +157,9 @@ public final class GroupRules {
     return begun.size() - (begun.contains(unhealthy.session()) ? 1 : 0);
   }
 
-  /** Whose failover a slot is part of, that does not count yet; 0: nobody's. */
+  /**
+   * Returns the session to whose uncounted failover the slot belongs, or 0 if there is none.
+   */
   private long failing(Slot slot) {
     Lease lease = slot.lease();
     Lease.Revocation revocation = lease == null ? null : lease.revocation();
@@ -156,7 +173,9 @@ public final class GroupRules {
     return handover != null && lease == null && isUncounted(slot) ? handover.session() : 0;
   }
 
-  /** Whether its next grant is a failover that does not count yet. */
+  /**
+   * Returns whether the slot's next grant is a failover that has not been counted yet.
+   */
   boolean isUncounted(Slot slot) {
     Slot.Handover handover = slot.handover();
     return handover != null
@@ -164,19 +183,25 @@ public final class GroupRules {
         && !hasCounted(handover.session(), handover.epoch());
   }
 
-  /** Whether one more failover would be the first that is one too many. */
+  /**
+   * Returns whether the flap budget is exhausted and the group has not yet been marked as flapping.
+   */
   boolean flapBudgetUsedUp() {
     int budget = spec.failover().flapBudget();
     OperatingState operating = group.info().operating();
     return budget > 0 && !operating.flapping() && operating.failovers().size() >= budget;
   }
 
-  /** Whether granting it would be one failover too many. */
+  /**
+   * Returns whether granting the slot would exceed the flap budget.
+   */
   boolean wouldFlap(Slot slot) {
     return isUncounted(slot) && !slot.isUnderWay() && flapBudgetUsedUp();
   }
 
-  /** Whether the loss of that lease is part of a failover that goes on. */
+  /**
+   * Returns whether the loss of the lease is part of a counted failover that is still in progress.
+   */
   boolean hasCounted(Lease lease) {
     return hasCounted(lease.session(), lease.epoch());
   }
@@ -185,7 +210,9 @@ public final class GroupRules {
     return group.info().operating().hasCounted(session, epoch);
   }
 
-  /** Why a free slot is not simply granted to the best candidate, or null. */
+  /**
+   * Returns the rule that blocks granting a free slot to the best candidate, or null if there is none.
+   */
   @Nullable FailoverRule heldBack(Slot slot) {
     FailoverRule all = StateRestorer.holdingBack(state, group.info().name());
     if (all != null) {
@@ -198,7 +225,9 @@ public final class GroupRules {
     return longer != null ? longer : heldBackForOthers(slot);
   }
 
-  /** Somebody could have it at once, and others are expected for whom it waits a moment. */
+  /**
+   * Returns the rule that briefly reserves the slot for members that are expected to join or return, or null if there is none.
+   */
   private @Nullable FailoverRule heldBackForOthers(Slot slot) {
     Slot.Handover handover = slot.handover();
     if (handover == null) {
@@ -224,7 +253,9 @@ public final class GroupRules {
     return state.waitOf(PendingDelay.keyOf(group.info().name(), kind, number)) != null;
   }
 
-  /** The same, but for what passes by itself, and soon. */
+  /**
+   * Returns the rule that blocks the slot until an operator acts or a pause ends, or null if there is none. Short delays that end by themselves are ignored.
+   */
   private @Nullable FailoverRule heldBackForLonger(Slot slot) {
     Slot.Handover handover = slot.handover();
     if (slot.isUnderWay()) {
@@ -246,12 +277,16 @@ public final class GroupRules {
     };
   }
 
-  /** Whether the slot's last holder may still be at work without knowing that it lost the lease. */
+  /**
+   * Returns whether the slot's lock delay is pending, because its last holder may still be running without having noticed that it lost the lease.
+   */
   boolean lockDelayed(int slot) {
     return waits(PendingDelay.Kind.LOCK_DELAY, slot);
   }
 
-  /** The lowest slot that nobody holds, where slots come and go with leases. */
+  /**
+   * Returns the lowest unused slot of an all-active group, whose slots exist only while they are held.
+   */
   public Slot lowestFreeSlot() {
     int index = 0;
     while (group.slots().containsKey(index) || lockDelayed(index)) {
@@ -260,7 +295,9 @@ public final class GroupRules {
     return Slot.fresh(group.info().name(), index);
   }
 
-  /** Slots that are being handed from one member to another though nobody failed. */
+  /**
+   * Returns the number of slots that are being handed over by an operator or by the policy, as opposed to those whose leases were simply lost.
+   */
   int onTheMove() {
     int moving = 0;
     for (Slot slot : group.slots().values()) {
@@ -269,7 +306,9 @@ public final class GroupRules {
     return moving;
   }
 
-  /** A free slot that nobody can have waits for somebody, and is not on its way. */
+  /**
+   * Returns whether the slot is being handed over. A free slot for which there is no candidate does not count as moving.
+   */
   private boolean isOnTheMove(Slot slot) {
     Lease lease = slot.lease();
     if (lease != null && lease.leaving()) {
@@ -281,7 +320,9 @@ public final class GroupRules {
     return lease == null ? lockDelayed(slot.index()) || members.anyoneFit() : !lease.started();
   }
 
-  /** How many slots wait for a holder, whatever holds them back. */
+  /**
+   * Returns the number of slots without a holder, whether or not their grant is blocked.
+   */
   int freeSlots() {
     return (int)
         group.slots().values().stream()
@@ -290,8 +331,7 @@ public final class GroupRules {
   }
 
   /**
-   * How many candidates nobody counts on: slots that are handed over, or are about to be granted,
-   * each need one, but for that slot's own.
+   * Returns the number of candidates that remain after reserving one for each other slot that is being handed over or is about to be granted.
    */
   int spareCandidates(int slot) {
     return members.candidates()
@@ -301,7 +341,9 @@ public final class GroupRules {
                 .count();
   }
 
-  /** To whom the other slots are to go that are handed over, or are going to be. */
+  /**
+   * Returns the intended next holders of all slots except the given one.
+   */
   public Set<String> targetsBut(int slot) {
     Set<String> targets = new TreeSet<>();
     for (Slot each : group.slots().values()) {
@@ -318,7 +360,9 @@ public final class GroupRules {
         && slot.index() < spec.slots();
   }
 
-  /** Members that are active and are not stopping. */
+  /**
+   * Returns the number of leases whose holders are active and not stopping.
+   */
   int actives() {
     int actives = 0;
     for (Slot slot : group.slots().values()) {

@@ -15,25 +15,22 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Whose turn it is on hosts that are drained. The drain of a host takes leases of one group after
- * another: of none while a lease that a drain took from that host is on its way in another group. A
- * lease is on its way until it has ended and, where it passes to somebody at once or after its lock
- * delay, until that one is active or fails; each has a deadline, so no group holds the others up
- * for ever. Each host has its own turn. Who is unhealthy leaves without one.
- *
- * <p>Derived from the state each time: a picture as it is when it is asked first, which walks all
- * groups.
+ * Determines which group a host drain may move next. A host is drained one group at a time: the drain takes no lease from a group while a lease that it took in another group is still moving. Each host is ordered independently, and an unhealthy member does not wait for its group's turn. <p>A lease is moving until it has ended. If the slot passes to another member immediately or after its lock delay, the move lasts until that member is active or fails. Each step has a deadline, so no group blocks the others indefinitely. <p>The order is derived from the state. An instance scans all groups on first use and caches the result.
  */
 public final class HostDrainOrder {
   private final ClusterState state;
   private @Nullable Map<String, SortedSet<String>> onTheWay;
 
-  /** Good for as long as the state does not change. */
+  /**
+   * Creates an instance that is valid until the state changes.
+   */
   public HostDrainOrder(ClusterState state) {
     this.state = state;
   }
 
-  /** The hosts from which a lease of the group is on its way. */
+  /**
+   * Returns the hosts from which a drain is currently moving a lease of the group.
+   */
   static SortedSet<String> left(ClusterState state, Group group) {
     SortedSet<String> hosts = new TreeSet<>();
     for (Slot slot : group.slots().values()) {
@@ -51,7 +48,9 @@ public final class HostDrainOrder {
         != null;
   }
 
-  /** The drained hosts with which the group has yet to give up a lease. */
+  /**
+   * Returns the drained hosts on which the group still has a lease to give up.
+   */
   public SortedSet<String> toLeave(String groupName) {
     Group group = state.group(groupName);
     if (group == null) {
@@ -67,14 +66,15 @@ public final class HostDrainOrder {
     return hosts;
   }
 
-  /** Whether the drain of that host may take leases of that group. */
+  /**
+   * Returns whether the drain of the host may take leases of the group now.
+   */
   public boolean isTurnOf(String group, String host) {
     return another(group, host) == null;
   }
 
   /**
-   * The group for which a lease waits: a drain is to take it, and takes that one's first; null: it
-   * waits for none.
+   * Returns the group that the host drain must finish before it takes this lease, or null if the lease is not waiting for another group.
    */
   public @Nullable String waitsFor(Group group, @Nullable Lease lease) {
     Member holder = holder(group, lease);
@@ -88,7 +88,9 @@ public final class HostDrainOrder {
     return all.stream().filter(name -> !name.equals(group)).findFirst().orElse(null);
   }
 
-  /** By host, the groups of which a lease is on its way from there. */
+  /**
+   * Returns, for each host, the groups that have a lease moving away from it.
+   */
   private Map<String, SortedSet<String>> onTheWay() {
     if (onTheWay == null) {
       onTheWay = new TreeMap<>();
@@ -102,8 +104,7 @@ public final class HostDrainOrder {
   }
 
   /**
-   * Whether the drain of its host takes its leases, and that one waits for its turn: not where it
-   * is drained by itself, nor where it is unhealthy.
+   * Returns whether the holder gives up its leases in its group's turn of a host drain. A member that is drained individually or is unhealthy does not wait for a turn.
    */
   static boolean leavesInTurn(ClusterState state, Group group, Member holder) {
     return MemberRules.drained(state, group, holder)
@@ -111,7 +112,9 @@ public final class HostDrainOrder {
         && holder.readiness() != Readiness.UNHEALTHY;
   }
 
-  /** The member that holds a lease which a drain could take; null if there is none. */
+  /**
+   * Returns the holder of the lease if a drain could take the lease, and null otherwise.
+   */
   private static @Nullable Member holder(Group group, @Nullable Lease lease) {
     return lease == null || lease.leaving() || lease.pinned() ? null : group.holder(lease);
   }

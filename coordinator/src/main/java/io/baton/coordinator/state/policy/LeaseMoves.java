@@ -16,10 +16,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Takes a lease away from a holder that could keep it: because an operator or the spec wants it, or
- * because somebody healthier or more preferred is there. Nobody is counted on as the next holder of
- * two slots: what an operator did not order goes one after the other in a group. And never below
- * min-active: a lease is only taken where somebody can have it, or enough others are active.
+ * Decides when to take a lease from a holder that could keep it, because an operator or the spec requires the move, or because a healthier or more preferred member is available. <p>Automatic moves in a group happen one at a time, so that no member is planned as the next holder of two slots. Moves also respect {@code min-active}: a lease is taken only if another member can take over, or if enough other members are active.
  */
 public final class LeaseMoves {
   private final GroupRules rules;
@@ -30,7 +27,9 @@ public final class LeaseMoves {
     this.placement = new Placement(rules);
   }
 
-  /** The events of the next move, if any. An operator's switchover precedes automatic moves. */
+  /**
+   * Returns the events of the next move, if any. An operator's switchover precedes automatic moves.
+   */
   public List<Event> next() {
     Event move = withdrawal();
     move = move != null ? move : first(this::surplus);
@@ -50,7 +49,9 @@ public final class LeaseMoves {
     return moving == rules.releasing().size() ? first(this::failing) : null;
   }
 
-  /** One at a time, because each withdrawal makes one more member active. */
+  /**
+   * Returns the next release request to withdraw for lack of a successor, or null. Requests are withdrawn one at a time, because each withdrawal makes one more member active.
+   */
   private @Nullable Event withdrawal() {
     boolean tooFew =
         !rules.releasing().isEmpty()
@@ -59,7 +60,9 @@ public final class LeaseMoves {
     return tooFew ? ObsoleteReleases.withoutSuccessor(rules).findFirst().orElse(null) : null;
   }
 
-  /** Why a lease is taken from a slot, or null. */
+  /**
+   * A reason to take a lease. It returns the resulting move, or null if the reason does not apply.
+   */
   private interface Reason<T> {
     @Nullable T of(Slot slot, Lease lease);
   }
@@ -99,14 +102,18 @@ public final class LeaseMoves {
         : null;
   }
 
-  /** A holder that would lose its lease for ill health anyway is not waited for. */
+  /**
+   * Begins to move a lease away from its holder. If the holder would lose the lease anyway for being unhealthy, the lease is revoked without waiting for a graceful release.
+   */
   private Event evict(Lease lease, Member holder, Cause cause) {
     return holder.readiness() == Readiness.UNHEALTHY && rules.mayMoveForHealth(lease)
         ? LeaseTerminations.revoke(lease, cause, "", "")
         : LeaseTerminations.move(rules.group(), lease, cause, "");
   }
 
-  /** Where there are fewer slots than before, the others have to be enough first. */
+  /**
+   * Removes the lease of a slot that the spec no longer has. An active holder keeps it until enough other members are active.
+   */
   private @Nullable Event surplus(Slot slot, Lease lease) {
     return isSurplus(slot)
             && !lease.pinned()
@@ -140,8 +147,7 @@ public final class LeaseMoves {
   }
 
   /**
-   * Whether somebody can have the slot, and the group is not left with fewer actives in the end. A
-   * free slot that something holds back needs a candidate, too, where too few are active.
+   * Returns whether another member can take the slot without the group ending up with fewer active members. If too few members are active, each blocked free slot also needs a candidate.
    */
   private boolean hasSuccessor(Slot slot) {
     GroupSpec spec = rules.spec();
@@ -154,7 +160,9 @@ public final class LeaseMoves {
     return candidates > rules.freeSlots() + promised || (candidates > 0 && enough);
   }
 
-  /** Where every member is active nobody takes over: enough others have to be. */
+  /**
+   * Handles a lease whose holder is unhealthy. In an all-active group no member takes over, so the lease is revoked only if enough other members are active.
+   */
   private @Nullable Event unhealthy(Slot slot, Lease lease, Member holder) {
     boolean better = rules.spec().mode().growsWithMembers() ? enoughOthers() : hasSuccessor(slot);
     if (!better || rules.isRecovering(lease)) {

@@ -17,8 +17,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A group's members as the rules see them: who is a candidate, and who may be made to leave. Made
- * anew for each decision; pure.
+ * Evaluates the failover policy for a group's members: which of them are candidates, and which may be made to give up their leases. It does not change the state, but caches results, so create a new instance for each decision.
  */
 public final class MemberRules {
   private final ClusterState state;
@@ -39,7 +38,9 @@ public final class MemberRules {
     this.furthest = spec.preference().maxLag() == Preference.ANY_LAG ? 0 : furthest();
   }
 
-  /** Why a member is no candidate, or null. */
+  /**
+   * Returns the rule that excludes the member from the candidates, or null if it is a candidate.
+   */
   public @Nullable FailoverRule excluded(Member member) {
     FailoverRule hard = excludedWhateverHappens(member);
     if (hard != null) {
@@ -51,7 +52,9 @@ public final class MemberRules {
     return lags(member) ? FailoverRule.LAGS : null;
   }
 
-  /** Why not even an operator makes it a candidate, or null. */
+  /**
+   * Returns the rule that excludes the member even if an operator names it, or null if there is none.
+   */
   public @Nullable FailoverRule excludedWhateverHappens(Member member) {
     if (member.readiness() == Readiness.SYNCING) {
       return FailoverRule.SYNCING;
@@ -68,12 +71,16 @@ public final class MemberRules {
     return mayBeRelied(member) ? null : FailoverRule.NOT_IN_LIST;
   }
 
-  /** Whether it is known to start nothing while the last holder works on by its peers' word. */
+  /**
+   * Returns whether the peer agreement allows granting a slot to the member. While the last holder may still be running under the agreement, only its acknowledged peers qualify, because only they are known to wait for it.
+   */
   private boolean mayBeRelied(Member member) {
     return agreement == null || !agreement.isOpen(group) || agreement.acknowledged().names(member);
   }
 
-  /** On whom the group's active, or its last one, may rely; or null. */
+  /**
+   * Returns the peer agreement of the group's current or last active member, or null if there is none.
+   */
   public @Nullable PeerAgreement agreement() {
     return agreement;
   }
@@ -82,7 +89,9 @@ public final class MemberRules {
     return excluded(member) == null;
   }
 
-  /** Whether somebody who may be active is READY or on the way there. */
+  /**
+   * Returns whether any member that is allowed to be active is {@code READY} or {@code SYNCING}.
+   */
   boolean anyoneMayBecomeFit() {
     return group.members().values().stream()
         .anyMatch(
@@ -93,7 +102,9 @@ public final class MemberRules {
                     && spec.preference().priority(m) >= 0);
   }
 
-  /** At a cold start an unhealthy active is better than none; each process is tried once. */
+  /**
+   * Returns whether the member may be tried as a last resort. At a cold start, an unhealthy active member is better than none, but each process is tried only once.
+   */
   boolean isBetterThanNobody(Member member) {
     return excluded(member) == FailoverRule.UNHEALTHY && !member.hasYieldedSinceItJoined();
   }
@@ -112,7 +123,9 @@ public final class MemberRules {
     return group.info().operating().drained().containsKey(member.id());
   }
 
-  /** Whether a drain may take the leases of a member now; with its host, when it is their turn. */
+  /**
+   * Returns whether a drain may take the member's leases now. A host drain may do so only in the group's turn.
+   */
   boolean mayBeTakenByDrain(Member holder) {
     return drained(holder)
         && (!HostDrainOrder.leavesInTurn(state, group, holder)
@@ -120,7 +133,7 @@ public final class MemberRules {
   }
 
   /**
-   * Beside the one that was said: what has begun goes on, unless other groups are there as well.
+   * Returns the hosts whose drains may take leases of this group: the host passed to the constructor, and those whose drains have already begun in this group, unless another group is also moving from them.
    */
   private Set<String> hostsOnTurn() {
     if (hostsOnTurn == null) {
@@ -142,20 +155,23 @@ public final class MemberRules {
     return state.sessionThatExists(member.session()).progress(group.info().name()).position();
   }
 
-  /** Whether what is beyond the group, and what has failed before, counts: from level 2 on. */
+  /**
+   * Returns whether the cluster is at feature level 2 or higher, where placement also considers other groups and past failures.
+   */
   boolean looksFurther() {
     return state.cluster().featureLevel() >= FeatureLevel.SECOND;
   }
 
-  /** In how many other groups the member's process is active. */
+  /**
+   * Returns the number of other groups in which the member's process is active.
+   */
   int activeElsewhere(Member member) {
     return state.sessionThatExists(member.session()).activeGroupsBut(group.info().name());
   }
 
   /**
-   * How many of the group's leases are where the member is, as far as they are to be spread.
-   *
-   * @param but the slot that is to go somewhere, which does not count
+   * Returns the number of the group's leases that are held on the member's host or in its zone, depending on the spread policy.
+   * @param but the slot that is being placed, which is not counted
    */
   int crowd(Member member, int but) {
     SpreadPolicy spread = SpreadPolicy.of(spec);
@@ -169,7 +185,9 @@ public final class MemberRules {
     return crowd;
   }
 
-  /** How often it has failed of late, but for once: a process that died may be well again. */
+  /**
+   * Returns the number of the member's recent failures, not counting the first, because a process that died once may be healthy again.
+   */
   int failures(Member member) {
     return Math.max(0, group.info().operating().failures().getOrDefault(member.id(), 0) - 1);
   }
@@ -178,7 +196,9 @@ public final class MemberRules {
     return furthest - position(member) > spec.preference().maxLag();
   }
 
-  /** The furthest position that anybody said, those included whose lease has just ended. */
+  /**
+   * Returns the highest position that any member has reported, including holders whose leases have just ended.
+   */
   private long furthest() {
     long furthest = 0;
     for (Member member : group.members().values()) {
@@ -195,7 +215,9 @@ public final class MemberRules {
     return group.awake().stream().anyMatch(this::fit);
   }
 
-  /** How many members could have a slot now. */
+  /**
+   * Returns the number of members that could be granted a slot now.
+   */
   public int candidates() {
     return (int) group.awake().stream().filter(this::fit).count();
   }

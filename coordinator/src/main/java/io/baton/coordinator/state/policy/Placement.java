@@ -16,10 +16,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Chooses who gets a free slot, and says why for every member, by the rules of {@link
- * FailoverRule}. Whoever is further comes first, then the group's preference; equals take turns:
- * who has yielded a lease least recently comes first, so that a member that failed to start comes
- * last.
+ * Chooses the member that gets a free slot, and reports the {@link FailoverRule} that chose or excluded each member. Candidates are ranked by replication position first, and then by the group's preferences. Equal candidates take turns: the one that gave up a lease least recently comes first, so a member that has failed to start comes last.
  */
 public final class Placement {
   private final GroupRules rules;
@@ -29,13 +26,17 @@ public final class Placement {
     this(rules, StateLimits.CANDIDATES_NAMED);
   }
 
-  /** Names so many members at most when it says why. */
+  /**
+   * Creates a placement whose explanations list at most {@code maxListed} members.
+   */
   Placement(GroupRules rules, int named) {
     this.rules = rules;
     this.named = named;
   }
 
-  /** What counts for a slot, the first difference first. */
+  /**
+   * Returns the criteria by which candidates for a slot are ranked, most significant first.
+   */
   private List<Criterion> criteria(int slot, Slot.@Nullable Handover handover) {
     Preference preference = rules.preference();
     Criterion position =
@@ -73,14 +74,18 @@ public final class Placement {
         : List.of(position, priority, zone, weight, yield, id);
   }
 
-  /** Whether this very process had the slot last: it has no lease, and would always be next. */
+  /**
+   * Returns whether the member's current process was the slot's last holder. Having lost its lease, it would otherwise always win on fewest leases.
+   */
   private static boolean lost(Member member, Slot.@Nullable Handover handover) {
     return handover != null
         && member.id().equals(handover.from())
         && member.hasYieldedSinceItJoined();
   }
 
-  /** What tells candidates apart, and the rule that names it. */
+  /**
+   * An ordering of candidates, and the rule that is reported if this ordering decides.
+   */
   private record Criterion(FailoverRule rule, Comparator<Member> order) {
     static Comparator<Member> orderOf(List<Criterion> criteria) {
       return criteria.stream()
@@ -91,10 +96,9 @@ public final class Placement {
   }
 
   /**
-   * The decision.
-   *
-   * @param chosen null: nobody
-   * @param heldBack why the best candidate does not simply get it; null: nothing
+   * The result of a placement.
+   * @param chosen the chosen member, or null if there is none
+   * @param heldBack the rule that blocks granting the slot to the best candidate, or null if there is none
    */
   public record Choice(
       @Nullable Member chosen,
@@ -102,7 +106,9 @@ public final class Placement {
       List<Candidate> candidates,
       int omitted) {}
 
-  /** Who gets a free slot now. */
+  /**
+   * Chooses the member that gets a free slot now.
+   */
   Choice choose(Slot free) {
     FailoverRule heldBack = rules.heldBack(free);
     if (heldBack == null) {
@@ -115,7 +121,9 @@ public final class Placement {
             former, heldBack, explain(former, FailoverRule.FORMER_HOLDER, heldBack), omitted());
   }
 
-  /** Who would get it if nothing held it back. */
+  /**
+   * Chooses the member that would get a free slot if no rule blocked the grant.
+   */
   public Choice chooseFreely(Slot free) {
     Member target = target(free);
     if (target != null) {
@@ -133,7 +141,9 @@ public final class Placement {
         : choice(leastBad, FailoverRule.LEAST_BAD);
   }
 
-  /** The best first. Who has just given it up gets it back only where there is no other. */
+  /**
+   * Returns the candidates, best first. The member that has just given up the slot is included only if there is no other candidate.
+   */
   private List<Member> fit(Slot free, Comparator<Member> order) {
     Slot.Handover handover = free.handover();
     List<Member> all =
@@ -142,13 +152,17 @@ public final class Placement {
     return rules.members().looksFurther() ? others(others, Member::startFailed) : others;
   }
 
-  /** Without some of them, unless nobody is left. */
+  /**
+   * Returns the members that do not match the predicate, or all members if none would remain.
+   */
   private static List<Member> others(List<Member> all, Predicate<Member> but) {
     List<Member> others = all.stream().filter(but.negate()).toList();
     return others.isEmpty() ? all : others;
   }
 
-  /** Whether an operator took it from that member, or from level 2 on its service failed. */
+  /**
+   * Returns whether an operator took the slot from this member or, from feature level 2 on, whether the member lost the slot because its service failed.
+   */
   private boolean gaveItUp(Member member, Slot.Handover handover) {
     return member.id().equals(handover.from())
         && (handover.cause() == Cause.REVOKED
@@ -159,19 +173,25 @@ public final class Placement {
                 && member.hasYieldedSinceItJoined()));
   }
 
-  /** Whom another slot is to go to takes this one only where there is nobody else. */
+  /**
+   * Removes the candidates that are the intended successors for other slots, unless no candidate would remain.
+   */
   private List<Member> notMeantForAnother(Slot free, Stream<Member> fit) {
     List<Member> all = fit.toList();
     Set<String> meant = rules.targetsBut(free.index());
     return others(all, m -> meant.contains(m.id()));
   }
 
-  /** Those that may be candidates. */
+  /**
+   * Returns the members that can be candidates, which are those that are not syncing.
+   */
   private Stream<Member> members() {
     return rules.group().awake().stream();
   }
 
-  /** An operator's failover takes whom it names, though unhealthy or behind. */
+  /**
+   * Returns the intended successor if it is eligible, and null otherwise. A member that an operator's failover names is eligible even if it is unhealthy or lagging.
+   */
   private @Nullable Member target(Slot free) {
     Slot.Handover handover = free.handover();
     Member target = handover == null ? null : rules.group().member(handover.target());
@@ -206,7 +226,9 @@ public final class Placement {
     return members().filter(rules.members()::isBetterThanNobody).min(order).orElse(null);
   }
 
-  /** The first criterion by which the first differs from the second. */
+  /**
+   * Returns the rule of the first criterion in which the best candidate differs from the second best.
+   */
   private static FailoverRule ruleFor(List<Member> fit, List<Criterion> criteria) {
     if (fit.size() == 1) {
       return FailoverRule.ONLY_CANDIDATE;
@@ -218,13 +240,17 @@ public final class Placement {
         .orElse(FailoverRule.SMALLEST_ID);
   }
 
-  /** The decision where a plan shares slots out. */
+  /**
+   * Returns the result for a slot of a sharded group, whose owner the shard plan has determined.
+   */
   Choice shared(Slot slot, Member owner) {
     return choice(
         owner, slot.target().equals(owner.id()) ? FailoverRule.TARGET : FailoverRule.SHARE);
   }
 
-  /** The decision for that one, with why for all others. */
+  /**
+   * Returns the result for the chosen member, with an explanation for the other members.
+   */
   private Choice choice(Member chosen, FailoverRule rule) {
     return new Choice(chosen, null, explain(chosen, rule, FailoverRule.NOT_FIRST), omitted());
   }
@@ -258,7 +284,9 @@ public final class Placement {
     return Math.max(0, rules.group().members().size() - named);
   }
 
-  /** Compares by priority and zone only: who is preferred, whatever else. */
+  /**
+   * Compares two members by priority and zone only. The preferred member comes first.
+   */
   int comparePreference(Member one, Member other) {
     Preference preference = rules.preference();
     int byPriority = Integer.compare(preference.priority(other), preference.priority(one));
@@ -267,7 +295,9 @@ public final class Placement {
         : Integer.compare(preference.zonePlace(one), preference.zonePlace(other));
   }
 
-  /** The best candidate for a slot that somebody else holds, if there is one to spare, or null. */
+  /**
+   * Returns the best candidate for a held slot, or null if no candidate can be spared for it.
+   */
   public @Nullable Member bestToSpare(int slot) {
     if (rules.spareCandidates(slot) <= 0) {
       return null;
@@ -281,9 +311,7 @@ public final class Placement {
   }
 
   /**
-   * The fit member that the group prefers most for a slot that somebody else holds, or null. Who
-   * could not be started when it was given a lease is not tried again at the cost of one that
-   * works.
+   * Returns the most preferred candidate for a held slot, or null if there is none. A member that has failed to start is not tried again at the expense of a working holder.
    */
   @Nullable Member mostPreferred(int slot) {
     Comparator<Member> byPreference = this::comparePreference;

@@ -15,16 +15,14 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Who would get a slot if it were free now, and by which rule every member is chosen or not.
- *
- * @param slot which it is
- * @param holder who holds it; empty: nobody
- * @param epoch 0 where nobody holds it
- * @param chosen empty: nobody
- * @param heldBack why the best candidate would not simply get it; null: it would
- * @param candidates every member, the chosen one first
- * @param waitsFor the group for whose turn the holder, whose host is drained, keeps the lease;
- *     null: for none
+ * Explains which member would get a slot if it were free now, and which rule chooses or excludes each member.
+ * @param slot the index of the slot
+ * @param holder the current holder, or empty if the slot is free
+ * @param epoch the epoch of the current lease, or 0 if the slot is free
+ * @param chosen the member that would get the slot, or empty if there is none
+ * @param heldBack the rule that would block granting the slot to the best candidate, or null if there is none
+ * @param candidates all members, with the chosen one first
+ * @param waitsFor the group that a host drain must finish before it takes the holder's lease, or null if there is none
  */
 public record PlacementExplanation(
     int slot,
@@ -39,8 +37,7 @@ public record PlacementExplanation(
   }
 
   /**
-   * Of a slot; empty: there is no such group or slot. Where slots come and go with leases, the
-   * place of slot 0, if nobody holds it, stands for the one that the next grant gets.
+   * Explains a slot, or returns empty if the group or the slot does not exist. In an all-active group, whose slots exist only while they are held, an unheld slot 0 stands for the slot of the next grant.
    */
   public static Optional<PlacementExplanation> of(ClusterState state, String groupName, int index) {
     Group group = state.group(groupName);
@@ -59,7 +56,9 @@ public record PlacementExplanation(
         : Optional.ofNullable(slot);
   }
 
-  /** The free slots of a group that are not simply granted, each with the rule that says so. */
+  /**
+   * Returns the group's free slots whose grant is blocked, each with the rule that blocks it.
+   */
   public static Map<Slot, FailoverRule> heldBack(ClusterState state, Group group) {
     GroupRules rules = new GroupRules(state, group);
     Map<Slot, FailoverRule> all = new LinkedHashMap<>();
@@ -72,14 +71,15 @@ public record PlacementExplanation(
     return all;
   }
 
-  /** Whether a member is drained, by itself or with its host. */
+  /**
+   * Returns whether a member is drained, either individually or through its host.
+   */
   public static boolean drained(ClusterState state, Group group, Member member) {
     return MemberRules.drained(state, group, member);
   }
 
   /**
-   * Says of each member of a group that is present by which rule it is no candidate; empty: it is
-   * one. Looks at the group as a whole once; holds until the state changes.
+   * Returns a function that maps each current member of the group to the rule that excludes it, or to empty if the member is a candidate. The group is evaluated once, so the function is valid only until the state changes.
    */
   public static Function<Member, Optional<FailoverRule>> excluding(
       ClusterState state, Group group) {
@@ -104,7 +104,9 @@ public record PlacementExplanation(
         waitsFor);
   }
 
-  /** Slots that are shared out go where the plan says, unless they are held back. */
+  /**
+   * Chooses the next holder. The slots of a sharded group follow the shard plan, unless their grant is blocked.
+   */
   private static Placement.Choice choice(GroupRules rules, Slot slot) {
     Placement placement = new Placement(rules, Integer.MAX_VALUE);
     boolean shared = rules.spec().mode().sharesOut() && rules.heldBack(slot) == null;

@@ -5,21 +5,20 @@ import java.util.Comparator;
 import java.util.stream.IntStream;
 
 /**
- * Shares slots out by weight with as few moves as there can be. Nobody's share differs from {@code
- * slots × weight / weights} by a whole slot (the largest-remainder method, except that a remainder
- * goes first to who holds that slot already). Pure, and linear but for sorting the members.
+ * Distributes slots by weight with as few moves as possible. Each member's share differs from {@code slots × weight / totalWeight} by less than one slot. This is the largest-remainder method, except that a remaining slot goes first to a member that already holds it. <p>The computation has no side effects, and takes linear time apart from sorting the members.
  */
 public final class ShardPlan {
-  /** Nobody. */
+  /**
+   * The owner index of a slot that has no owner.
+   */
   public static final int NOBODY = -1;
 
   private ShardPlan() {}
 
   /**
-   * Who should own each slot.
-   *
-   * @param owners the present owner of each slot, an index into {@code weights}, or {@link #NOBODY}
-   * @param weights of the members, all positive; empty: everything stays as it is
+   * Returns the intended owner of each slot.
+   * @param owners the current owner of each slot, as an index into {@code weights}, or {@link #NOBODY}
+   * @param weights the members' weights, all positive; if the array is empty, no owner changes
    */
   public static int[] plan(int[] owners, int[] weights) {
     int[] plan = owners.clone();
@@ -31,7 +30,9 @@ public final class ShardPlan {
     return plan;
   }
 
-  /** How many slots each member is to own. */
+  /**
+   * Returns the number of slots that each member should own.
+   */
   static int[] quotas(int[] owners, int[] weights) {
     int[] held = new int[weights.length];
     for (int owner : owners) {
@@ -60,7 +61,9 @@ public final class ShardPlan {
     return quotas;
   }
 
-  /** Whoever owns more than its quota keeps its lowest slots. */
+  /**
+   * Unassigns the slots that exceed their owners' quotas. Each owner keeps its lowest slots.
+   */
   private static void release(int[] plan, int[] room) {
     for (int slot = 0; slot < plan.length; slot++) {
       if (plan[slot] != NOBODY && --room[plan[slot]] < 0) {
@@ -69,7 +72,9 @@ public final class ShardPlan {
     }
   }
 
-  /** Gives what nobody owns to those who have room, in turns. */
+  /**
+   * Assigns the unowned slots round-robin to the members that are below their quotas.
+   */
   private static void assign(int[] plan, int[] quotas) {
     int[] room = quotas.clone();
     for (int owner : plan) {

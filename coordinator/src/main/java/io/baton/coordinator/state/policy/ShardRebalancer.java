@@ -16,10 +16,7 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a sharded group does next: grants what is free at once, and moves what is unevenly shared, a
- * bounded number at a time. A move is two-phase: the holder is told to give the slot up, and only
- * what it gave up is granted to another. Derived from the state each time, so that no lost message
- * strands a slot.
+ * Computes the next events of a sharded group. Free slots are granted immediately, and an uneven distribution is corrected by moving a bounded number of slots at a time. <p>A move has two phases: the holder is instructed to give up the slot, and only after it has done so is the slot granted to another member. Each step is derived from the state, so a lost message cannot strand a slot.
  */
 public final class ShardRebalancer {
   /** The plan lets a member keep its first slots, so those that cannot move must come first. */
@@ -40,7 +37,9 @@ public final class ShardRebalancer {
     releases = new SlotReleases(rules);
   }
 
-  /** From level 2 on who is active elsewhere comes last where equals can't have equal shares. */
+  /**
+   * Returns the members that share the slots. From feature level 2 on, members that are active in other groups come last, and so get the smaller share if equal members cannot have equal shares.
+   */
   private List<Member> fit() {
     List<Member> all = new ArrayList<>(rules.group().members().values());
     if (rules.members().looksFurther()) {
@@ -52,7 +51,9 @@ public final class ShardRebalancer {
         : all.stream().filter(rules.members()::isBetterThanNobody).toList();
   }
 
-  /** All that can be done now, in the order of slots. */
+  /**
+   * Returns all events that can be applied now, in slot order.
+   */
   public List<Event> next() {
     List<Slot> pool = new ArrayList<>();
     List<Event> events = new ArrayList<>();
@@ -84,7 +85,9 @@ public final class ShardRebalancer {
     return ShardPlan.plan(owners.toArray(), weights);
   }
 
-  /** Where failover is only observed: slots that would have left who is unhealthy, once each. */
+  /**
+   * Returns the withheld failovers of a group in observe mode: one event for each slot that would have been taken from an unhealthy holder and has not been recorded yet.
+   */
   private List<Event> observed() {
     List<Slot> slots = new ArrayList<>(rules.group().slots().values());
     if (slots.stream().noneMatch(releases::isToBeWithheld)) {
@@ -106,8 +109,7 @@ public final class ShardRebalancer {
   }
 
   /**
-   * One failover after the other, each as a whole: what it counts decides about the next. All its
-   * slots have the same candidates, which the first of its grants names.
+   * Returns the grants for the free slots. Each call handles at most one uncounted failover, with all of its slots, because counting it determines whether the next one is allowed. The slots of a failover have the same candidates, so only its first grant lists them.
    */
   private List<Event> grants(List<Slot> pool, int[] plan) {
     List<Event> grants = new ArrayList<>();
@@ -137,7 +139,9 @@ public final class ShardRebalancer {
     return grants;
   }
 
-  /** Asked for when nothing is free any more: a grant may have begun a cool-down. */
+  /**
+   * Returns the moves that rebalance the group. Call this only after all free slots have been granted, because a grant may start a cool-down.
+   */
   private List<Event> moves(List<Slot> pool, int[] plan) {
     if (rules.group().slots().values().stream().anyMatch(releases::stopsGroup)) {
       return List.of(new GroupEvent.GroupFlapping(rules.group().info().name()));
@@ -148,7 +152,7 @@ public final class ShardRebalancer {
       Slot slot = pool.get(i);
       Lease lease = slot.lease();
       Member owner = members.get(plan[i]);
-      // Graceful releases can take hours, so they do not count against moves for ill health.
+      // Graceful releases can take hours, so they do not limit moves from unhealthy holders.
       boolean mayMove =
           lease != null
               && !lease.leaving()
@@ -164,7 +168,9 @@ public final class ShardRebalancer {
     return events;
   }
 
-  /** What a slot that is held back gets all the same: its former holder, or a line in history. */
+  /**
+   * Returns the event for a free slot whose grant is blocked: a grant to its former holder, or a withheld failover for the history. Returns null if there is none.
+   */
   private @Nullable Event heldBack(Slot slot) {
     if (slot.lease() != null || rules.heldBack(slot) == null) {
       return null;
@@ -188,7 +194,9 @@ public final class ShardRebalancer {
     return place(slot.target().isEmpty() ? restarted(slot) : slot.target());
   }
 
-  /** From level 2 on a process that died and is back goes on with what it had; or empty. */
+  /**
+   * Returns the slot's last holder if its process has restarted, and an empty string otherwise. From feature level 2 on, a restarted member gets its slots back.
+   */
   private String restarted(Slot slot) {
     Slot.Handover handover = slot.handover();
     if (handover == null || !rules.members().looksFurther()) {
@@ -202,7 +210,9 @@ public final class ShardRebalancer {
     return places.getOrDefault(member, ShardPlan.NOBODY);
   }
 
-  /** Whom the plan gives a slot if it were free now, or null: there is nobody. */
+  /**
+   * Returns the member to which the plan would give the slot if it were free now, or null if no member is eligible.
+   */
   @Nullable Member nextOwner(Slot free) {
     if (members.isEmpty()) {
       return null;

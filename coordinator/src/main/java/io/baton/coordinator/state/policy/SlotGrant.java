@@ -9,11 +9,15 @@ import io.baton.coordinator.state.model.Member;
 import io.baton.coordinator.state.model.Slot;
 import org.jspecify.annotations.Nullable;
 
-/** Fills a free slot, or says once that it would have been filled. */
+/**
+ * Builds the event that grants a free slot, or that records once that the grant was withheld.
+ */
 public final class SlotGrant {
   private SlotGrant() {}
 
-  /** What becomes of a free slot now, or null: nothing. */
+  /**
+   * Returns the next event for a free slot, or null if there is none.
+   */
   public static @Nullable Event of(GroupRules rules, Placement placement, Slot slot) {
     Placement.Choice choice = placement.choose(slot);
     Member chosen = choice.chosen();
@@ -38,7 +42,9 @@ public final class SlotGrant {
         null);
   }
 
-  /** A decision that is left to an operator is recorded once, when it could be taken. */
+  /**
+   * Returns the event that records a failover that is left to an operator, or null. The failover is recorded once, as soon as there is a member that could take over.
+   */
   private static @Nullable Event withheld(
       Placement placement, Slot slot, @Nullable FailoverRule heldBack) {
     Slot.Handover handover = slot.handover();
@@ -53,7 +59,9 @@ public final class SlotGrant {
         : withheld(slot, handover.from(), handover.cause(), choice);
   }
 
-  /** The record of a failover that was not done. */
+  /**
+   * Returns the event that records a withheld failover.
+   */
   static LeaseEvent.FailoverWithheld withheld(
       Slot slot, String from, Cause cause, Placement.Choice choice) {
     return new LeaseEvent.FailoverWithheld(

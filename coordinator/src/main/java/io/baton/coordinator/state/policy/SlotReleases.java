@@ -20,9 +20,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which slots of a sharded group may leave their holders, and why: so that slots are evenly shared,
- * or because a holder is to have none at all. Of the latter only so many leave that min-active
- * others go on.
+ * Decides which slots of a sharded group may be taken from their holders, and for what cause. A slot moves either to even out the distribution, or because its holder must give up all of its slots. Holders give up all of their slots only as long as {@code min-active} other members remain.
  */
 final class SlotReleases {
   private final GroupRules rules;
@@ -40,8 +38,7 @@ final class SlotReleases {
   }
 
   /**
-   * Whether the lease is revoked at once because of ill health. A drained member that is already
-   * releasing slots may fail its checks for that very reason, and is waited for.
+   * Returns whether the lease is revoked immediately because its holder is unhealthy. A drained member that is already releasing slots may fail its checks for that very reason, so it is allowed to finish.
    */
   boolean isUrgent(Lease lease) {
     Member holder = holder(lease);
@@ -51,7 +48,9 @@ final class SlotReleases {
         && !(isTakenByDrain(holder, lease) && releasing.contains(holder.session()));
   }
 
-  /** The order to give a slot up to another member, or null: it has to stay. */
+  /**
+   * Returns the event that begins to move the lease to {@code target}, or null if the lease must stay with its holder.
+   */
   @Nullable Event release(Lease lease, String target) {
     Cause cause = cause(lease);
     Member holder = holder(lease);
@@ -86,7 +85,9 @@ final class SlotReleases {
     return !lease.pinned() && waitsForDrain(holder);
   }
 
-  /** An unhealthy member does not wait for its turn behind another member's graceful release. */
+  /**
+   * Returns whether a drain moves the member's slots. An unhealthy member fails over instead of waiting behind another member's graceful release.
+   */
   private boolean waitsForDrain(Member member) {
     boolean failsOver =
         member.readiness() == Readiness.UNHEALTHY
@@ -95,12 +96,16 @@ final class SlotReleases {
     return !failsOver && rules.members().mayBeTakenByDrain(member);
   }
 
-  /** A holder whose membership has ended is about to lose its leases by other rules. */
+  /**
+   * Returns the lease's holder, or null if its membership has ended. In that case, other rules are about to end the lease.
+   */
   private @Nullable Member holder(Lease lease) {
     return rules.group().holder(lease);
   }
 
-  /** Who has fallen behind is no candidate for more, and keeps what it has. */
+  /**
+   * Returns whether the holder's slots may be rebalanced. A lagging member gets no more slots, but keeps those that it holds.
+   */
   private boolean mayBeMoved(Member holder) {
     return holder.readiness() == Readiness.READY
         && rules.members().excluded(holder) != FailoverRule.LAGS
@@ -112,13 +117,17 @@ final class SlotReleases {
     return rules.preference().priority(holder) < 0;
   }
 
-  /** Whether its holder would lose it for want of health, were the flap budget not used up. */
+  /**
+   * Returns whether the slot's holder would lose it for being unhealthy if the flap budget were not exhausted.
+   */
   boolean stopsGroup(Slot slot) {
     Lease lease = slot.lease();
     return lease != null && isUnhealthyAndLeaving(lease) && rules.stopsForHealth(lease);
   }
 
-  /** Whether its holder would lose it for want of health, were failover not only observed. */
+  /**
+   * Returns whether the slot's holder would lose it for being unhealthy if the group were not in observe mode.
+   */
   boolean isToBeWithheld(Slot slot) {
     Lease lease = slot.lease();
     return lease != null
@@ -127,7 +136,9 @@ final class SlotReleases {
         && isUnhealthyAndLeaving(lease);
   }
 
-  /** As long as no drain may take it. */
+  /**
+   * Returns whether the holder is unhealthy and may give up all of its slots, and no drain may take the lease.
+   */
   private boolean isUnhealthyAndLeaving(Lease lease) {
     Member holder = lease.leaving() || rules.isRecovering(lease) ? null : holder(lease);
     return holder != null
@@ -141,10 +152,7 @@ final class SlotReleases {
   }
 
   /**
-   * Who may give up all its slots, as long as enough others go on to share them: of the drained one
-   * after the other, and they come first; then who has begun. Who has been told to give up the last
-   * one shares nothing any more; nor does an unhealthy member that has nothing, though it gets what
-   * is free where there is no better.
+   * Returns the members that may give up all of their slots, limited so that enough other members remain to share them. Drained members come first, one at a time, followed by members that have already begun to give up slots. <p>A member that is giving up its last slot does not count as remaining. Neither does an unhealthy member without slots, although it gets free slots if there is no better member.
    */
   private Set<String> leaving() {
     Map<Long, Lease> kept = kept();
@@ -160,7 +168,7 @@ final class SlotReleases {
       spare += lease != null || rules.members().fit(member) ? 1 : 0;
       boolean isMovable = movable.contains(member.session());
       if (isMovable && waitsForDrain(member)) {
-        // Once all its slots are being released it is not counted above, so it needs no spare.
+        // A member that is releasing all of its slots was not counted above, so it needs no spare.
         spare += drained.isEmpty() && lease == null && releasing.contains(member.session()) ? 1 : 0;
         drained.add(member.id());
       } else if (lease != null && mayLeave(member, lease, anyoneFit, isMovable)) {
@@ -174,7 +182,9 @@ final class SlotReleases {
         .collect(Collectors.toSet());
   }
 
-  /** One lease of each session that was not told to give it up: the oldest. */
+  /**
+   * Returns, for each session, its oldest lease that is neither revoked nor being released.
+   */
   private Map<Long, Lease> kept() {
     Map<Long, Lease> kept = new HashMap<>();
     for (Slot slot : rules.group().slots().values()) {
@@ -186,7 +196,9 @@ final class SlotReleases {
     return kept;
   }
 
-  /** Whether it is to have no slots at all, as things are, and may begin to give them up now. */
+  /**
+   * Returns whether the member should currently hold no slots at all, and may begin to give them up now.
+   */
   private boolean mayLeave(Member member, Lease kept, boolean anyoneFit, boolean isMovable) {
     if (member.readiness() == Readiness.UNHEALTHY) {
       return anyoneFit
@@ -195,7 +207,9 @@ final class SlotReleases {
     return isMovable && isUnwanted(member) && mayBeMoved(member);
   }
 
-  /** The sessions that hold at least one such lease. */
+  /**
+   * Returns the sessions that hold at least one lease that matches the predicate.
+   */
   private Set<Long> sessionsWith(Predicate<Lease> which) {
     return rules.group().leases().filter(which).map(Lease::session).collect(Collectors.toSet());
   }

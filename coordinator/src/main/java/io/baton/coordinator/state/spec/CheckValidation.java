@@ -6,17 +6,21 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** What the checks of a spec must be like. */
+/**
+ * Validates the health checks of a group spec.
+ */
 final class CheckValidation {
   private static final String FIELD = "spec.checks";
 
   private CheckValidation() {}
 
-  /** The first thing that is wrong, by its field; null: nothing. */
+  /**
+   * Returns a rejection for the first invalid field, or null if the checks are valid.
+   */
   static @Nullable Rejected checks(List<GroupCheck> checks) {
     if (checks.size() > StateLimits.MAX_CHECKS) {
       return InputValidation.invalid(
-          FIELD, checks.size() + " are more than " + StateLimits.MAX_CHECKS);
+          FIELD, checks.size() + " checks exceed the maximum of " + StateLimits.MAX_CHECKS);
     }
     Set<String> names = new HashSet<>();
     int chars = 0;
@@ -27,14 +31,14 @@ final class CheckValidation {
         return wrong;
       }
       if (!names.add(check.name())) {
-        return InputValidation.invalid(FIELD, "'" + check.name() + "' is named twice");
+        return InputValidation.invalid(FIELD, "duplicate check name '" + check.name() + "'");
       }
       chars += check.target().stream().mapToInt(word -> Math.max(1, word.length())).sum();
     }
     return chars > StateLimits.MAX_CHECKS_CHARS
         ? InputValidation.invalid(
             FIELD,
-            chars + " characters are more than " + StateLimits.MAX_CHECKS_CHARS + " together")
+            "the checks' targets total " + chars + " characters, which exceeds the maximum of " + StateLimits.MAX_CHECKS_CHARS)
         : null;
   }
 
@@ -68,24 +72,24 @@ final class CheckValidation {
       case HTTP ->
           CheckTarget.isUrl(first) && target.size() == 1
               ? null
-              : InputValidation.invalid(path + "http", "'" + first + "' is no http or https URL");
+              : InputValidation.invalid(path + "http", "'" + first + "' is not a valid http or https URL");
       case TCP ->
           CheckTarget.isAddress(first) && target.size() == 1
               ? null
-              : InputValidation.invalid(path + "tcp", "'" + first + "' is not host:port");
+              : InputValidation.invalid(path + "tcp", "'" + first + "' is not a valid host:port");
       case GRPC ->
           CheckTarget.isServer(first) && target.size() <= 2
               ? null
-              : InputValidation.invalid(path + "grpc", "'" + first + "' is not host:port");
+              : InputValidation.invalid(path + "grpc", "'" + first + "' is not a valid host:port");
       case DISK ->
           CheckTarget.isPath(first) && target.size() == 1
               ? SpecValidation.range(
                   path + "min_free_bytes", check.minFreeBytes(), 1, Long.MAX_VALUE)
-              : InputValidation.invalid(path + "disk", "has no path");
+              : InputValidation.invalid(path + "disk", "requires a valid path");
       case COMMAND ->
           !first.isEmpty() && target.stream().allMatch(CheckTarget::isWord)
               ? null
-              : InputValidation.invalid(path + "command", "has no command");
+              : InputValidation.invalid(path + "command", "requires a valid command");
     };
   }
 }

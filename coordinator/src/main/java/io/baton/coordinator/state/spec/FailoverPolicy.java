@@ -3,18 +3,15 @@ package io.baton.coordinator.state.spec;
 import io.baton.coordinator.state.model.PeerAgreement;
 
 /**
- * What happens when a holder fails.
- *
- * @param kind who decides
- * @param disconnectGraceMillis after a broken connection the session lives so long, instead of its
- *     TTL; 0: a broken connection proves nothing. Anything else weakens promise 1 (rule 19)
- * @param lockDelayMillis a slot whose holder did not say that it stopped stays free for so long
- * @param coolDownMillis after a failover nothing is moved for so long that could stay as it is
- * @param flapBudget failovers within the window, after which the group stops and waits for an
- *     operator; 0: without end
- * @param flapWindowMillis the window
- * @param failback whether a member that is preferred gets the lease back
- * @param onCoordinatorLoss what an active does when no coordinator answers it any more
+ * Defines what happens when the holder of a lease fails.
+ * @param kind who decides on a failover
+ * @param disconnectGraceMillis how long a session survives a broken connection, in place of its TTL, or 0 if a broken connection has no effect (protocol rule 19). Any other value weakens guarantee 1, that at most one member is active
+ * @param lockDelayMillis how long a slot stays free if its holder did not report a stop
+ * @param coolDownMillis how long optional automatic moves are suspended after a failover
+ * @param flapBudget the number of failovers within the flap window after which the group waits for an operator, or 0 for no limit
+ * @param flapWindowMillis the period over which failovers count against the flap budget
+ * @param failback whether a preferred member gets the lease back
+ * @param onCoordinatorLoss what an active member does when no coordinator responds
  */
 public record FailoverPolicy(
     Kind kind,
@@ -26,42 +23,60 @@ public record FailoverPolicy(
     Failback failback,
     CoordinatorLoss onCoordinatorLoss) {
 
-  /** Automatic, cool-down 10 s, no flap budget, no failback, and nothing that weakens or delays. */
+  /**
+   * The default policy: automatic failover with a 10 s cool-down, and no disconnect grace, lock delay, flap budget or failback.
+   */
   public static final FailoverPolicy DEFAULT =
       new FailoverPolicy(
           Kind.AUTOMATIC, 0, 0, 10_000, 0, 600_000, Failback.STAY, CoordinatorLoss.STOP);
 
-  /** Who decides that another member becomes active. */
+  /**
+   * Selects who decides that another member becomes active.
+   */
   public enum Kind {
-    /** The coordinator, at once. */
+    /**
+     * The coordinator fails over immediately.
+     */
     AUTOMATIC,
-    /** An operator. */
+    /**
+     * An operator must request each failover.
+     */
     MANUAL,
-    /** An operator; what the coordinator would have done is recorded. */
+    /**
+     * An operator must request each failover, and the coordinator records what it would have done.
+     */
     OBSERVE
   }
 
-  /** What an active does when its lease has run out and no coordinator has taken it back. */
+  /**
+   * Selects what an active member does when its lease has expired and no coordinator has revoked it.
+   */
   public enum CoordinatorLoss {
-    /** It stops, as promise 1 has it. */
+    /**
+     * The member stops, which upholds guarantee 1: at most one member is active.
+     */
     STOP,
     /**
-     * It works on, though another may be active already: only for resources that compare epochs,
-     * and refuse the older one.
+     * The member keeps running, although another member may already be active. This is safe only for resources that compare epochs and reject the older one.
      */
     HOLD_IF_FENCED,
     /**
-     * It works on while everybody else who could become active answers that it will not: promise 1
-     * holds ({@link PeerAgreement}).
+     * The member keeps running while every other member that could become active promises not to ({@link PeerAgreement}). Guarantee 1 still holds: at most one member is active.
      */
     HOLD_IF_PEERS_AGREE
   }
 
-  /** Whether the lease goes back to who is preferred. */
+  /**
+   * Selects whether a lease moves back to a preferred member.
+   */
   public enum Failback {
-    /** Whoever holds it keeps it. */
+    /**
+     * The current holder keeps the lease.
+     */
     STAY,
-    /** It goes to a member of higher priority, or of a zone further ahead, once that one is fit. */
+    /**
+     * The lease moves to a member with a higher priority or a more preferred zone, once that member is a candidate.
+     */
     PREFERRED
   }
 }

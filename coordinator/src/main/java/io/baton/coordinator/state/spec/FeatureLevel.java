@@ -3,28 +3,36 @@ package io.baton.coordinator.state.spec;
 import java.util.List;
 
 /**
- * Feature levels. All coordinators of a cluster log what its level knows, and decide by its rules,
- * whatever version each of them is. Who meets a level that it does not know can't go on: it would
- * decide differently.
+ * Defines the feature levels. All coordinators of a cluster, whatever their versions, write only log entries that the cluster's level supports, and decide commands by the rules of that level. A coordinator that encounters an unknown level must stop, because it would decide differently from the others.
  */
 public final class FeatureLevel {
-  /** What version 0.1.0 does. */
+  /**
+   * The level of version 0.1.0.
+   */
   public static final int FIRST = 1;
 
-  /** What version 0.2.0 brings; docs/operations/upgrading.md says what that is. */
+  /**
+   * The level of version 0.2.0. Its features are listed in docs/operations/upgrading.md.
+   */
   public static final int SECOND = 2;
 
-  /** What version 0.3.0 adds: planned handovers that wait for the holder. */
+  /**
+   * The level of version 0.3.0, which adds planned handovers that wait for the holder.
+   */
   public static final int THIRD = 3;
 
-  /** The highest that this version knows. */
+  /**
+   * The highest level that this version supports.
+   */
   public static final int LATEST = THIRD;
 
   private static final List<String> VERSIONS = List.of("0.1.0", "0.2.0", "0.3.0");
 
   private FeatureLevel() {}
 
-  /** The first version that knows the level, which this one does. */
+  /**
+   * Returns the first Baton version that supports the level, which must not exceed {@link #LATEST}.
+   */
   public static String version(int level) {
     return VERSIONS.get(level - FIRST);
   }

@@ -3,15 +3,13 @@ package io.baton.coordinator.state.spec;
 import java.util.List;
 
 /**
- * What each member of a group looks at again and again. Data for agents: no decision reads it.
- *
- * @param target of HTTP the URL; of TCP host:port; of GRPC host:port, and the service if one is
- *     named; of DISK the path; of COMMAND the command and its arguments
- * @param minFreeBytes of DISK; 0 otherwise
- * @param intervalMillis from the end of one look to the next
- * @param timeoutMillis how long a look may take
- * @param rise how many looks in a row have to succeed before it is well
- * @param fall how many in a row have to fail before it is ill
+ * A health check that each member of a group runs periodically. The state machine only passes checks on to agents, and never runs or interprets them.
+ * @param target what to check: the URL for HTTP; host:port for TCP; host:port and an optional service name for GRPC; the path for DISK; the command and its arguments for COMMAND
+ * @param minFreeBytes the minimum free space for DISK, and 0 for other kinds
+ * @param intervalMillis the time from the end of one run to the start of the next
+ * @param timeoutMillis the timeout of one run
+ * @param rise the number of consecutive successes after which the check is healthy
+ * @param fall the number of consecutive failures after which the check is unhealthy
  */
 public record GroupCheck(
     String name,
@@ -22,23 +20,33 @@ public record GroupCheck(
     long timeoutMillis,
     int rise,
     int fall) {
-  /** Time between two looks, where nothing else is said. */
+  /**
+   * The default time between two runs.
+   */
   public static final long DEFAULT_INTERVAL_MILLIS = 2_000;
 
-  /** Time of one look, where nothing else is said. */
+  /**
+   * The default timeout of one run.
+   */
   public static final long DEFAULT_TIMEOUT_MILLIS = 1_000;
 
-  /** Successes, where nothing else is said. */
+  /**
+   * The default number of consecutive successes after which a check is healthy.
+   */
   public static final int DEFAULT_RISE = 1;
 
-  /** Failures, where nothing else is said. */
+  /**
+   * The default number of consecutive failures after which a check is unhealthy.
+   */
   public static final int DEFAULT_FALL = 3;
 
   public GroupCheck {
     target = List.copyOf(target);
   }
 
-  /** What is looked at, and how. */
+  /**
+   * The type of a health check.
+   */
   public enum Kind {
     HTTP,
     TCP,

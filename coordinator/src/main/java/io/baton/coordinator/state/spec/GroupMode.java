@@ -1,22 +1,36 @@
 package io.baton.coordinator.state.spec;
 
-/** How a group's activity is shared out among its members. Fixed when the group is made. */
+/**
+ * Defines how a group's work is distributed among its members. The mode cannot be changed after the group is created.
+ */
 public enum GroupMode {
-  /** One slot, so one active member. */
+  /**
+   * One slot, and therefore one active member.
+   */
   ACTIVE_PASSIVE,
-  /** A fixed number of slots, and at most one of them a member. */
+  /**
+   * A fixed number of slots, with at most one slot per member.
+   */
   N_ACTIVE,
-  /** A fixed number of slots, shared out over all members by weight. */
+  /**
+   * A fixed number of slots, distributed over all members by weight.
+   */
   SHARDED,
-  /** A slot for every member that is fit. */
+  /**
+   * One slot for every eligible member.
+   */
   ALL_ACTIVE;
 
-  /** Whether a member may hold several slots. */
+  /**
+   * Returns whether the mode is sharded, so that a member may hold several slots.
+   */
   public boolean sharesOut() {
     return this == SHARDED;
   }
 
-  /** Whether there is a slot for every member, so that slots come and go with leases. */
+  /**
+   * Returns whether there is one slot per member, so that slots are created and removed with their leases.
+   */
   public boolean growsWithMembers() {
     return this == ALL_ACTIVE;
   }

@@ -6,16 +6,15 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a group may say beside the first fields of its spec. Codecs, files and checks go by this
- * list: a new setting is a line here, a field of that name in the wire's GroupSpec, and the rule
- * that asks for it. Names are on disk: they stay.
+ * The optional settings of a group, in addition to the fixed fields of {@link GroupSpec}. Codecs, spec files and validation are driven by this enum. To add a setting, add a constant here, a field with the same name to the protobuf {@code GroupSpec}, and the rule that reads it. The names are stored on disk and must not change.
  */
 public enum GroupSetting {
-  /** Over what the actives of an n-active group are spread, a {@link SpreadPolicy}. */
+  /**
+   * The {@link SpreadPolicy} for the active members of an n-active group.
+   */
   SPREAD("spread", FeatureLevel.SECOND, 1, 1, 3, EnumSet.of(GroupMode.N_ACTIVE)),
   /**
-   * How long a new group waits for its first members where whoever is there would get too much:
-   * many slots, or one more lease beside those of other groups.
+   * How long a new group waits for its first members, if those already present would otherwise get too much: many slots, or another lease in addition to those in other groups.
    */
   GATHER(
       "gather_millis",
@@ -24,7 +23,9 @@ public enum GroupSetting {
       0,
       StateLimits.MAX_POLICY_MILLIS,
       EnumSet.complementOf(EnumSet.of(GroupMode.ALL_ACTIVE))),
-  /** How long slots that are shared out are kept for a member that says that it comes back. */
+  /**
+   * How long a sharded group reserves the slots of a member that has announced a restart.
+   */
   RETURN_GRACE(
       "return_grace_millis",
       FeatureLevel.SECOND,
@@ -32,7 +33,9 @@ public enum GroupSetting {
       0,
       StateLimits.MAX_POLICY_MILLIS,
       EnumSet.of(GroupMode.SHARDED)),
-  /** How long what lasts of its history is kept. */
+  /**
+   * How long the group's retained history is kept.
+   */
   HISTORY(
       "history_millis",
       FeatureLevel.SECOND,
@@ -50,15 +53,14 @@ public enum GroupSetting {
   private final long least;
   private final long most;
 
-  @SuppressWarnings("ImmutableEnumChecker") // a copy that can't be changed
+  @SuppressWarnings("ImmutableEnumChecker") // the set is an immutable copy
   private final Set<GroupMode> modes;
 
   /**
-   * One that groups of some modes have.
-   *
-   * @param field of the wire's GroupSpec
-   * @param level the first at which it may be said
-   * @param otherwise what holds where nothing is said; part of what is decided, so never changed
+   * Creates a setting that applies to groups in the given modes.
+   * @param field the name of the field in the protobuf {@code GroupSpec}
+   * @param level the lowest feature level at which the setting may be used
+   * @param otherwise the default value, which must never change because replicated decisions depend on it
    */
   GroupSetting(
       String field, int level, long otherwise, long least, long most, Set<GroupMode> modes) {
@@ -70,17 +72,23 @@ public enum GroupSetting {
     this.modes = Set.copyOf(modes);
   }
 
-  /** Its field in the wire's GroupSpec. */
+  /**
+   * Returns the name of this setting's field in the protobuf {@code GroupSpec}.
+   */
   public String field() {
     return field;
   }
 
-  /** What holds where a group says nothing. */
+  /**
+   * Returns the value that applies if a group does not set one.
+   */
   public long otherwise() {
     return otherwise;
   }
 
-  /** Whether it means anything for groups of that mode. */
+  /**
+   * Returns whether this setting applies to groups in the given mode.
+   */
   public boolean isFor(GroupMode mode) {
     return modes.contains(mode);
   }
@@ -89,18 +97,19 @@ public enum GroupSetting {
     return level;
   }
 
-  /** Why a group can't say that now; null: it can. */
+  /**
+   * Returns a rejection if the value is not allowed for this mode and feature level, and null otherwise.
+   */
   Outcome.@Nullable Rejected refusal(long value, GroupMode mode, int clusterLevel) {
     String name = "spec." + field;
     if (clusterLevel < level) {
       return new Outcome.Rejected(
           Outcome.Code.PRECONDITION,
           name,
-          "needs feature level %d, and the cluster's is %d: upgrade all coordinators, then raise it"
-              .formatted(level, clusterLevel));
+          "requires feature level %d, but the cluster is at level %d; upgrade all coordinators, then raise the level".formatted(level, clusterLevel));
     }
     return isFor(mode)
         ? SpecValidation.range(name, value, least, most)
-        : InputValidation.invalid(name, "means nothing in mode " + mode);
+        : InputValidation.invalid(name, "does not apply to mode " + mode);
   }
 }

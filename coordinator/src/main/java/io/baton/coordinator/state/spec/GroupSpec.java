@@ -6,19 +6,17 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * How a group is run, with defaults filled in.
- *
- * @param slots how many slots an n-active or sharded group has; 1 in an active-passive one, 0 in an
- *     all-active one
- * @param minActive nothing that could wait makes fewer members active than this
- * @param ttlMillis how long a silent session keeps this group's leases
- * @param keepaliveMillis how often its members renew; 0: as the agent sees fit
+ * The configuration of a group, with defaults filled in.
+ * @param slots the number of slots of an n-active or sharded group; 1 for active-passive, and 0 for all-active
+ * @param minActive the number of active members below which moves that can wait do not take the group
+ * @param ttlMillis how long a silent session keeps its leases in this group
+ * @param keepaliveMillis the interval at which members renew their sessions, or 0 to let the agent choose
  * @param promoteMillis how long a promotion may take
  * @param demoteMillis how long a demotion may take in a planned handover
- * @param maxMoves slots of a sharded group that are on the move at a time, for balance
- * @param checks what its members look at
- * @param settings what it says of them; none whose default it says
- * @param unknownFields fields of a newer client, one char a byte; kept so that it finds them again
+ * @param maxMoves the maximum number of slots that a sharded group moves concurrently to rebalance
+ * @param checks the health checks that the members run
+ * @param settings the optional settings whose values differ from their defaults
+ * @param unknownFields the encoded fields from a newer client, one char per byte, which are preserved so that the client can read them back
  */
 public record GroupSpec(
     GroupMode mode,
@@ -42,7 +40,9 @@ public record GroupSpec(
     settings = Collections.unmodifiableMap(said);
   }
 
-  /** One that says nothing of its {@link GroupSetting}s. */
+  /**
+   * Creates a spec with the default value for every {@link GroupSetting}.
+   */
   public GroupSpec(
       GroupMode mode,
       int slots,
@@ -73,12 +73,13 @@ public record GroupSpec(
   }
 
   /**
-   * The spec of a group whose creator asked for nothing: one active, TTL 5 s, promote 30 s, demote
-   * 10 s.
+   * The default spec: active-passive, with a 5 s TTL, 30 s to promote and 10 s to demote.
    */
   public static final GroupSpec DEFAULT = of(GroupMode.ACTIVE_PASSIVE, 1);
 
-  /** The defaults of a mode. */
+  /**
+   * Returns the default spec for a mode and a number of slots.
+   */
   public static GroupSpec of(GroupMode mode, int slots) {
     return new GroupSpec(
         mode,
@@ -95,12 +96,16 @@ public record GroupSpec(
         "");
   }
 
-  /** Returns this spec with another TTL. */
+  /**
+   * Returns a copy with the given TTL.
+   */
   public GroupSpec withTtlMillis(long millis) {
     return withTimes(millis, promoteMillis, demoteMillis);
   }
 
-  /** Returns this spec with another time between keepalives. */
+  /**
+   * Returns a copy with the given keepalive interval.
+   */
   public GroupSpec withKeepaliveMillis(long millis) {
     return new GroupSpec(
         mode,
@@ -118,7 +123,9 @@ public record GroupSpec(
         unknownFields);
   }
 
-  /** Returns this spec with another policy. */
+  /**
+   * Returns a copy with the given failover policy.
+   */
   public GroupSpec withFailover(FailoverPolicy next) {
     return new GroupSpec(
         mode,
@@ -136,7 +143,9 @@ public record GroupSpec(
         unknownFields);
   }
 
-  /** Returns this spec with other checks. */
+  /**
+   * Returns a copy with the given health checks.
+   */
   public GroupSpec withChecks(List<GroupCheck> next) {
     return new GroupSpec(
         mode,
@@ -154,7 +163,9 @@ public record GroupSpec(
         unknownFields);
   }
 
-  /** Returns this spec with other times. */
+  /**
+   * Returns a copy with the given TTL, promote deadline and demote deadline, in milliseconds.
+   */
   public GroupSpec withTimes(long ttl, long promote, long demote) {
     return new GroupSpec(
         mode,
@@ -172,7 +183,9 @@ public record GroupSpec(
         unknownFields);
   }
 
-  /** Returns this spec with other settings. */
+  /**
+   * Returns a copy with the given optional settings.
+   */
   public GroupSpec withSettings(Map<GroupSetting, Long> next) {
     return new GroupSpec(
         mode,
@@ -190,7 +203,9 @@ public record GroupSpec(
         unknownFields);
   }
 
-  /** Returns this spec with other unknown fields. */
+  /**
+   * Returns a copy with the given unknown fields.
+   */
   public GroupSpec withUnknownFields(String fields) {
     return new GroupSpec(
         mode,
@@ -208,12 +223,16 @@ public record GroupSpec(
         fields);
   }
 
-  /** What the group says of it, or what holds otherwise. */
+  /**
+   * Returns the value of a setting, or its default if the group does not set it.
+   */
   public long setting(GroupSetting which) {
     return settings.getOrDefault(which, which.otherwise());
   }
 
-  /** The first feature level that knows all that it says. */
+  /**
+   * Returns the lowest feature level that supports everything in this spec.
+   */
   public int level() {
     return settings.keySet().stream()
         .mapToInt(GroupSetting::level)

@@ -8,17 +8,18 @@ import io.baton.coordinator.state.model.MemberLocation;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What names and specs must be like; asked by the deciders, so that no path into the log can go
- * round it.
+ * Validates names, specs and joins. The deciders call these methods, so that no path into the log can bypass the validation.
  */
 public final class InputValidation {
   private InputValidation() {}
 
-  /** Whether a name may be one; null: it may. */
+  /**
+   * Returns a rejection if the name is invalid, and null otherwise.
+   */
   public static @Nullable Rejected name(String field, String name) {
     return StateLimits.isName(name)
         ? null
-        : invalid(field, "'" + shorten(name) + "' is not a name: " + StateLimits.NAME_RULE);
+        : invalid(field, "'" + shorten(name) + "' is not a valid name: " + StateLimits.NAME_RULE);
   }
 
   public static @Nullable Rejected spec(GroupSpec spec, ClusterInfo cluster) {
@@ -45,22 +46,26 @@ public final class InputValidation {
       return policy;
     }
     return spec.unknownFields().length() > StateLimits.MAX_SPEC_BYTES
-        ? invalid("spec", "is larger than " + StateLimits.MAX_SPEC_BYTES + " bytes")
+        ? invalid("spec", "must not be larger than " + StateLimits.MAX_SPEC_BYTES + " bytes")
         : null;
   }
 
-  /** Whether a host's name may be one; null: it may. */
+  /**
+   * Returns a rejection if the host name is invalid, and null otherwise.
+   */
   public static @Nullable Rejected host(String field, String host) {
-    return host.isEmpty() ? invalid(field, "is empty") : site(field, host);
+    return host.isEmpty() ? invalid(field, "must not be empty") : site(field, host);
   }
 
   private static @Nullable Rejected site(String field, String text) {
     return text.length() > StateLimits.MAX_SITE_CHARS
-        ? invalid(field, "is longer than " + StateLimits.MAX_SITE_CHARS + " characters")
+        ? invalid(field, "must not be longer than " + StateLimits.MAX_SITE_CHARS + " characters")
         : null;
   }
 
-  /** Whether a join is well-formed, whatever the state; null: it is. */
+  /**
+   * Returns a rejection if the join is malformed, regardless of the state, and null otherwise.
+   */
   public static @Nullable Rejected join(AgentCommand.Join join) {
     Rejected name = name("group", join.group());
     if (name != null) {
@@ -71,7 +76,7 @@ public final class InputValidation {
       return member;
     }
     if (join.incarnation().isEmpty()) {
-      return invalid("incarnation", "is empty");
+      return invalid("incarnation", "must not be empty");
     }
     for (String[] text :
         new String[][] {
@@ -80,15 +85,15 @@ public final class InputValidation {
           {"address", join.address()}
         }) {
       if (text[1].length() > StateLimits.MAX_TEXT_CHARS) {
-        return invalid(text[0], "is longer than " + StateLimits.MAX_TEXT_CHARS + " characters");
+        return invalid(text[0], "must not be longer than " + StateLimits.MAX_TEXT_CHARS + " characters");
       }
     }
     if (join.deadIncarnations().size() > StateLimits.MAX_DEAD_INCARNATIONS) {
-      return invalid("dead_incarnations", "are more than " + StateLimits.MAX_DEAD_INCARNATIONS);
+      return invalid("dead_incarnations", "must not have more than " + StateLimits.MAX_DEAD_INCARNATIONS + " entries");
     }
     if (join.deadIncarnations().stream().anyMatch(d -> d.length() > StateLimits.MAX_TEXT_CHARS)) {
       return invalid(
-          "dead_incarnations", "one is longer than " + StateLimits.MAX_TEXT_CHARS + " characters");
+          "dead_incarnations", "an entry is longer than " + StateLimits.MAX_TEXT_CHARS + " characters");
     }
     Rejected site = site(join.site());
     if (site != null) {
@@ -100,7 +105,7 @@ public final class InputValidation {
             .sum();
     return metadata > StateLimits.MAX_METADATA_CHARS
         ? invalid(
-            "metadata", metadata + " characters are more than " + StateLimits.MAX_METADATA_CHARS)
+            "metadata", metadata + " characters exceed the maximum of " + StateLimits.MAX_METADATA_CHARS)
         : null;
   }
 
@@ -119,7 +124,7 @@ public final class InputValidation {
   private static @Nullable Rejected peerAddress(String address) {
     return address.isEmpty() || StateLimits.ADDRESS.matcher(address).matches()
         ? site("peer_address", address)
-        : invalid("peer_address", "'" + address + "' is not host:port");
+        : invalid("peer_address", "'" + address + "' is not a valid host:port");
   }
 
   private static @Nullable Rejected demote(long millis, int level) {

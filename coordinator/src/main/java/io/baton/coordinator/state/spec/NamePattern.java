@@ -2,11 +2,15 @@ package io.baton.coordinator.state.spec;
 
 import java.util.List;
 
-/** Names in which {@code *} stands for any characters. */
+/**
+ * Matches names against patterns in which {@code *} stands for any sequence of characters.
+ */
 public final class NamePattern {
   private NamePattern() {}
 
-  /** Whether the whole name fits. Never backtracks. */
+  /**
+   * Returns whether the entire name matches the pattern. The match never backtracks.
+   */
   public static boolean matches(String pattern, String name) {
     if (pattern.indexOf('*') < 0) {
       return pattern.equals(name);
@@ -26,7 +30,9 @@ public final class NamePattern {
     return name.substring(at).endsWith(parts[parts.length - 1]);
   }
 
-  /** Whether it fits one of them. */
+  /**
+   * Returns whether the name matches any of the patterns.
+   */
   public static boolean anyMatches(List<String> patterns, String name) {
     return patterns.stream().anyMatch(pattern -> matches(pattern, name));
   }

@@ -7,18 +7,20 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Who is preferred among candidates.
- *
- * @param zones the first is preferred; a zone that is not named comes last
- * @param maxLag how far a candidate's position may be behind the furthest one; {@link #ANY_LAG}: as
- *     far as it likes
- * @param members what the group says of single members
+ * A group's preferences among its candidates.
+ * @param zones the zones, most preferred first; unlisted zones come last
+ * @param maxLag how far a candidate's position may be behind the highest position, or {@link #ANY_LAG} for no limit
+ * @param members the preferences for individual members, by member id
  */
 public record Preference(List<String> zones, long maxLag, Map<String, MemberPreference> members) {
-  /** No bound on how far a candidate is behind. */
+  /**
+   * The value of {@code maxLag} that allows any lag.
+   */
   public static final long ANY_LAG = Long.MAX_VALUE;
 
-  /** Nobody is preferred. */
+  /**
+   * The preferences of a group that treats all members equally.
+   */
   public static final Preference NONE = new Preference(List.of(), ANY_LAG, Map.of());
 
   public Preference {
@@ -27,27 +29,32 @@ public record Preference(List<String> zones, long maxLag, Map<String, MemberPref
   }
 
   /**
-   * What the group says of one member.
-   *
-   * @param priority the highest is chosen first; below 0: never
-   * @param weight its share of a sharded group; 0: what the member says itself
+   * The preferences for one member.
+   * @param priority the member's priority; the highest is chosen first, and a member with a negative priority is never chosen
+   * @param weight the member's share of a sharded group, or 0 to use the weight that the member reports
    */
   public record MemberPreference(int priority, int weight) {
     static final MemberPreference NONE = new MemberPreference(0, 0);
   }
 
-  /** The member's priority; 0 where nothing is said. */
+  /**
+   * Returns the member's priority, or 0 if none is configured.
+   */
   public int priority(Member member) {
     return of(member).priority();
   }
 
-  /** The member's weight: the group's word, or its own. */
+  /**
+   * Returns the weight configured for the member or, if there is none, the weight that the member reports.
+   */
   public int weight(Member member) {
     int said = of(member).weight();
     return said == 0 ? member.site().weight() : said;
   }
 
-  /** Place of the member's zone, the smallest first. */
+  /**
+   * Returns the rank of the member's zone. A lower rank is preferred.
+   */
   public int zonePlace(Member member) {
     int place = zones.indexOf(member.site().zone());
     return place < 0 ? zones.size() : place;

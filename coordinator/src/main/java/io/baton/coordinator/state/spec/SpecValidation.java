@@ -5,11 +5,15 @@ import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** What a spec's policy must be like, and how its parts must go together. */
+/**
+ * Validates the policy fields of a group spec, individually and in combination.
+ */
 public final class SpecValidation {
   private SpecValidation() {}
 
-  /** The first thing that is wrong, by its field; null: nothing. */
+  /**
+   * Returns a rejection for the first invalid field, or null if the policy is valid.
+   */
   static @Nullable Rejected policy(GroupSpec spec, int clusterLevel) {
     Rejected slots = slots(spec);
     if (slots != null) {
@@ -51,18 +55,18 @@ public final class SpecValidation {
         .orElse(null);
   }
 
-  /** What of a spec can't be changed, once the group is made; null: nothing was. */
+  /**
+   * Returns a rejection if the update changes a field that is fixed when the group is created, and null otherwise.
+   */
   public static @Nullable Rejected change(GroupSpec from, GroupSpec to) {
     if (from.mode() != to.mode()) {
       return InputValidation.invalid(
-          "spec.mode", "is fixed when a group is made: " + from.mode() + " here");
+          "spec.mode", "cannot be changed after the group is created; the current mode is " + from.mode());
     }
     return from.mode().sharesOut() && from.slots() != to.slots()
         ? InputValidation.invalid(
             "spec.slots",
-            "of a sharded group are fixed when it is made ("
-                + from.slots()
-                + " here), or keys would change their slots")
+            "cannot be changed for a sharded group, because keys would map to different slots; the group has " + from.slots() + " slots")
         : null;
   }
 
@@ -78,7 +82,9 @@ public final class SpecValidation {
     };
   }
 
-  /** Two keepalives have to fit into a TTL, or one that is lost costs the lease. */
+  /**
+   * Validates the keepalive interval. Two keepalives must fit into one TTL, or a single lost keepalive would cost the lease.
+   */
   private static @Nullable Rejected keepalive(GroupSpec spec) {
     long millis = spec.keepaliveMillis();
     return millis == 0 ? null : range("spec.keepalive_millis", millis, 100, spec.ttlMillis() / 3);
@@ -113,8 +119,7 @@ public final class SpecValidation {
             && spec.mode() != GroupMode.ACTIVE_PASSIVE
         ? InputValidation.invalid(
             "spec.failover.on_coordinator_loss",
-            "is hold-if-peers-agree, which is for active-passive groups, and this one is "
-                + spec.mode())
+            "hold-if-peers-agree requires an active-passive group, but the mode is " + spec.mode())
         : null;
   }
 
@@ -126,23 +131,23 @@ public final class SpecValidation {
     String field = "spec.preference.";
     if (preference.zones().size() > StateLimits.MAX_PREFERENCES) {
       return InputValidation.invalid(
-          field + "zones", "are more than " + StateLimits.MAX_PREFERENCES);
+          field + "zones", "must not have more than " + StateLimits.MAX_PREFERENCES + " entries");
     }
     for (String zone : preference.zones()) {
       if (zone.isEmpty() || zone.length() > StateLimits.MAX_SITE_CHARS) {
         return InputValidation.invalid(
-            field + "zones", "one is empty or longer than " + StateLimits.MAX_SITE_CHARS);
+            field + "zones", "each zone must have 1 to " + StateLimits.MAX_SITE_CHARS + " characters");
       }
     }
     if (preference.zones().stream().distinct().count() < preference.zones().size()) {
-      return InputValidation.invalid(field + "zones", "one is named twice");
+      return InputValidation.invalid(field + "zones", "must not contain duplicates");
     }
     if (preference.maxLag() < 0) {
-      return InputValidation.invalid(field + "max_lag", "is below 0");
+      return InputValidation.invalid(field + "max_lag", "must not be negative");
     }
     if (preference.members().size() > StateLimits.MAX_PREFERENCES) {
       return InputValidation.invalid(
-          field + "members", "are more than " + StateLimits.MAX_PREFERENCES);
+          field + "members", "must not have more than " + StateLimits.MAX_PREFERENCES + " entries");
     }
     return members(field + "members", preference.members());
   }
@@ -172,6 +177,7 @@ public final class SpecValidation {
     return null;
   }
 
+  /** Validates a range. The CLI matches the wording of the message to print durations in units. */
   static @Nullable Rejected range(String field, long value, long min, long max) {
     return value < min || value > max
         ? InputValidation.invalid(

@@ -2,21 +2,33 @@ package io.baton.coordinator.state.spec;
 
 import io.baton.coordinator.state.model.Member;
 
-/** Over what a group's actives are spread, where there is a choice. */
+/**
+ * The failure domain across which a group's active members are spread, if there is a choice.
+ */
 public enum SpreadPolicy {
-  /** Nothing: each member counts for itself. */
+  /**
+   * Active members are not spread.
+   */
   NONE,
-  /** Hosts. */
+  /**
+   * Active members are spread across hosts.
+   */
   HOST,
-  /** Zones. */
+  /**
+   * Active members are spread across zones.
+   */
   ZONE;
 
-  /** What the group's {@link GroupSetting#SPREAD} says; its numbers are the wire's. */
+  /**
+   * Returns the group's {@link GroupSetting#SPREAD}, whose numbers are those of the protobuf enum.
+   */
   public static SpreadPolicy of(GroupSpec spec) {
     return values()[(int) spec.setting(GroupSetting.SPREAD) - 1];
   }
 
-  /** What members have in common that are not spread; empty: nothing. */
+  /**
+   * Returns the member's host or zone, depending on this policy, or an empty string if there is none.
+   */
   public String placeOf(Member member) {
     return switch (this) {
       case NONE -> "";

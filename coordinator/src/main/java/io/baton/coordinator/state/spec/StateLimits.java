@@ -3,134 +3,213 @@ package io.baton.coordinator.state.spec;
 import java.util.regex.Pattern;
 
 /**
- * The bounds of what the state machine takes in; part of what a command decides, so fixed for all
- * coordinators.
+ * The limits that the state machine enforces. They affect how commands are decided, so they must be the same on all coordinators and are not configurable.
  */
 public final class StateLimits {
-  /** Names of groups, members and coordinators. */
+  /**
+   * The pattern for the names of groups, members and coordinators.
+   */
   public static final Pattern NAME = Pattern.compile("[a-z0-9][a-z0-9._-]{0,62}");
 
-  /** What {@link #NAME} allows, for error messages. */
+  /**
+   * A description of {@link #NAME} for error messages.
+   */
   public static final String NAME_RULE =
-      "1 to 63 characters of a-z, 0-9, '.', '_', '-', the first a letter or digit";
+      "use 1 to 63 characters from a-z, 0-9, '.', '_' and '-', starting with a letter or digit";
 
-  /** What members connect to: host:port, an IPv6 host in brackets. */
+  /**
+   * The pattern for a peer address: host:port, with an IPv6 host in brackets.
+   */
   static final Pattern ADDRESS =
       Pattern.compile("(\\[[0-9a-fA-F:.%]+]|[^\\s:\\[\\]]+):[1-9]\\d{0,4}");
 
-  /** Smallest TTL of a group. */
+  /**
+   * The minimum TTL of a group.
+   */
   public static final long MIN_TTL_MILLIS = 1_000;
 
-  /** Longest time a callback may be given. */
+  /**
+   * The maximum deadline of a callback.
+   */
   public static final long MAX_CALLBACK_MILLIS = 3_600_000;
 
   public static final long DAY_MILLIS = 24L * 3_600_000;
 
-  /** Longest {@code demote-deadline} from feature level 3 on. */
+  /**
+   * The maximum {@code demote-deadline} from feature level 3 on.
+   */
   public static final long MAX_DEMOTE_MILLIS = DAY_MILLIS;
 
-  /** Longest time an operator's pause may be given an end. */
+  /**
+   * The maximum duration of a timed pause.
+   */
   public static final long MAX_PAUSE_MILLIS = 30 * DAY_MILLIS;
 
-  /** Longest lock delay, cool-down, grace or flap window. */
+  /**
+   * The maximum lock delay, cool-down, grace period or flap window.
+   */
   public static final long MAX_POLICY_MILLIS = DAY_MILLIS;
 
-  /** Slots of a group. */
+  /**
+   * The maximum number of slots in a group.
+   */
   public static final int MAX_SLOTS = 16_384;
 
-  /** Largest weight of a member. */
+  /**
+   * The maximum weight of a member.
+   */
   public static final int MAX_WEIGHT = 1_000;
 
-  /** Largest priority of a member, and the smallest with a minus sign. */
+  /**
+   * The maximum absolute value of a member's priority.
+   */
   public static final int MAX_PRIORITY = 1_000_000;
 
-  /** Checks in a spec. */
+  /**
+   * The maximum number of health checks in a spec.
+   */
   public static final int MAX_CHECKS = 16;
 
-  /** What all checks of a spec look at, in chars: it goes to every member. */
+  /**
+   * The maximum total length of the targets of a spec's checks, which are sent to every member.
+   */
   public static final int MAX_CHECKS_CHARS = 8_192;
 
-  /** Looks in a row that turn an opinion. */
+  /**
+   * The maximum {@code rise} and {@code fall} of a health check.
+   */
   public static final int MAX_LOOKS = 100;
 
-  /** Zones, and members with a preference of their own, in a spec. */
+  /**
+   * The maximum number of preferred zones, and of member preferences, in a spec.
+   */
   public static final int MAX_PREFERENCES = 1_000;
 
-  /** Members drained by their ids in a group; hosts drained in the cluster. */
+  /**
+   * The maximum number of individually drained members in a group, and of drained hosts in the cluster.
+   */
   public static final int MAX_DRAINED = 1_000;
 
-  /** Members that an active asks where its group says hold-if-peers-agree. */
+  /**
+   * The maximum number of peers that an active member queries under hold-if-peers-agree.
+   */
   public static final int MAX_PEERS = 32;
 
-  /** Hosts, zones and where members answer each other. */
+  /**
+   * The maximum length of a host, a zone or a peer address.
+   */
   public static final int MAX_SITE_CHARS = 253;
 
-  /** What is kept of a failing check or a lapse. */
+  /**
+   * The maximum length of the stored detail of a failed check or a lapsed lease.
+   */
   public static final int MAX_DETAIL_CHARS = 512;
 
-  /** Metadata of a member: keys and values together, in chars. */
+  /**
+   * The maximum total length of the keys and values in a member's metadata.
+   */
   public static final int MAX_METADATA_CHARS = 4_096;
 
-  /** A spec's unknown fields, in bytes. */
+  /**
+   * The maximum size of a spec's unknown fields.
+   */
   public static final int MAX_SPEC_BYTES = 65_536;
 
-  /** Addresses, incarnations and directories. */
+  /**
+   * The maximum length of an address, an incarnation id or a directory id.
+   */
   public static final int MAX_TEXT_CHARS = 512;
 
-  /** Predecessors that one join may name as dead. */
+  /**
+   * The maximum number of earlier incarnations that one join may list as dead.
+   */
   public static final int MAX_DEAD_INCARNATIONS = 64;
 
-  /** Members that are gone and still listed, a group. */
+  /**
+   * The number of former members that are kept for each group.
+   */
   public static final int GONE_MEMBERS_KEPT = 100;
 
-  /** Events kept in the history of the cluster. */
+  /**
+   * The number of recent events that are kept in the cluster's history.
+   */
   public static final int EVENTS_KEPT = 10_000;
 
-  /** Lasting events of a group that are forgotten together. */
+  /**
+   * The number of events in a page of retained history. A page is discarded as a whole.
+   */
   public static final int EVENTS_A_PAGE = 100;
 
-  /** Pages of lasting events that a group may have. */
+  /**
+   * The maximum number of pages of retained history for each group.
+   */
   public static final int PAGES_KEPT = 20;
 
-  /** Groups that are gone and whose lasting events are still kept. */
+  /**
+   * The maximum number of removed groups whose retained history is kept.
+   */
   public static final int GONE_GROUPS_KEPT = 1_000;
 
-  /** Answers kept for commands that may be retried, however old they are. */
+  /**
+   * The number of responses that are always cached for retries, regardless of their age.
+   */
   public static final int ANSWERS_KEPT = 10_000;
 
-  /** From feature level 2 on others are kept for so long, too... */
+  /**
+   * How long responses in excess of {@link #ANSWERS_KEPT} are cached, from feature level 2 on.
+   */
   public static final long ANSWERS_KEPT_MILLIS = 30_000;
 
-  /** ...while there are no more than this. */
+  /**
+   * The maximum number of cached responses, regardless of their age.
+   */
   public static final int MOST_ANSWERS = 200_000;
 
-  /** Candidates named in the event of a grant. */
+  /**
+   * The maximum number of candidates that a grant event lists.
+   */
   public static final int CANDIDATES_NAMED = 32;
 
-  /** Accounts of a cluster. */
+  /**
+   * The maximum number of accounts in a cluster.
+   */
   public static final int MAX_ACCOUNTS = 10_000;
 
-  /** The name of a lock. */
+  /**
+   * The maximum length of a lock name.
+   */
   public static final int MAX_LOCK_NAME_CHARS = 255;
 
-  /** Longest time for which a lock rests: a year. */
+  /**
+   * The upper limit of a lock's minimum hold time, which is one year.
+   */
   public static final long MAX_REST_MILLIS = 366 * DAY_MILLIS;
 
-  /** Those who hold one lock and those who wait for it. */
+  /**
+   * The maximum number of claims on one lock, whether held or waiting.
+   */
   public static final int MAX_CLAIMS_OF_A_LOCK = 10_000;
 
-  /** Locks that one member holds or waits for. */
+  /**
+   * The maximum number of locks that one member holds or waits for.
+   */
   public static final int MAX_CLAIMS_OF_A_MEMBER = 20_000;
 
-  /** Claims of a group, resting ones too: one service leaves room for the others. */
+  /**
+   * The maximum number of claims in a group, including those that only serve out their minimum hold time. This keeps one service from using up the cluster's limit.
+   */
   public static final int MAX_CLAIMS_OF_A_GROUP = 50_000;
 
-  /** Claims of a cluster, resting ones too. */
+  /**
+   * The maximum number of claims in a cluster, including those that only serve out their minimum hold time.
+   */
   public static final int MAX_CLAIMS = 200_000;
 
   private StateLimits() {}
 
-  /** Whether {@code name} may name a group, a member or a coordinator. */
+  /**
+   * Returns whether {@code name} is a valid name for a group, a member or a coordinator.
+   */
   public static boolean isName(String name) {
     return NAME.matcher(name).matches();
   }
