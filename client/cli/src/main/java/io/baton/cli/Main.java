@@ -16,26 +16,36 @@ import java.util.logging.Level;
 import java.util.logging.Logger;
 import picocli.CommandLine;
 
-/** The entry: arguments in, exit code out. */
+/**
+ * The entry point of the {@code baton} CLI. Runs a command line and maps failures to exit codes.
+ */
 public final class Main {
-  /** Held here, or it would be collected and forget its level. */
+  /**
+   * A strong reference to the logger, which would otherwise be garbage collected and lose its level.
+   */
   private static final Logger GRPC = Logger.getLogger("io.grpc");
 
   private final ProcessStreams shell;
 
-  /** A command line within the given surroundings. */
+  /**
+   * Creates a CLI that uses the given streams and environment.
+   */
   public Main(ProcessStreams shell) {
     this.shell = shell;
   }
 
-  /** Runs one command line and ends the process. */
+  /**
+   * Runs one command line and exits the process with its exit code.
+   */
   public static void main(String[] args) throws IOException {
     // The command of "baton run" must get its arguments byte for byte.
     String[] arguments = Inheritance.wasSavedByLauncher() ? NativeText.exactArguments(args) : args;
     System.exit(new Main(ProcessStreams.ofThisProcess()).run(arguments));
   }
 
-  /** Runs one command line; blocks until it is done and returns the exit code. Never throws. */
+  /**
+   * Runs one command line, blocks until it completes, and returns the exit code. Never throws.
+   */
   public int run(String... args) {
     quietGrpc();
     Optional<String> joined = ArgumentAliases.joinedHyphens(args);
@@ -57,8 +67,7 @@ public final class Main {
   }
 
   /**
-   * A failed call ends in one line of ours; gRPC's own come with stack traces. Whoever wants them
-   * names a logging configuration: BATON_JAVA_OPTS=-Djava.util.logging.config.file=FILE.
+   * Turns off gRPC's logging. The CLI reports a failed call in one line, and gRPC would add stack traces. To see them, set {@code BATON_JAVA_OPTS=-Djava.util.logging.config.file=FILE}.
    */
   private static void quietGrpc() {
     if (System.getProperty("java.util.logging.config.file") == null) {
@@ -70,7 +79,7 @@ public final class Main {
     CommandFailure failure =
         exception instanceof CommandFailure known
             ? known
-            : new CommandFailure(ExitCode.FAILED, "unexpected: " + exception);
+            : new CommandFailure(ExitCode.FAILED, "unexpected error: " + exception);
     failure.lines().forEach(shell::say);
     return failure.code().number();
   }
@@ -83,7 +92,7 @@ public final class Main {
       }
       List<String> meant = unmatched.getSuggestions();
       String hint = meant.isEmpty() ? "" : " (did you mean '" + meant.get(0) + "'?)";
-      return (word.startsWith("-") ? "unknown option: '" : "this is too much: '")
+      return (word.startsWith("-") ? "unknown option: '" : "unexpected argument: '")
           + word
           + "'"
           + hint;

@@ -25,14 +25,18 @@ import javax.net.ssl.SSLSocket;
 import javax.net.ssl.TrustManager;
 import javax.net.ssl.X509TrustManager;
 
-/** Reads what certificates say: this command's own, and those that coordinators show. */
+/**
+ * Reads the CLI's own certificates, and the certificates that coordinators present.
+ */
 public final class CertificateReader {
   private static final int DNS_NAME = 2;
   private static final int IP_ADDRESS = 7;
 
   private CertificateReader() {}
 
-  /** Its chain and the authority behind that; none where it speaks no TLS. */
+  /**
+   * Returns the certificate chain of the credentials and its CA, or an empty list if the credentials do not use TLS.
+   */
   public static List<CertificateFacts> of(Credentials credentials) {
     return credentials.isSecure()
         ? of(credentials.keys().chain(), List.of(credentials.keys().trust().getAcceptedIssuers()))
@@ -44,8 +48,7 @@ public final class CertificateReader {
   }
 
   /**
-   * While an authority is changed, the old one may end without harm. So only the one counts that
-   * has issued the chain, or else the one that lasts longest.
+   * Returns the chain and one CA: the CA that issued the chain, or else the CA that expires last. The other CAs are ignored, because the old CA may expire without harm during a CA rotation.
    */
   private static List<CertificateFacts> of(
       List<X509Certificate> chain, List<X509Certificate> authorities) {
@@ -106,8 +109,7 @@ public final class CertificateReader {
   }
 
   /**
-   * What a port shows in a handshake, which is broken off then: nothing is sent to whoever is not
-   * trusted. Blocks for twice the patience at most.
+   * Returns the certificate that a port presents in a TLS handshake. The handshake is then aborted, so nothing is sent to an untrusted server. Blocks for at most twice the timeout.
    */
   static Optional<ContactResult.Shown> shownAt(Endpoint endpoint, Keys keys, Duration patience) {
     Onlooker onlooker = new Onlooker(keys.trust());
@@ -127,7 +129,9 @@ public final class CertificateReader {
     }
   }
 
-  /** Notes what it is shown, and accepts nothing. */
+  /**
+   * A trust manager that records the server's certificate and then rejects it.
+   */
   private static final class Onlooker implements X509TrustManager {
     private final X509TrustManager trust;
     Optional<ContactResult.Shown> seen = Optional.empty();
@@ -142,13 +146,13 @@ public final class CertificateReader {
       seen = Optional.of(new ContactResult.Shown(facts(chain[0]), false));
       trust.checkServerTrusted(chain, kind);
       seen = Optional.of(new ContactResult.Shown(facts(chain[0]), true));
-      throw new CertificateException("it was only to be seen");
+      throw new CertificateException("handshake aborted after reading the server's certificate");
     }
 
     @Override
     public void checkClientTrusted(X509Certificate[] chain, String kind)
         throws CertificateException {
-      throw new CertificateException("this is a client");
+      throw new CertificateException("client certificates are not accepted");
     }
 
     @Override

@@ -31,12 +31,12 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * Gathers the facts for {@code baton doctor}: asks the endpoints, then the other coordinators that
- * these name, then the leader. All of a step are asked at once, so the silent cost one timeout a
- * step. It judges nothing. One thread.
+ * Collects the facts for {@code baton doctor}, without evaluating them. It queries the configured endpoints, then the other coordinators that the endpoints report, then the leader. The requests of each step run in parallel, so unresponsive coordinators cost one timeout per step. Not thread-safe.
  */
 public final class FactCollector implements AutoCloseable {
-  /** An election that is under way is no finding. */
+  /**
+   * How long to wait for a leader, so that an election in progress is not reported as a finding.
+   */
   private static final Duration ELECTION = Duration.ofSeconds(2);
 
   private static final Duration PAUSE = Duration.ofMillis(200);
@@ -54,7 +54,9 @@ public final class FactCollector implements AutoCloseable {
 
   private record Leader(Endpoint endpoint, GetStatusResponse status) {}
 
-  /** Opens nothing yet; each call may take the timeout. */
+  /**
+   * Creates a collector without opening a connection. The timeout applies to each call.
+   */
   public FactCollector(Credentials credentials, Duration timeout) {
     this.channels = new ChannelPool(credentials);
     this.visitor = new SingleEndpointClient(channels, credentials, timeout);
@@ -62,9 +64,8 @@ public final class FactCollector implements AutoCloseable {
   }
 
   /**
-   * Blocks for some two seconds where all is well.
-   *
-   * @param completed gives a leader's status the groups and members that one answer has no room for
+   * Collects the facts. Blocks for about two seconds if the cluster is healthy.
+   * @param completed adds the groups and members that did not fit into the leader's first status response
    */
   public ClusterFacts facts(
       ClientFacts asker, BiFunction<Endpoint, GetStatusResponse, GetStatusResponse> completed) {
@@ -81,7 +82,9 @@ public final class FactCollector implements AutoCloseable {
     return new ClusterFacts(Instant.now(), asker, roster, examinations(roster), roundMicros);
   }
 
-  /** With a contact for every coordinator of its status. */
+  /**
+   * Returns the roster after contacting the coordinators of its status that were not contacted yet.
+   */
   private ClusterRoster withAll(ClusterRoster roster) {
     List<String> addresses =
         roster.coordinators().stream()
@@ -120,7 +123,9 @@ public final class FactCollector implements AutoCloseable {
     return roster.answering().stream().filter(contact -> contact.status().isPresent());
   }
 
-  /** Those that are starting too: they know what they wait for. Each once, by any address. */
+  /**
+   * Examines each coordinator once, at any of its addresses. Coordinators that are still starting are included, because they can report what they are waiting for.
+   */
   private List<CoordinatorFacts> examinations(ClusterRoster roster) {
     List<ContactResult> contacts =
         Stream.concat(

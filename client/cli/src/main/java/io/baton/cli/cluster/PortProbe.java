@@ -9,11 +9,15 @@ import java.net.Socket;
 import java.net.UnknownHostException;
 import java.time.Duration;
 
-/** Plain connections, for ports that are only to be tried. */
+/**
+ * Opens plain TCP connections to check whether a port is reachable.
+ */
 final class PortProbe {
   private PortProbe() {}
 
-  /** The patience holds for connecting, and for each read. */
+  /**
+   * Connects to the endpoint. The timeout applies to the connection attempt and to each read.
+   */
   static Socket connect(Endpoint endpoint, Duration patience) throws IOException {
     int millis = (int) Math.min(Integer.MAX_VALUE, Math.max(1, patience.toMillis()));
     Socket socket = new Socket(Proxy.NO_PROXY);
@@ -27,13 +31,15 @@ final class PortProbe {
     }
   }
 
-  /** Why that address takes no connection; empty: it does. */
+  /**
+   * Returns the reason why a connection to the address failed, or an empty string if it succeeded.
+   */
   static String failure(String address, Duration patience) {
     try {
       connect(Endpoint.parse(address), patience).close();
       return "";
     } catch (UnknownHostException e) {
-      return "its name is not known";
+      return "unknown host";
     } catch (IOException | CommandFailure e) {
       return String.valueOf(e.getMessage());
     }

@@ -35,24 +35,29 @@ import java.util.stream.Stream;
 import javax.net.ssl.SSLException;
 
 /**
- * Asks one address for itself: it follows no leader and tries nothing again, and a failure is a
- * fact like any other. Each call blocks for the timeout at most. Thread-safe.
+ * Queries one address directly, without following leader redirects and without retries. Failures are returned as results. Each call blocks for at most the timeout. Thread-safe.
  */
 final class SingleEndpointClient {
   private static final int READINGS = 5;
 
-  /** Only the quickest counts, and the first few are slow in a process that has just started. */
+  /**
+   * The number of clock samples. Only the fastest is used, and the first few are slow in a JVM that has just started.
+   */
   private static final int CLOCK_READINGS = 20;
 
   /**
-   * Over so long, round trips of a millisecond leave a clock's rate open by a tenth of a percent.
+   * The minimum time between two clock readings. Over this time, round trips of 1 ms measure a clock's rate to about 0.1%.
    */
   private static final Duration CLOCK_WINDOW = Duration.ofMillis(1_500);
 
-  /** Slower answers need a longer one, up to what somebody would wait for. */
+  /**
+   * The maximum time between two clock readings. Slow round trips need a longer window, but a user is waiting for the result.
+   */
   private static final Duration LONGEST_CLOCK_WINDOW = Duration.ofSeconds(5);
 
-  /** Who is slow has shown it by then. */
+  /**
+   * Limits the time spent on a series of samples. It is long enough to show that a coordinator is slow.
+   */
   private static final Duration ENOUGH = Duration.ofSeconds(2);
 
   private final ChannelPool channels;
@@ -65,7 +70,9 @@ final class SingleEndpointClient {
     this.timeout = timeout;
   }
 
-  /** Who is there, and what it knows of the cluster. */
+  /**
+   * Returns the identity and the local status of the coordinator at the address, or the failure.
+   */
   ContactResult contact(String address) {
     Optional<HelloResponse> hello = Optional.empty();
     Endpoint endpoint = Endpoint.parse(address);
@@ -86,7 +93,9 @@ final class SingleEndpointClient {
     }
   }
 
-  /** Its linearizable status; empty unless it leads. */
+  /**
+   * Returns the coordinator's linearizable status, or empty if the request fails, as it does on a follower.
+   */
   Optional<GetStatusResponse> leaders(Endpoint endpoint) {
     try {
       return Optional.of(status(endpoint, false));
@@ -95,7 +104,9 @@ final class SingleEndpointClient {
     }
   }
 
-  /** What a few linearizable reads take, up to the first that fails. */
+  /**
+   * Returns the latencies of a few linearizable reads. Stops at the first read that fails.
+   */
   List<Long> roundMicros(Endpoint leader) {
     List<Long> micros = new ArrayList<>();
     Deadline enough = Deadline.in(ENOUGH);
@@ -112,9 +123,8 @@ final class SingleEndpointClient {
   }
 
   /**
-   * Has a coordinator examine itself, and reads its clocks before and after.
-   *
-   * @param httpAddress empty where it has none, or none is known
+   * Runs a coordinator's self-examination, and reads its clocks before and after.
+   * @param httpAddress the coordinator's HTTP address, or an empty string if it has none or it is unknown
    */
   CoordinatorFacts examine(ContactResult contact, String httpAddress) {
     Endpoint endpoint = Endpoint.parse(contact.address());
@@ -147,7 +157,9 @@ final class SingleEndpointClient {
         httpAddress.isEmpty() ? "" : PortProbe.failure(httpAddress, timeout));
   }
 
-  /** Two such round trips leave half a percent of it open. */
+  /**
+   * Returns a window that is long enough for two such round trips to add an error of only 0.5% to the measured rate, within the minimum and the maximum window.
+   */
   private static Duration clockWindow(ClockReading first) {
     long nanos = Math.max(CLOCK_WINDOW.toNanos(), 400 * first.roundTripNanos());
     return Duration.ofNanos(Math.min(nanos, LONGEST_CLOCK_WINDOW.toNanos()));
@@ -176,7 +188,9 @@ final class SingleEndpointClient {
         OptionalLong.of(there.getMonotonicNanos()));
   }
 
-  /** Every version has its wall clock in its status. */
+  /**
+   * Reads the wall clock from the status response, which contains it in every version.
+   */
   private Optional<ClockReading> readingByStatus(Endpoint endpoint) {
     long sent = System.nanoTime();
     long wall = System.currentTimeMillis();
@@ -207,8 +221,8 @@ final class SingleEndpointClient {
     return new ContactFailure(
         kind,
         switch (kind) {
-          case UNKNOWN_HOST -> "its name is not known";
-          case UNKNOWN_CALL -> "what answers is no coordinator's API";
+          case UNKNOWN_HOST -> "unknown host";
+          case UNKNOWN_CALL -> "the port does not serve the coordinator API";
           default -> call.message();
         });
   }

@@ -1,4 +1,6 @@
-/** Visits each coordinator and its ports, for the doctor. */
+/**
+ * Probes each coordinator and its ports for {@code baton doctor}.
+ */
 @NullMarked
 package io.baton.cli.cluster;
 

@@ -9,12 +9,18 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** What people type from habit, of other commands or by a slip, and what they mean. */
+/**
+ * Handles common mistakes on the command line: subcommand names from other tools, alternative spellings of help and version, and typographic dashes.
+ */
 public final class ArgumentAliases {
-  /** As word processors make it of two hyphens. */
+  /**
+   * Matches an option whose two hyphens a word processor has replaced with a dash.
+   */
   private static final Pattern DASHED = Pattern.compile("[\u2013\u2014]-?([a-z][a-z-]*)(=.*)?");
 
-  /** How others call what a verb of ours does. */
+  /**
+   * Maps subcommand names from other tools to their Baton equivalents.
+   */
   private static final Map<String, String> MEANT =
       Map.ofEntries(
           Map.entry("auth", "access"),
@@ -48,7 +54,9 @@ public final class ArgumentAliases {
 
   private ArgumentAliases() {}
 
-  /** The same command line in our words. */
+  /**
+   * Rewrites {@code help} as {@code --help}, and {@code --version} and its short forms as {@code version}.
+   */
   public static String[] translated(String... arguments) {
     String first = arguments.length == 0 ? "" : arguments[0];
     return switch (first) {
@@ -62,7 +70,9 @@ public final class ArgumentAliases {
     };
   }
 
-  /** {@code " (did you mean 'status'?)"}, or nothing. */
+  /**
+   * Returns a hint such as {@code " (did you mean 'status'?)"}, or an empty string if no subcommand is similar.
+   */
   static String suggestion(String word, Collection<String> verbs) {
     return Optional.ofNullable(MEANT.get(word))
         .or(() -> Spelling.nearest(word, verbs))
@@ -70,7 +80,9 @@ public final class ArgumentAliases {
         .orElse("");
   }
 
-  /** What is wrong with an argument whose hyphens a word processor has joined; empty: nothing. */
+  /**
+   * Returns an error message if an option starts with a typographic dash instead of two hyphens.
+   */
   public static Optional<String> joinedHyphens(String... arguments) {
     for (int i = 0; i < arguments.length && !arguments[i].equals("--"); i++) {
       Matcher dashed = DASHED.matcher(arguments[i]);
@@ -78,7 +90,7 @@ public final class ArgumentAliases {
           i > 0 && arguments[i - 1].startsWith("-") && !arguments[i - 1].contains("=");
       if (dashed.matches() && !isValue) {
         return Optional.of(
-            "'" + arguments[i] + "' has a dash where two hyphens belong: --" + dashed.group(1));
+            "'" + arguments[i] + "' starts with a dash instead of two hyphens; use --" + dashed.group(1));
       }
     }
     return Optional.empty();

@@ -68,23 +68,24 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ScopeType;
 
-/** The command itself: the options that every verb takes, before it or after it. */
+/**
+ * The root command. It defines the global options, which may appear before or after the subcommand.
+ */
 @Command(
     name = "baton",
-    description = "Decides which copy of a service is active.",
-    synopsisSubcommandLabel = "VERB",
-    commandListHeading = "%nVerbs:%n",
+    description = "Manage leader election and failover for services.",
+    synopsisSubcommandLabel = "SUBCOMMAND",
+    commandListHeading = "%nSubcommands:%n",
     footer = {
       "",
-      "Exit codes: 0 done, 1 failed, 2 usage, 3 no coordinator reachable, "
-          + "4 no leader or quorum, 5 precondition failed, 6 not found, "
-          + "7 waiting ran out of time, 8 permission denied, 130/143 interrupted; "
-          + "of status --check and doctor: 10 WARNING, 11 DOWN.",
-      "$BATON_CREDENTIALS names the directory of a certificate or token.",
-      "All times are UTC. \"baton VERB --help\" says more."
+      "Exit codes: 0 success, 1 failure, 2 usage error, 3 no coordinator reachable, 4 no leader or quorum, 5 precondition failed, 6 not found, 7 timed out waiting, 8 permission denied, 130/143 interrupted. status --check and doctor also use 10 WARNING and 11 DOWN.",
+      "Set $BATON_CREDENTIALS to the directory that contains your certificate or token.",
+      "All times are UTC. Run \"baton SUBCOMMAND --help\" for details."
     })
 public final class BatonCommand implements Runnable {
-  /** In the order in which help lists them. */
+  /**
+   * The subcommands, in the order in which the help lists them.
+   */
   private static final List<String> VERBS =
       List.of(
           "status",
@@ -121,7 +122,9 @@ public final class BatonCommand implements Runnable {
           "server",
           "version");
 
-  /** Of help: longer lines are no pleasure to read. */
+  /**
+   * The maximum width of help text. Longer lines are hard to read.
+   */
   private static final int MOST_WIDTH = 100;
 
   private static final int LEAST_WIDTH = 80;
@@ -133,7 +136,7 @@ public final class BatonCommand implements Runnable {
       paramLabel = "HOST:PORT,...",
       scope = ScopeType.INHERIT,
       description =
-          "Coordinators to ask; any of them will do. Default: $BATON_ENDPOINTS or 127.0.0.1:7000.")
+          "Coordinator addresses. One reachable coordinator is enough. Default: $BATON_ENDPOINTS or 127.0.0.1:7000.")
   String endpoints = "";
 
   @Option(
@@ -141,8 +144,7 @@ public final class BatonCommand implements Runnable {
       paramLabel = "FORMAT",
       scope = ScopeType.INHERIT,
       description =
-          "How to print: table; wide, with every column; for programs json=v2, yaml, or json as the"
-              + " first release printed it. Default: table, which fits the terminal.")
+          "Output format: table (fits the terminal), wide (all columns), json=v2, yaml, or json (the format of the first release). Default: table.")
   OutputFormat output = OutputFormat.table;
 
   @Option(
@@ -150,15 +152,14 @@ public final class BatonCommand implements Runnable {
       paramLabel = "DURATION",
       scope = ScopeType.INHERIT,
       description =
-          "How long to try, such as 500ms or 1m. A verb that waits names its own default at the end"
-              + " of its help. Default: 5s.")
+          "Request timeout, such as 500ms or 1m. Subcommands that wait longer state their own default at the end of their help. Default: 5s.")
   Duration timeout = Duration.ZERO;
 
   @Option(
       names = {"-h", "--help"},
       usageHelp = true,
       scope = ScopeType.INHERIT,
-      description = "Say how it is used.")
+      description = "Show this help and exit.")
   boolean help;
 
   @CommandLine.Spec CommandLine.Model.CommandSpec spec = CommandLine.Model.CommandSpec.create();
@@ -166,8 +167,7 @@ public final class BatonCommand implements Runnable {
   private BatonCommand() {}
 
   /**
-   * The command line for these arguments. It has the verbs that they name, since all of them take
-   * longer to make than one takes to run; and all where they name none, or ask for help.
+   * Builds the picocli command line. Only the subcommands that appear in the arguments are registered, because building all of them takes longer than running one. All are registered if the arguments name none, or request help.
    */
   public static CommandLine commandLine(ProcessStreams shell, String... arguments) {
     BatonCommand root = new BatonCommand();
@@ -289,7 +289,7 @@ public final class BatonCommand implements Runnable {
     try {
       Duration duration = Quantities.duration(text);
       if (duration.isZero()) {
-        throw new CommandLine.TypeConversionException("'" + text + "' is no time at all");
+        throw new CommandLine.TypeConversionException("'" + text + "' must be greater than zero");
       }
       return duration;
     } catch (IllegalArgumentException wrong) {
@@ -318,16 +318,18 @@ public final class BatonCommand implements Runnable {
         .orElseThrow(
             () ->
                 new CommandLine.TypeConversionException(
-                    "'" + text + "' is no cause: write one of " + EnumNames.causes()));
+                    "'" + text + "' is not a valid cause; use one of " + EnumNames.causes()));
   }
 
-  /** What is wrong with a word that is no verb, with the one that is meant where that is known. */
+  /**
+   * Returns the error message for an unknown subcommand, with a suggestion if there is one.
+   */
   public static String noVerb(String word) {
-    return "there is no verb '" + word + "'" + ArgumentAliases.suggestion(word, VERBS);
+    return "unknown subcommand '" + word + "'" + ArgumentAliases.suggestion(word, VERBS);
   }
 
   @Override
   public void run() {
-    throw new CommandLine.ParameterException(spec.commandLine(), "a verb is missing");
+    throw new CommandLine.ParameterException(spec.commandLine(), "missing subcommand");
   }
 }

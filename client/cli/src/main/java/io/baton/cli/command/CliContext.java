@@ -27,7 +27,9 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
-/** What the verbs share: the options that all of them take, the way to the cluster, and out. */
+/**
+ * Gives subcommands access to the global options, the cluster connection and the output streams.
+ */
 public final class CliContext {
   private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
@@ -45,7 +47,9 @@ public final class CliContext {
     return shell;
   }
 
-  /** Whether a program reads what is printed. */
+  /**
+   * Returns whether the output format is meant for programs (JSON or YAML).
+   */
   public boolean json() {
     return switch (options.output) {
       case json, json2, yaml -> true;
@@ -62,7 +66,9 @@ public final class CliContext {
     return options.output == OutputFormat.wide ? display.wide() : display;
   }
 
-  /** What was asked for, or else a default of the verb's. */
+  /**
+   * Returns the value of {@code --timeout}, or the given default if the option was not set.
+   */
   public Duration timeoutOr(Duration byDefault) {
     return options.timeout.isZero() ? byDefault : options.timeout;
   }
@@ -79,7 +85,9 @@ public final class CliContext {
     return new ClusterClient(parsedEndpoints(), credentials(), timeout, this::notice);
   }
 
-  /** Whether they are the environment's, and not this call's or the default. */
+  /**
+   * Returns whether the endpoints come from {@code BATON_ENDPOINTS}, rather than from {@code --endpoints} or the default.
+   */
   public boolean hasStandingEndpoints() {
     return options.endpoints.isEmpty() && shell.environment().containsKey(ENDPOINTS);
   }
@@ -93,7 +101,9 @@ public final class CliContext {
     return Endpoint.parseList(endpoints());
   }
 
-  /** To the one coordinator at that address. */
+  /**
+   * Returns a client whose only endpoint is the given address.
+   */
   public ClusterClient connectTo(String address) {
     return new ClusterClient(
         List.of(Endpoint.parse(address)), credentials(), timeoutOr(TIMEOUT), this::notice);
@@ -108,14 +118,18 @@ public final class CliContext {
     }
   }
 
-  /** Of coordinators, with commas in between. */
+  /**
+   * Returns the coordinator endpoints as a comma-separated list.
+   */
   public String endpoints() {
     return options.endpoints.isEmpty()
         ? shell.environment().getOrDefault(ENDPOINTS, BatonCommand.DEFAULT_ENDPOINTS)
         : options.endpoints;
   }
 
-  /** The calls that programs have as well. */
+  /**
+   * Returns the public admin client, backed by the given connection.
+   */
   public Operator operator(ClusterClient cluster) {
     return ClusterOperator.over(cluster, shell.user());
   }
@@ -124,22 +138,30 @@ public final class CliContext {
     return Actor.newBuilder().setName(shell.user()).setReason(reason).build();
   }
 
-  /** Data: the reply itself, or what people read of it. */
+  /**
+   * Prints a response as JSON or YAML, or prints the given text if the format is table or wide.
+   */
   public void print(Message reply, Supplier<String> text) {
     print(reply, () -> PlainJson.of(reply), display -> text.get());
   }
 
-  /** The same where what people read depends on what it is shown on. */
+  /**
+   * Prints a response whose text form depends on the display.
+   */
   public void print(Message reply, Function<Display, String> text) {
     print(reply, () -> PlainJson.of(reply), text);
   }
 
-  /** A list: programs get its items alone. */
+  /**
+   * Prints a list response. The formats {@code json=v2} and {@code yaml} contain only the items.
+   */
   public void print(Message reply, List<? extends Message> items, Function<Display, String> text) {
     print(reply, () -> PlainJson.of(items), text);
   }
 
-  /** One group, which YAML shows as a file that says it. */
+  /**
+   * Prints one group. The YAML form is a group file that {@code baton apply} accepts.
+   */
   public void printGroup(Message reply, Group group, Function<Display, String> text) {
     if (options.output == OutputFormat.yaml) {
       printGroups(reply, List.of(group), text);
@@ -148,7 +170,9 @@ public final class CliContext {
     }
   }
 
-  /** A picture, whose lines are never broken. */
+  /**
+   * Prints a response whose text form is a diagram. The diagram's lines are never wrapped.
+   */
   public void printPicture(Message reply, Supplier<String> picture) {
     if (json()) {
       print(reply, picture);
@@ -157,7 +181,9 @@ public final class CliContext {
     }
   }
 
-  /** Groups, which YAML shows as files that say them. */
+  /**
+   * Prints several groups. The YAML form is a group file that {@code baton apply} accepts.
+   */
   public void printGroups(Message reply, List<Group> groups, Function<Display, String> text) {
     if (options.output == OutputFormat.yaml) {
       print(
@@ -171,10 +197,9 @@ public final class CliContext {
   }
 
   /**
-   * Data in any format.
-   *
-   * @param first as the first release printed it
-   * @param plain for programs since then
+   * Prints a result in the selected output format.
+   * @param first the result for {@code -o json}, the format of the first release
+   * @param plain the result for {@code -o json=v2} and {@code -o yaml}
    */
   public void print(Message first, Supplier<JsonElement> plain, Function<Display, String> text) {
     if (options.output == OutputFormat.json) {
@@ -184,7 +209,9 @@ public final class CliContext {
     }
   }
 
-  /** Data that is no reply, and that the first release did not print: it has one JSON. */
+  /**
+   * Prints a result that has no format from the first release, so {@code json} and {@code json=v2} are identical.
+   */
   public void printPlain(Supplier<JsonElement> plain, Function<Display, String> text) {
     switch (options.output) {
       case json, json2 -> print(PlainJson.pretty(plain.get()));
@@ -196,7 +223,9 @@ public final class CliContext {
     }
   }
 
-  /** One of many messages that come as things happen, each on a line of its own for programs. */
+  /**
+   * Prints one message of a stream. JSON has one line per message, and YAML one document.
+   */
   public void printNext(Message message, Function<Display, String> text) {
     switch (options.output) {
       case json -> print(ProtoJson.line(message));
@@ -212,37 +241,44 @@ public final class CliContext {
     }
   }
 
-  /** Lines for people, as things happen. */
+  /**
+   * Prints human-readable text to standard output, wrapped to the display's width.
+   */
   public void tell(String text) {
     print(WrappedText.fit(text, display().columns()));
   }
 
-  /** A line of data; at once, for whoever reads along. */
+  /**
+   * Prints a line to standard output and flushes it, so that a reader of a pipe receives it immediately.
+   */
   public void print(String line) {
     shell.out().println(line);
     shell.out().flush();
   }
 
-  /** Whoever hears no leader can't know who has become active since, or stopped. */
+  /**
+   * Warns if a local read was served by a coordinator that has no leader. Such a coordinator may have missed changes of the active member.
+   */
   public void warnOfOldNews(ClusterClient cluster, ReadOptions read) {
     if (read.local) {
       HelloResponse hello = cluster.hello();
       if (hello.getLeader().getId().isEmpty()) {
         notice(
-            "warning: "
-                + hello.getCoordinatorId()
-                + " hears no leader: this is what it knew last; see since when: baton status"
-                + " --local");
+            "warning: " + hello.getCoordinatorId() + " has no leader, so this output may be stale; to see its age: baton status --local");
       }
     }
   }
 
-  /** What the cluster thinks of a spec that it takes all the same. */
+  /**
+   * Prints the cluster's warnings about a spec that it accepted.
+   */
   public void warnings(Group group) {
     group.getWarningsList().forEach(warning -> notice("warning: " + warning));
   }
 
-  /** A line that is no data. */
+  /**
+   * Prints a diagnostic message to standard error, with its line breaks replaced by spaces.
+   */
   public void notice(String line) {
     shell.say(line.replaceAll("\\s*\\R\\s*", " "));
   }

@@ -13,7 +13,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** A verb that talks to the cluster. */
+/**
+ * The base class of subcommands that connect to the cluster.
+ */
 public abstract class ClusterSubcommand implements Callable<Integer> {
   private static final Pattern NO_GROUP = Pattern.compile("there is no group ([^ ;]+)");
 
@@ -35,7 +37,9 @@ public abstract class ClusterSubcommand implements Callable<Integer> {
     }
   }
 
-  /** The group that was meant, where somebody has misspelt one. */
+  /**
+   * Adds a suggestion to the failure if it names an unknown group and a group with a similar name exists.
+   */
   private static CommandFailure withSuggestion(CommandFailure failure, ClusterClient cluster) {
     Matcher unknown = NO_GROUP.matcher(failure.lines().get(0));
     if (!unknown.find()) {
@@ -56,7 +60,9 @@ public abstract class ClusterSubcommand implements Callable<Integer> {
     }
   }
 
-  /** How long a request of this verb may take; null: as for all verbs. */
+  /**
+   * Returns this subcommand's request timeout, or null to use the global timeout.
+   */
   public @Nullable Duration requestTimeout() {
     return null;
   }

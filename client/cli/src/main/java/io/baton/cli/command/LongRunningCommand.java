@@ -4,20 +4,24 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
-/** A verb that goes on until somebody ends the process. */
+/**
+ * The main loop of subcommands that run until the process is terminated.
+ */
 public final class LongRunningCommand {
   private static final long LOOK_MILLIS = 500;
 
   private LongRunningCommand() {}
 
-  /** Says what is wrong each time that changes; returns only by an interrupt. */
+  /**
+   * Polls the current problem and reports each change. Ends only when the thread is interrupted.
+   */
   public static void run(CliContext context, Supplier<Optional<String>> problem)
       throws InterruptedException {
     String said = "";
     while (true) {
       String now = problem.get().orElse("");
       if (!now.equals(said)) {
-        context.notice(now.isEmpty() ? "all is well again" : now);
+        context.notice(now.isEmpty() ? "the problem is resolved" : now);
         said = now;
       }
       TimeUnit.MILLISECONDS.sleep(LOOK_MILLIS);

@@ -2,11 +2,13 @@ package io.baton.cli.command;
 
 import picocli.CommandLine.Option;
 
-/** What every verb that only reads takes. */
+/**
+ * The options that read-only subcommands share.
+ */
 public final class ReadOptions {
   @Option(
       names = "--local",
       description =
-          "Let any coordinator answer from what it knows, even without a quorum; may be stale.")
+          "Read from any coordinator's local state. Works without a quorum, but the result may be stale.")
   public boolean local;
 }

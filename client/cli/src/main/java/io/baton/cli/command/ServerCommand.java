@@ -4,14 +4,16 @@ import io.baton.operator.ExitCode;
 import io.baton.operator.internal.CommandFailure;
 import picocli.CommandLine.Command;
 
-/** Stands in the list of verbs; the start script runs the server in a process of its own kind. */
+/**
+ * A placeholder that makes {@code server} appear in the help. The launcher script starts the server with a different main class.
+ */
 @Command(
     name = "server",
-    description = "Run a coordinator: --config FILE, or --dev for one that forgets everything.")
+    description = "Run a coordinator with --config FILE, or a temporary one with --dev.")
 final class ServerCommand implements Runnable {
   @Override
   public void run() {
     throw new CommandFailure(
-        ExitCode.USAGE, "the server is started by the script: bin/baton server --config FILE");
+        ExitCode.USAGE, "the server must be started with the launcher script: bin/baton server --config FILE");
   }
 }

@@ -6,8 +6,10 @@ import java.io.UncheckedIOException;
 import java.util.Properties;
 import picocli.CommandLine.Command;
 
-/** What this is. */
-@Command(name = "version", description = "Print the version of this command.")
+/**
+ * Implements {@code baton version}.
+ */
+@Command(name = "version", description = "Print the CLI version.")
 public final class VersionCommand implements Runnable {
   private final CliContext context;
 

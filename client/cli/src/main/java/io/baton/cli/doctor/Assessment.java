@@ -9,13 +9,14 @@ import java.util.List;
 import java.util.function.Function;
 
 /**
- * What the doctor makes of the facts.
- *
- * @param cluster its name; empty where nobody has said it
- * @param code as {@code status --check} would end
+ * The result of all doctor checks.
+ * @param cluster the cluster's name, or an empty string if no coordinator reported it
+ * @param code the exit code, with the same meaning as for {@code status --check}
  */
 public record Assessment(String cluster, Instant at, List<CheckReport> subjects, ExitCode code) {
-  /** What keeps the doctor from seeing the rest comes first. */
+  /**
+   * The checks in report order. Checks whose problems would prevent other checks come first.
+   */
   private static final List<Function<ClusterFacts, CheckReport>> CHECKS =
       List.of(
           EndpointCheck::of,
@@ -34,7 +35,9 @@ public record Assessment(String cluster, Instant at, List<CheckReport> subjects,
     subjects = List.copyOf(subjects);
   }
 
-  /** Judges every subject. */
+  /**
+   * Runs every check on the facts.
+   */
   public static Assessment of(ClusterFacts facts) {
     List<CheckReport> subjects = CHECKS.stream().map(check -> check.apply(facts)).toList();
     return new Assessment(
@@ -71,7 +74,9 @@ public record Assessment(String cluster, Instant at, List<CheckReport> subjects,
         : ExitCode.UNREACHABLE;
   }
 
-  /** In one word; UNKNOWN where the cluster could not be asked. */
+  /**
+   * Returns the overall health, or {@code UNKNOWN} if the cluster could not be queried.
+   */
   public HealthStatus health() {
     return switch (code) {
       case OK -> HealthStatus.OK;

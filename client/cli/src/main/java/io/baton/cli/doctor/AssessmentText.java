@@ -6,11 +6,15 @@ import io.baton.operator.internal.EnumNames;
 import java.util.Comparator;
 import java.util.List;
 
-/** An assessment for people: what was measured, and then what to do, the worst first. */
+/**
+ * Formats an assessment as text: the measurements, followed by the findings with the most severe first.
+ */
 public final class AssessmentText {
   private AssessmentText() {}
 
-  /** The first line says it all. */
+  /**
+   * Returns the report. Its first line is a summary.
+   */
   public static String render(Assessment assessment, Display display) {
     List<Finding> findings =
         assessment.subjects().stream()

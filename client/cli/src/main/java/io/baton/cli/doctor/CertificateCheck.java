@@ -14,11 +14,15 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
 
-/** When the certificates end: this command's, the coordinators', and their authorities'. */
+/**
+ * Checks the validity periods of the certificates of the CLI, the coordinators and their CAs.
+ */
 final class CertificateCheck {
   private static final Duration NOTICE = Duration.ofDays(30);
 
-  /** Those that last hours are renewed by a program, as a rule with a third of their time left. */
+  /**
+   * Expiry is reported only in the last quarter of a certificate's lifetime. Short-lived certificates are renewed automatically, usually when a third of their lifetime remains.
+   */
   private static final int SHARE_OF_LIFE = 4;
 
   private CertificateCheck() {}
@@ -32,13 +36,14 @@ final class CertificateCheck {
             .min(Comparator.comparing(CertificateFacts::until))
             .map(
                 first ->
-                    "%d seen; the first end is that of %s, at %s"
-                        .formatted(holders.size(), first.name(), at(first.until())))
+                    "%d checked; %s expires first, at %s".formatted(holders.size(), first.name(), at(first.until())))
             .orElse("");
     return new CheckReport("certificates", measured, findings);
   }
 
-  /** An authority that all trust is one certificate, and gets one finding. */
+  /**
+   * Maps each certificate to its users, so that a shared CA certificate produces only one finding.
+   */
   private static Map<CertificateFacts, Set<String>> holders(ClusterFacts facts) {
     Map<CertificateFacts, Set<String>> holders = new LinkedHashMap<>();
     BiConsumer<CertificateFacts, String> add =
@@ -51,7 +56,7 @@ final class CertificateCheck {
           .shown()
           .ifPresent(shown -> add.accept(shown.certificate(), facts.roster().about(contact)));
     }
-    facts.asker().certificates().forEach(each -> add.accept(each, "this command"));
+    facts.asker().certificates().forEach(each -> add.accept(each, "this CLI"));
     return holders;
   }
 
@@ -63,11 +68,7 @@ final class CertificateCheck {
       CertificateFacts certificate, Set<String> holders, Instant now) {
     String name = certificate.name();
     String which =
-        "the %s %s, used by %s,"
-            .formatted(
-                certificate.authority() ? "authority" : "certificate",
-                name,
-                String.join(", ", holders));
+        "the %s %s, used by %s,".formatted(certificate.authority() ? "CA certificate" : "certificate", name, String.join(", ", holders));
     Duration left = Duration.between(now, certificate.until());
     if (now.isBefore(certificate.from())) {
       return Optional.of(
@@ -75,7 +76,7 @@ final class CertificateCheck {
               "certificate-early",
               name,
               which + " is not valid before " + at(certificate.from()),
-              "run NTP on this machine, and where it was issued"));
+              "run NTP on this machine and on the machine that issued the certificate"));
     }
     if (left.isNegative()) {
       return Optional.of(
@@ -92,8 +93,7 @@ final class CertificateCheck {
           Finding.warning(
               "certificate-ending",
               name,
-              "%s ends in %s, at %s"
-                  .formatted(which, TimeFormats.span(left.toMillis()), at(certificate.until())),
+              "%s expires in %s, at %s".formatted(which, TimeFormats.span(left.toMillis()), at(certificate.until())),
               renewal(certificate)));
     }
     return Optional.empty();
@@ -101,11 +101,8 @@ final class CertificateCheck {
 
   private static String renewal(CertificateFacts certificate) {
     return certificate.authority()
-        ? "make a new authority (baton certs init --ca DIR), add it to every ca.crt, and renew all"
-            + " certificates from it"
-        : "baton certs issue "
-            + certificate.name()
-            + ", and copy its files over the old ones; nothing needs a restart";
+        ? "create a new CA (baton certs init --ca DIR), add it to every ca.crt, and reissue all certificates from it"
+        : "baton certs issue " + certificate.name() + ", then copy the new files over the old ones; no restart is needed";
   }
 
   private static Instant at(Instant moment) {

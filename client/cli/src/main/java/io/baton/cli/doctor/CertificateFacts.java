@@ -4,12 +4,11 @@ import java.time.Instant;
 import java.util.List;
 
 /**
- * What a certificate says.
- *
- * @param name that it proves
- * @param issuer as a distinguished name
- * @param hosts names and addresses at which it may serve
- * @param authority whether it issues others
+ * The fields of a certificate that the doctor checks.
+ * @param name the identity that the certificate authenticates
+ * @param issuer the issuer's distinguished name
+ * @param hosts the host names and IP addresses for which the certificate is valid
+ * @param authority whether it is a CA certificate
  */
 public record CertificateFacts(
     String name,

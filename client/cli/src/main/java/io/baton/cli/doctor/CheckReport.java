@@ -4,16 +4,17 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * One thing that was looked at.
- *
- * @param measured the figures, good or bad; empty: there were none to be had
+ * The result of one doctor check.
+ * @param measured a summary of the measurements, or an empty string if nothing could be measured
  */
 public record CheckReport(String name, String measured, List<Finding> findings) {
   public CheckReport {
     findings = List.copyOf(findings);
   }
 
-  /** Its worst finding's severity, OK, or SKIPPED. */
+  /**
+   * Returns the highest severity of the findings. Without findings, returns {@code OK}, or {@code SKIPPED} if nothing was measured.
+   */
   public String result() {
     return findings.stream()
         .map(Finding::severity)

@@ -3,11 +3,10 @@ package io.baton.cli.doctor;
 import java.util.List;
 
 /**
- * The command that asks.
- *
- * @param endpoints as it was given them
- * @param standing whether they are BATON_ENDPOINTS, which services go by too, and not one call's
- * @param certificates its chain, and the authority behind that; none without TLS
+ * Facts about the CLI that runs the doctor.
+ * @param endpoints the configured endpoints
+ * @param standing whether the endpoints come from {@code BATON_ENDPOINTS}, which services also use
+ * @param certificates the CLI's certificate chain and its CA, or an empty list without TLS
  */
 public record ClientFacts(
     String version, List<String> endpoints, boolean standing, List<CertificateFacts> certificates) {

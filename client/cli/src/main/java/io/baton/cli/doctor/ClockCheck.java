@@ -12,19 +12,23 @@ import java.util.function.Function;
 import java.util.function.ToLongFunction;
 
 /**
- * Whether wall clocks agree, and monotonic clocks run at one rate. A reading is only as exact as
- * its round trip, so each is a range, and a finding holds for all of it: a slow network makes none.
+ * Checks that the wall clocks agree, and that the monotonic clocks run at the same rate.
+ * <p>A reading is only as precise as its round trip, so each measurement is a range. A finding is reported only if it holds for the whole range, so a slow network causes no false findings.
  */
 final class ClockCheck {
   private static final String HERE = "this machine";
   private static final double APART_MILLIS = 1_000;
 
-  /** Half of what leases allow between two machines: one may be fast, and another slow. */
+  /**
+   * Half of the drift that leases tolerate between two machines, because one clock may be fast and another slow.
+   */
   private static final double APART_PERCENT = 0.5;
 
   private ClockCheck() {}
 
-  /** The truth is somewhere in it. */
+  /**
+   * An interval that contains the true value.
+   */
   private record Range(double low, double high) {
     double middle() {
       return (low + high) / 2;
@@ -50,14 +54,15 @@ final class ClockCheck {
     if (rates.size() > 1) {
       measured +=
           wrongRates.isEmpty() && spread(rates) > 2 * APART_PERCENT
-              ? "; their rates are not judged, since slow answers leave %s open"
-                  .formatted(percent(spread(rates)))
-              : ", their rates at most " + percent(spread(rates));
+              ? "; rates not checked, because slow responses leave an uncertainty of %s".formatted(percent(spread(rates)))
+              : ", rates within " + percent(spread(rates));
     }
     return new CheckReport("clocks", measured, findings);
   }
 
-  /** Each compared with this machine, which is the first. */
+  /**
+   * Returns each clock's range relative to this machine, which is the first entry.
+   */
   private static Map<String, Range> ranges(
       ClusterFacts facts, Function<List<ClockReading>, Optional<Range>> range) {
     Map<String, Range> ranges = new LinkedHashMap<>(Map.of(HERE, new Range(0, 0)));
@@ -95,11 +100,13 @@ final class ClockCheck {
     Finding of(String who, double ahead, String reference);
   }
 
-  /** Those that are apart from the clock with which most agree; in a tie, that is the first. */
+  /**
+   * Returns a finding for each clock that deviates from the reference clock. The reference is the clock that agrees with the most others, or the first such clock in a tie.
+   */
   private static List<Finding> odd(Map<String, Range> ranges, double tolerance, Wording wording) {
     ToLongFunction<Range> agreeing =
         one -> ranges.values().stream().filter(other -> one.isWithin(tolerance, other)).count();
-    // A wide range agrees with all, and would hide them.
+    // A wide range agrees with every clock, so as the reference it would hide outliers.
     Map.Entry<String, Range> usual =
         ranges.entrySet().stream()
             .filter(each -> each.getValue().high() - each.getValue().low() <= tolerance)
@@ -132,22 +139,15 @@ final class ClockCheck {
                 TimeFormats.span(Math.round(Math.abs(aheadMillis))),
                 aheadMillis > 0 ? "ahead of" : "behind",
                 reference),
-        "run NTP on " + who + ": certificates and history's times go by it, though leases don't");
+        "run NTP on " + who + "; certificates and history timestamps depend on the wall clock, but leases do not");
   }
 
   private static Finding wrongRate(String who, double fasterPercent, String reference) {
     return Finding.warning(
         "clock-rate",
         who,
-        "the monotonic clock of %s runs %s %s than that of %s; from 1 %% on, two may be active at once"
-            .formatted(
-                who,
-                percent(Math.abs(fasterPercent)),
-                fasterPercent > 0 ? "faster" : "slower",
-                reference),
-        "limit how fast the time service of "
-            + who
-            + " slews (chrony: maxslewrate 1000), and look at its clock source");
+        "the monotonic clock of %s runs %s %s than that of %s; at 1 %% or more, two members may be active at once".formatted(who, percent(Math.abs(fasterPercent)), fasterPercent > 0 ? "faster" : "slower", reference),
+        "limit the slew rate of the time service on " + who + " (chrony: maxslewrate 1000), and check its clock source");
   }
 
   private static String percent(double percent) {

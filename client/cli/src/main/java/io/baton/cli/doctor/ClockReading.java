@@ -3,11 +3,10 @@ package io.baton.cli.doctor;
 import java.util.OptionalLong;
 
 /**
- * A coordinator's clocks, read at some moment between two of this machine's.
- *
- * @param sentNanos by this machine's monotonic clock, as {@code receivedNanos}
- * @param sentWallMillis by this machine's wall clock
- * @param monotonicNanos empty where the coordinator is too old to tell it
+ * A reading of a coordinator's clocks, taken between sending a request and receiving its response.
+ * @param sentNanos when the request was sent, on the same local monotonic clock as {@code receivedNanos}
+ * @param sentWallMillis when the request was sent, on the local wall clock
+ * @param monotonicNanos the coordinator's monotonic clock, or empty if its version does not report it
  */
 public record ClockReading(
     long sentNanos,
@@ -15,7 +14,9 @@ public record ClockReading(
     long sentWallMillis,
     long wallMillis,
     OptionalLong monotonicNanos) {
-  /** The shorter, the more exact is the reading. */
+  /**
+   * Returns the round-trip time, which bounds the error of the reading.
+   */
   public long roundTripNanos() {
     return receivedNanos - sentNanos;
   }

@@ -8,11 +8,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * All that was gathered.
- *
- * @param now by this machine's wall clock
- * @param roundMicros what each of a few linearizable reads took, which go the way of a renewal;
- *     none where no leader answers
+ * All the facts that the doctor collected.
+ * @param now the current time on this machine's wall clock
+ * @param roundMicros the latencies of a few linearizable reads, which take the same path as a renewal; empty if no leader responded
  */
 public record ClusterFacts(
     Instant now,
@@ -27,17 +25,23 @@ public record ClusterFacts(
     roundMicros = List.copyOf(roundMicros);
   }
 
-  /** The status, where it is a leader's and was confirmed by a majority. */
+  /**
+   * Returns the status if it came from a leader that a majority confirmed.
+   */
   Optional<GetStatusResponse> confirmed() {
     return roster.status().filter(status -> !roundMicros.isEmpty());
   }
 
-  /** What the coordinators have measured themselves. */
+  /**
+   * Returns the results of the coordinators' self-examinations.
+   */
   List<ExamineResponse> told() {
     return examinations.stream().flatMap(each -> each.told().stream()).toList();
   }
 
-  /** Whether there is any sign of its process: seen from here, by its leader, or by another. */
+  /**
+   * Returns whether this CLI, the leader or another coordinator saw any sign that the coordinator is running.
+   */
   boolean runs(Coordinator coordinator) {
     Optional<ContactResult> there = roster.contact(coordinator.getApiAddress());
     return roster.answers(coordinator.getId())

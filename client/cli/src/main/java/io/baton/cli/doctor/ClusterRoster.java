@@ -10,17 +10,18 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * Who was asked, and who belongs to the cluster.
- *
- * @param contacts the endpoints first, then the other addresses that the cluster names
- * @param status the leader's, or else the newest that anybody has; empty: nobody told one
+ * The addresses that were contacted, and the cluster's membership.
+ * @param contacts the results for the configured endpoints, followed by the other addresses that the cluster reported
+ * @param status the leader's status, or else the newest status of any coordinator; empty if none returned a status
  */
 public record ClusterRoster(List<ContactResult> contacts, Optional<GetStatusResponse> status) {
   public ClusterRoster {
     contacts = List.copyOf(contacts);
   }
 
-  /** The cluster is the one that most of them are of; in a tie, the first. */
+  /**
+   * Creates the roster of the cluster that most contacts belong to, or of the first such cluster in a tie.
+   */
   public static ClusterRoster of(List<ContactResult> contacts) {
     List<GetStatusResponse> told =
         contacts.stream()
@@ -40,36 +41,48 @@ public record ClusterRoster(List<ContactResult> contacts, Optional<GetStatusResp
                     .thenComparingLong(GetStatusResponse::getTerm)));
   }
 
-  /** The cluster's; none without a status. */
+  /**
+   * Returns the cluster's coordinators, or an empty list if there is no status.
+   */
   public List<Coordinator> coordinators() {
     return status.map(GetStatusResponse::getCoordinatorsList).orElse(List.of());
   }
 
-  /** Where each coordinator of the cluster answers; one contact a coordinator. */
+  /**
+   * Returns one contact for each coordinator of the cluster that responded.
+   */
   public List<ContactResult> answering() {
     Map<String, ContactResult> byId = new TreeMap<>();
     contacts.stream().filter(this::isOurs).forEach(each -> byId.putIfAbsent(each.id(), each));
     return List.copyOf(byId.values());
   }
 
-  /** The cluster's coordinator of that id. */
+  /**
+   * Returns the cluster's coordinator with the given id.
+   */
   public Optional<Coordinator> coordinator(String id) {
     return coordinators().stream().filter(each -> each.getId().equals(id)).findFirst();
   }
 
-  /** Whether a coordinator of the cluster answers there; without a status, whether any does. */
+  /**
+   * Returns whether a coordinator of this cluster responded. Without a status, any coordinator qualifies.
+   */
   boolean isOurs(ContactResult contact) {
     return contact.hello().isPresent()
         && (status.isEmpty() || (!isForeign(contact) && coordinator(contact.id()).isPresent()));
   }
 
-  /** Whether a coordinator of another cluster answers there. */
+  /**
+   * Returns whether a coordinator of another cluster responded.
+   */
   boolean isForeign(ContactResult contact) {
     return !contact.clusterId().isEmpty()
         && status.filter(ours -> !ours.getClusterId().equals(contact.clusterId())).isPresent();
   }
 
-  /** The coordinator that advertises an address. */
+  /**
+   * Returns the coordinator that advertises the given API address.
+   */
   Optional<Coordinator> advertiser(String address) {
     return coordinators().stream().filter(each -> each.getApiAddress().equals(address)).findFirst();
   }
@@ -82,13 +95,17 @@ public record ClusterRoster(List<ContactResult> contacts, Optional<GetStatusResp
     return contacts.stream().anyMatch(each -> isOurs(each) && each.id().equals(id));
   }
 
-  /** "n1 at 10.0.0.1:7000", or the address alone where it is nobody's. */
+  /**
+   * Returns a label such as "n1 at 10.0.0.1:7000", or only the address if no coordinator advertises it.
+   */
   String who(ContactResult contact) {
     return advertiser(contact.address()).map(each -> each.getId() + " at ").orElse("")
         + contact.address();
   }
 
-  /** What a finding at that address is about. */
+  /**
+   * Returns the subject for a finding about the contact: the coordinator's id, or else the address.
+   */
   String about(ContactResult contact) {
     return advertiser(contact.address()).map(Coordinator::getId).orElse(contact.address());
   }

@@ -1,36 +1,59 @@
 package io.baton.cli.doctor;
 
 /**
- * Why a call was not answered.
- *
- * @param text in the words of the system, or of the coordinator
+ * The reason why a call to a coordinator failed.
+ * @param text the error message from the operating system or the coordinator
  */
 public record ContactFailure(Kind kind, String text) {
-  /** How far the call came. */
+  /**
+   * The stage at which the call failed.
+   */
   public enum Kind {
-    /** The host's name does not resolve. */
+    /**
+     * The host name does not resolve.
+     */
     UNKNOWN_HOST,
-    /** No connection was taken. */
+    /**
+     * The connection was refused or closed.
+     */
     CLOSED,
-    /** Nothing came back in time. */
+    /**
+     * The call timed out.
+     */
     SILENT,
-    /** What answers does not know the call: it is older, or no coordinator's API. */
+    /**
+     * The server does not implement the call. It is an older coordinator, or not a coordinator's API port.
+     */
     UNKNOWN_CALL,
-    /** This command speaks TLS, and the port does not. */
+    /**
+     * The CLI uses TLS, but the port does not.
+     */
     PLAINTEXT,
-    /** This command does not accept the port's certificate. */
+    /**
+     * The CLI rejected the server's certificate.
+     */
     DISTRUSTED,
-    /** The coordinator does not accept this command's certificate or token, or misses one. */
+    /**
+     * Authentication failed: the CLI's certificate or token is missing, or the coordinator rejected it.
+     */
     UNPROVEN,
-    /** The role is not enough. */
+    /**
+     * Authorization failed: the caller's role does not permit the call.
+     */
     DENIED,
-    /** The coordinator does not serve yet. */
+    /**
+     * The coordinator is not serving requests yet.
+     */
     STARTING,
-    /** The coordinator has too much to do, or too many connections from here. */
+    /**
+     * The coordinator is overloaded, or has too many connections from this machine.
+     */
     BUSY
   }
 
-  /** Whether nothing suggests that a coordinator runs there. */
+  /**
+   * Returns whether the failure gives no sign of a coordinator at the address.
+   */
   boolean isAbsence() {
     return switch (kind) {
       case UNKNOWN_HOST, CLOSED, SILENT, UNKNOWN_CALL -> true;

@@ -5,10 +5,9 @@ import io.baton.proto.v1.HelloResponse;
 import java.util.Optional;
 
 /**
- * What came of asking at one address.
- *
- * @param status the local one; empty where there is an obstacle
- * @param shown the certificate that this command did not accept
+ * The result of contacting one address.
+ * @param status the coordinator's local status, or empty if the call failed
+ * @param shown the server certificate that the CLI rejected, if any
  */
 public record ContactResult(
     String address,
@@ -17,23 +16,28 @@ public record ContactResult(
     Optional<ContactFailure> obstacle,
     Optional<Shown> shown) {
   /**
-   * A port's certificate.
-   *
-   * @param trusted whether it is valid, and of an authority that is trusted here
+   * The certificate that a port presented.
+   * @param trusted whether the certificate is valid and issued by a CA that the CLI trusts
    */
   public record Shown(CertificateFacts certificate, boolean trusted) {}
 
-  /** Of the coordinator that answered; empty: none did. */
+  /**
+   * Returns the id of the coordinator that responded, or an empty string if none did.
+   */
   public String id() {
     return hello.map(HelloResponse::getCoordinatorId).orElse("");
   }
 
-  /** Whether that stood in the way. */
+  /**
+   * Returns whether the call failed with the given kind of failure.
+   */
   public boolean met(ContactFailure.Kind kind) {
-    return obstacle.filter(met -> met.kind() == kind).isPresent();
+    return obstacle.filter(failure -> failure.kind() == kind).isPresent();
   }
 
-  /** Empty where none answered, and before its cluster is founded. */
+  /**
+   * Returns the cluster id, or an empty string if no coordinator responded or its cluster is not bootstrapped yet.
+   */
   String clusterId() {
     return hello.map(HelloResponse::getClusterId).orElse("");
   }

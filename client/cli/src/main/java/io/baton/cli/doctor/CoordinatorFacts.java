@@ -5,13 +5,12 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What was measured of one coordinator.
- *
- * @param version empty where it has not said
- * @param told its own findings; empty where there is an obstacle
- * @param certificates its chain, and the authority behind that
- * @param clocks the earliest first, and a while before the last
- * @param httpFailure why its HTTP port took no connection from here; empty: it did, or has none
+ * The measurements of one coordinator.
+ * @param version the coordinator's version, or an empty string if it reported none
+ * @param told the result of its self-examination, or empty if the call failed
+ * @param certificates its certificate chain and its CA
+ * @param clocks its clock readings in chronological order, with some time between the first and the last
+ * @param httpFailure why its HTTP port was unreachable from this machine, or an empty string if it was reachable or there is no such port
  */
 public record CoordinatorFacts(
     String id,

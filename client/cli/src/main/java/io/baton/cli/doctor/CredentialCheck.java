@@ -9,7 +9,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** Why this command and a coordinator do not take each other's word. */
+/**
+ * Checks for TLS, authentication and authorization failures between the CLI and the coordinators.
+ */
 final class CredentialCheck {
   private CredentialCheck() {}
 
@@ -30,8 +32,8 @@ final class CredentialCheck {
     long taken = roster.contacts().stream().filter(each -> each.status().isPresent()).count();
     String measured =
         facts.asker().certificates().isEmpty()
-            ? "none are shown, and none are asked for"
-            : "taken at " + taken + " of " + roster.contacts().size() + " addresses";
+            ? "none presented, none required"
+            : "accepted at " + taken + " of " + roster.contacts().size() + " addresses";
     return new CheckReport("credentials", taken == 0 ? "" : measured, findings);
   }
 
@@ -47,24 +49,24 @@ final class CredentialCheck {
       return Finding.warning(
           "tls-missing",
           about,
-          "this command speaks TLS, and is answered without it by " + who,
-          "set tls.ca, tls.cert and tls.key there; for a cluster without TLS, unset"
-              + " BATON_CREDENTIALS");
+          "this CLI uses TLS, but got a plaintext response from " + who,
+          "set tls.ca, tls.cert and tls.key on the coordinator; for a cluster without TLS, unset BATON_CREDENTIALS");
     }
-    String text = "this command is refused by " + who + ": " + why.text();
+    String text = "this CLI was rejected by " + who + ": " + why.text();
     if (why.kind() == ContactFailure.Kind.DENIED) {
       return Finding.warning(
-          "role-missing", about, text, "have an admin run: baton access grant NAME viewer");
+          "role-missing", about, text, "ask an admin to run: baton access grant NAME viewer");
     }
     return Finding.warning(
         "credentials-refused",
         about,
         text,
-        "let BATON_CREDENTIALS name a directory with a valid certificate of the cluster's"
-            + " authority (baton certs issue NAME), or with a token");
+        "set BATON_CREDENTIALS to a directory with a token, or with a valid certificate from the cluster's CA (baton certs issue NAME)");
   }
 
-  /** None where its time is to blame: that is {@link CertificateCheck}'s. */
+  /**
+   * Explains why the CLI rejected a server certificate. Returns empty if the certificate is expired or not yet valid, which {@link CertificateCheck} reports.
+   */
   private static Optional<Finding> distrusted(ClusterFacts facts, ContactResult contact) {
     String who = facts.roster().who(contact);
     String about = facts.roster().about(contact);
@@ -73,8 +75,8 @@ final class CredentialCheck {
           Finding.warning(
               "tls-failed",
               about,
-              "TLS fails with " + who + ": " + contact.why(),
-              "see that this is its API port, and look at its log"));
+              "the TLS handshake with " + who + " failed: " + contact.why(),
+              "check that this is the coordinator's API port, and check its log"));
     }
     CertificateFacts certificate = contact.shown().get().certificate();
     if (!CertificateCheck.isValid(certificate, facts.now())) {
@@ -85,10 +87,8 @@ final class CredentialCheck {
           Finding.warning(
               "certificate-untrusted",
               about,
-              "%s shows a certificate of %s, an authority that is not trusted here"
-                  .formatted(who, certificate.issuer()),
-              "put the cluster's ca.crt into BATON_CREDENTIALS, or issue the coordinator's"
-                  + " certificate from the cluster's authority"));
+              "%s presents a certificate from %s, a CA that this CLI does not trust".formatted(who, certificate.issuer()),
+              "copy the cluster's ca.crt into the BATON_CREDENTIALS directory, or issue the coordinator's certificate from the cluster's CA"));
     }
     String host = contact.address().replaceAll("^\\[|]?:[0-9]+$", "");
     Set<String> hosts = new LinkedHashSet<>(certificate.hosts());
@@ -97,14 +97,7 @@ final class CredentialCheck {
         Finding.warning(
             "certificate-host",
             about,
-            "%s shows a certificate for %s, not for %s"
-                .formatted(
-                    who,
-                    certificate.hosts().isEmpty()
-                        ? "no host"
-                        : String.join(", ", certificate.hosts()),
-                    host),
-            "dial a host that it names, or: baton certs issue %s --host %s"
-                .formatted(certificate.name(), String.join(",", hosts))));
+            "%s presents a certificate for %s, not for %s".formatted(who, certificate.hosts().isEmpty() ? "no host" : String.join(", ", certificate.hosts()), host),
+            "connect to a host that the certificate lists, or run: baton certs issue %s --host %s".formatted(certificate.name(), String.join(",", hosts))));
   }
 }

@@ -6,7 +6,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** Whether the endpoints that this command was given are those of the cluster as it is today. */
+/**
+ * Checks that the CLI's configured endpoints match the cluster's current coordinators.
+ */
 final class EndpointCheck {
   private EndpointCheck() {}
 
@@ -27,12 +29,12 @@ final class EndpointCheck {
           Finding.down(
               "nobody-answers",
               "",
-              "no coordinator answers at " + String.join(", ", facts.asker().endpoints()),
-              "start one (baton server), or name others with -e or BATON_ENDPOINTS"));
+              "no coordinator responds at " + String.join(", ", facts.asker().endpoints()),
+              "start a coordinator (baton server), or specify other endpoints with -e or BATON_ENDPOINTS"));
     }
     long ours = given.stream().filter(roster::isOurs).count();
     return new CheckReport(
-        "endpoints", ours + " of " + given.size() + " answer for the cluster", findings);
+        "endpoints", ours + " of " + given.size() + " reach the cluster", findings);
   }
 
   private static Optional<Finding> stale(ClusterRoster roster, ContactResult contact) {
@@ -55,8 +57,7 @@ final class EndpointCheck {
           Finding.warning(
               "endpoint-stale",
               address,
-              "%s is no coordinator's address, and none answers there (%s)"
-                  .formatted(address, contact.why()),
+              "%s is not the address of any coordinator, and none responds there (%s)".formatted(address, contact.why()),
               mend(roster)));
     }
     if (contact.hello().isPresent() && !roster.isOurs(contact)) {
@@ -64,8 +65,7 @@ final class EndpointCheck {
           Finding.warning(
               "endpoint-stale",
               address,
-              "%s answers at %s, but is not in the cluster: it was removed, or never added"
-                  .formatted(contact.id(), address),
+              "%s responds at %s, but is not in the cluster: it was removed, or never added".formatted(contact.id(), address),
               mend(roster)));
     }
     return Optional.empty();
@@ -83,9 +83,7 @@ final class EndpointCheck {
             Finding.note(
                 "endpoint-missing",
                 "",
-                "BATON_ENDPOINTS lacks "
-                    + String.join(", ", missing)
-                    + ": what starts while the others are away finds no cluster",
+                "BATON_ENDPOINTS does not include " + String.join(", ", missing) + ": a client that starts while the listed coordinators are down cannot find the cluster",
                 mend(roster)));
   }
 
@@ -97,6 +95,6 @@ final class EndpointCheck {
   private static String mend(ClusterRoster roster) {
     return roster.coordinators().stream()
         .map(Coordinator::getApiAddress)
-        .collect(Collectors.joining(",", "set BATON_ENDPOINTS=", " here and for the services"));
+        .collect(Collectors.joining(",", "set BATON_ENDPOINTS=", " on this machine and for the services"));
   }
 }

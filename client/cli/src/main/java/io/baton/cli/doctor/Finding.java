@@ -1,21 +1,28 @@
 package io.baton.cli.doctor;
 
 /**
- * Something that is wrong, or worth knowing. Ids and severities are part of the interface.
- *
- * @param id of its kind, for programs
- * @param about a coordinator's id, an address or a name; empty: the whole
- * @param text what was measured
- * @param advice what to do
+ * A problem or a note that a doctor check reports. Ids and severities are part of the CLI's stable interface.
+ * @param id the machine-readable identifier of this kind of finding
+ * @param about the coordinator id, address or name that the finding concerns, or an empty string for the whole cluster
+ * @param text a description of what was observed
+ * @param advice the suggested fix
  */
 public record Finding(String id, Severity severity, String about, String text, String advice) {
-  /** The mildest first. */
+  /**
+   * The severities, in ascending order.
+   */
   public enum Severity {
-    /** May well be intended; changes no exit code. */
+    /**
+     * The condition may be intentional. It does not affect the exit code.
+     */
     NOTE,
-    /** Is to be looked at. */
+    /**
+     * The condition needs attention.
+     */
     WARNING,
-    /** Nothing can be decided, or a group has no active. */
+    /**
+     * The cluster cannot make decisions, or a group has no active member.
+     */
     DOWN
   }
 

@@ -12,8 +12,7 @@ import java.util.TreeMap;
 import java.util.function.Function;
 
 /**
- * Whether the ports of coordinators that run can be reached: from here, and by one another. One
- * that does not run is {@link QuorumCheck}'s, and gets no finding for each of its ports.
+ * Checks that the ports of running coordinators are reachable from this machine and from the other coordinators. A coordinator that is down is reported once by {@link QuorumCheck}, rather than here for each port.
  */
 final class PortCheck {
   private final ClusterFacts facts;
@@ -41,10 +40,7 @@ final class PortCheck {
             .filter(way -> way.getApiFailure().isEmpty() && way.getRaftFailure().isEmpty())
             .count();
     long there = roster.contacts().stream().filter(contact -> !contact.isAbsent()).count();
-    return "%d of %d API addresses are open from here".formatted(there, roster.contacts().size())
-        + (ways.isEmpty()
-            ? ""
-            : ", %d of %d ways between coordinators".formatted(open, ways.size()));
+    return "%d of %d API addresses reachable from here".formatted(there, roster.contacts().size()) + (ways.isEmpty() ? "" : ", %d of %d links between coordinators".formatted(open, ways.size()));
   }
 
   private void api(ContactResult contact) {
@@ -54,11 +50,7 @@ final class PortCheck {
           Finding.warning(
               "api-unreachable",
               roster.about(contact),
-              "%s can't be reached from here (%s)%s"
-                  .formatted(
-                      roster.who(contact),
-                      contact.why(),
-                      owner.isPresent() ? ", though it runs" : ""),
+              "%s is unreachable from this machine (%s)%s".formatted(roster.who(contact), contact.why(), owner.isPresent() ? ", although it is running" : ""),
               advice(contact)));
     } else if (owner.isPresent()
         && contact.hello().isPresent()
@@ -67,29 +59,26 @@ final class PortCheck {
           Finding.warning(
               "address-taken",
               owner.get().getId(),
-              "at %s, the address of %s, answers %s%s"
-                  .formatted(
-                      contact.address(),
-                      owner.get().getId(),
-                      contact.id(),
-                      roster.isForeign(contact) ? " of another cluster" : ""),
-              "see where that name or forwarded port leads: each coordinator needs its own"));
+              "%s is the address of %s, but the response came from %s%s".formatted(contact.address(), owner.get().getId(), contact.id(), roster.isForeign(contact) ? " of another cluster" : ""),
+              "check where the host name or forwarded port points; each coordinator needs its own address"));
     }
   }
 
   private static String advice(ContactResult contact) {
     if (contact.met(ContactFailure.Kind.UNKNOWN_HOST)) {
-      return "see that the name is spelt right, and that this machine resolves it";
+      return "check the spelling of the host name, and that this machine can resolve it";
     }
     if (contact.met(ContactFailure.Kind.UNKNOWN_CALL)) {
-      return "name the API port (7000 by default), not the one for HTTP or Raft";
+      return "use the API port (7000 by default), not the HTTP or Raft port";
     }
     return contact.met(ContactFailure.Kind.SILENT)
-        ? "open the port in the firewall, and see that the process does not stand still"
-        : "see that it runs and listens there (api.bind), and open the port in the firewall";
+        ? "open the port in the firewall, and check that the process is not stalled"
+        : "check that the coordinator is running and listens on this address (api.bind), and open the port in the firewall";
   }
 
-  /** By whom they lead to, and then by whom they start from. */
+  /**
+   * Returns the links between coordinators, keyed by target id and then by source id.
+   */
   private Map<String, Map<String, WayExamination>> waysByTarget() {
     Map<String, Map<String, WayExamination>> ways = new TreeMap<>();
     for (ExamineResponse from : facts.told()) {
@@ -113,10 +102,9 @@ final class PortCheck {
                     "peer-unreachable",
                     to,
                     text,
-                    "see that it runs, open the port to the other coordinators, and with TLS give"
-                        + " all of them one authority: snapshots and new coordinators go this way"))
+                    "check that it is running, open the port to the other coordinators, and with TLS use the same CA for all; snapshots and new coordinators need this port"))
         .ifPresent(findings::add);
-    // The Raft port is opened last.
+    // A starting coordinator opens its Raft port last, so skip the check until it has started.
     if (target
         .flatMap(each -> roster.contact(each.getApiAddress()))
         .filter(contact -> !contact.met(ContactFailure.Kind.STARTING))
@@ -128,9 +116,7 @@ final class PortCheck {
                       "raft-unreachable",
                       to,
                       text,
-                      "open the port to the other coordinators, and see that "
-                          + to
-                          + " listens there (raft.bind)"))
+                      "open the port to the other coordinators, and check that " + to + " listens on it (raft.bind)"))
           .ifPresent(findings::add);
     }
   }
@@ -151,8 +137,7 @@ final class PortCheck {
     return failed.isEmpty()
         ? Optional.empty()
         : Optional.of(
-            "the %s port of %s is not reached by other coordinators: %s"
-                .formatted(port, to, MeasurementFormat.byValue(failed)));
+            "the %s port of %s is unreachable from other coordinators: %s".formatted(port, to, MeasurementFormat.byValue(failed)));
   }
 
   private void http(CoordinatorFacts examination) {
@@ -162,12 +147,8 @@ final class PortCheck {
           Finding.note(
               "http-unreachable",
               id,
-              "the HTTP port of %s, %s, can't be reached from here (%s)"
-                  .formatted(
-                      id,
-                      roster.coordinator(id).map(Coordinator::getHttpAddress).orElse(""),
-                      examination.httpFailure()),
-              "open it, if probes or people are to use it from this machine"));
+              "the HTTP port of %s, %s, is unreachable from this machine (%s)".formatted(id, roster.coordinator(id).map(Coordinator::getHttpAddress).orElse(""), examination.httpFailure()),
+              "open the port if probes or users need it from this machine"));
     }
   }
 }

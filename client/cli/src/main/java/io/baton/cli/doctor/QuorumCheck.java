@@ -6,9 +6,13 @@ import io.baton.proto.v1.GetStatusResponse;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Whether enough coordinators run, and follow one leader. */
+/**
+ * Checks that enough coordinators are running, and that they follow one leader.
+ */
 final class QuorumCheck {
-  /** Some seconds of a busy cluster's log. */
+  /**
+   * The replication lag that causes a warning. It corresponds to a few seconds of a busy cluster's log.
+   */
   private static final long BEHIND_ENTRIES = 5_000;
 
   private final ClusterFacts facts;
@@ -34,14 +38,7 @@ final class QuorumCheck {
   private String measured() {
     return voters.isEmpty()
         ? ""
-        : "%d of %d run, %s"
-            .formatted(
-                running,
-                voters.size(),
-                facts
-                    .confirmed()
-                    .map(status -> status.getLeaderId() + " leads")
-                    .orElse("no leader answers"));
+        : "%d of %d running, %s".formatted(running, voters.size(), facts.confirmed().map(status -> "leader " + status.getLeaderId()).orElse("no leader responds"));
   }
 
   private int majority() {
@@ -60,23 +57,22 @@ final class QuorumCheck {
           Finding.down(
               "no-quorum",
               "",
-              "%d of %d coordinators run, and it takes %d to decide anything or renew a lease"
-                  .formatted(running, voters.size(), majority()),
-              "start the others again; if their disks are lost for good: baton recover --help"));
+              "%d of %d coordinators are running, but %d are needed to make decisions and renew leases".formatted(running, voters.size(), majority()),
+              "restart the other coordinators; if their disks are permanently lost: baton recover --help"));
     } else if (!named.isEmpty() && !roster.answers(named)) {
       findings.add(
           Finding.down(
               "leader-unreachable",
               named,
-              named + " leads, but does not answer this machine: nothing can be changed from here",
-              "mend what the other findings say of " + named));
+              named + " is the leader, but is unreachable from this machine: no changes can be made from here",
+              "fix the other findings about " + named));
     } else {
       findings.add(
           Finding.down(
               "no-leader",
               "",
-              "coordinators answer, but no leader has a majority behind it",
-              "mend what is found of ports, certificates and disks; else look at their logs"));
+              "coordinators respond, but no leader has a majority",
+              "fix any findings about ports, certificates and disks; otherwise check the coordinators' logs"));
     }
   }
 
@@ -88,9 +84,8 @@ final class QuorumCheck {
               "coordinator-starting",
               roster.status().isEmpty() ? Finding.Severity.DOWN : Finding.Severity.WARNING,
               roster.about(contact),
-              roster.who(contact) + " is starting, and does not serve yet",
-              "if it stays so, its log says for whom it waits: a first start needs all"
-                  + " coordinators, and a later one needs baton coordinator add"));
+              roster.who(contact) + " is starting, and is not serving requests yet",
+              "if this persists, its log shows what it is waiting for: bootstrapping needs all coordinators, and joining later needs baton coordinator add"));
     } else if (contact.met(ContactFailure.Kind.BUSY)
         || (contact.hello().isPresent()
             && contact.obstacle().filter(ContactFailure::isAbsence).isPresent())) {
@@ -98,8 +93,8 @@ final class QuorumCheck {
           Finding.warning(
               "coordinator-busy",
               roster.about(contact),
-              roster.who(contact) + " does not tell its status (" + contact.why() + ")",
-              "look at its log, at the load of its machine, and at its limits"));
+              roster.who(contact) + " did not return its status (" + contact.why() + ")",
+              "check its log, the load on its machine, and its configured limits"));
     }
   }
 
@@ -114,24 +109,22 @@ final class QuorumCheck {
           Finding.warning(
               "coordinator-unheard",
               id,
-              "%s runs, but its leader has not heard it for %s"
-                  .formatted(id, TimeFormats.span(coordinator.getLastContactMillis())),
-              "open the way to its Raft port %s; look at its log"
-                  .formatted(coordinator.getRaftAddress())));
+              "%s is running, but the leader has had no contact with it for %s".formatted(id, TimeFormats.span(coordinator.getLastContactMillis())),
+              "check that its Raft port %s is reachable, and check its log".formatted(coordinator.getRaftAddress())));
     } else if (!coordinator.getVoter()) {
       findings.add(
           Finding.warning(
               "coordinator-without-vote",
               id,
-              id + " has no vote: it is being added or removed, or that broke off",
+              id + " is not a voter: it is being added or removed, or that operation was interrupted",
               "repeat baton coordinator add, or baton coordinator remove " + id));
     } else if (behind(coordinator) > BEHIND_ENTRIES) {
       findings.add(
           Finding.warning(
               "coordinator-behind",
               id,
-              id + " is " + behind(coordinator) + " entries of the log behind its leader",
-              "stop no other before it has caught up; if it does not, look at its disk and log"));
+              id + " is " + behind(coordinator) + " log entries behind the leader",
+              "do not stop another coordinator until it has caught up; if it does not catch up, check its disk and log"));
     }
   }
 
@@ -146,18 +139,13 @@ final class QuorumCheck {
         facts
             .roster()
             .contact(coordinator.getApiAddress())
-            .map(contact -> contact.hello().isPresent() ? "another does" : contact.why())
-            .orElse("not asked");
+            .map(contact -> contact.hello().isPresent() ? "a different coordinator does" : contact.why())
+            .orElse("not contacted");
     return Finding.warning(
         "coordinator-down",
         id,
-        "%s does not answer at %s (%s), and no other hears it%s"
-            .formatted(
-                id,
-                coordinator.getApiAddress(),
-                why,
-                running == majority() ? "; the loss of one more stops all decisions" : ""),
-        "start it again; if its disk is lost: baton coordinator replace " + id + " NEW");
+        "%s does not respond at %s (%s), and no other coordinator has contact with it%s".formatted(id, coordinator.getApiAddress(), why, running == majority() ? "; one more failure would lose the quorum" : ""),
+        "restart it; if its disk is lost: baton coordinator replace " + id + " NEW");
   }
 
   private void number() {
@@ -166,13 +154,8 @@ final class QuorumCheck {
           Finding.warning(
               "even-number",
               "",
-              "%d coordinators vote: they survive the loss of %s, as %d would"
-                  .formatted(
-                      voters.size(),
-                      voters.size() == 2 ? "none" : voters.size() - majority(),
-                      voters.size() - 1),
-              "baton coordinator add another"
-                  + (voters.size() == 2 ? "" : ", or baton coordinator remove one")));
+              "there are %d voters, which tolerate the loss of %s, the same as %d voters".formatted(voters.size(), voters.size() == 2 ? "none" : voters.size() - majority(), voters.size() - 1),
+              "add a coordinator (baton coordinator add)" + (voters.size() == 2 ? "" : ", or remove one (baton coordinator remove)")));
     }
   }
 }

@@ -9,7 +9,9 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 
-/** What {@code baton status} says of the groups, in short: it has the rest. */
+/**
+ * Summarizes the health of the groups. {@code baton status} has the details.
+ */
 final class ServiceCheck {
   private ServiceCheck() {}
 
@@ -20,7 +22,7 @@ final class ServiceCheck {
   private static CheckReport of(GetStatusResponse status) {
     Map<HealthStatus, List<Group>> groups = new EnumMap<>(HealthStatus.class);
     for (Group group : status.getGroupsList()) {
-      // What a spec risks was said when it was applied; TTLs are judged with the round trips.
+      // Spec warnings were shown when the spec was applied, and TimingCheck checks the TTLs.
       Group plain = group.toBuilder().clearWarnings().build();
       groups.computeIfAbsent(HealthStatus.of(status, plain), any -> new ArrayList<>()).add(plain);
     }
@@ -38,14 +40,13 @@ final class ServiceCheck {
           Finding.warning(
               "old-copy",
               "",
-              "the coordinators run on an older copy of their data, and grant nothing in "
-                  + MeasurementFormat.count(status.getGroupsOfOldCopy(), "group"),
+              "the coordinators' data was rolled back to an older copy, so no leases are granted in " + MeasurementFormat.count(status.getGroupsOfOldCopy(), "group"),
               "baton recover --help"));
     }
     if (status.hasPaused()) {
       findings.add(
           Finding.warning(
-              "paused", "", "the cluster is paused: nothing fails over", "baton resume --cluster"));
+              "paused", "", "the cluster is paused: automatic failover is off", "baton resume --cluster"));
     }
     for (String host : status.getDrainedHostsList()) {
       findings.add(
@@ -57,10 +58,7 @@ final class ServiceCheck {
     }
     return new CheckReport(
         "groups",
-        MeasurementFormat.count(status.getGroupsCount(), "group")
-            + ", "
-            + down.size()
-            + " without an active",
+        MeasurementFormat.count(status.getGroupsCount(), "group") + ", " + down.size() + " with no active member",
         findings);
   }
 
@@ -74,7 +72,7 @@ final class ServiceCheck {
         id,
         severity,
         first.getName(),
-        problem + (others.isEmpty() ? "" : "; look also at " + MeasurementFormat.some(others)),
+        problem + (others.isEmpty() ? "" : "; also check " + MeasurementFormat.some(others)),
         others.isEmpty() ? "baton status " + first.getName() : "baton status");
   }
 }

@@ -8,7 +8,9 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
 
-/** Whether the coordinators are configured alike where that matters, and not open to all. */
+/**
+ * Checks that the coordinators agree on the settings that must match, and that they require authentication.
+ */
 final class SettingCheck {
   private SettingCheck() {}
 
@@ -22,18 +24,16 @@ final class SettingCheck {
           Finding.warning(
               "settings-differ",
               "timing.election-timeout",
-              "timing.election-timeout differs, and with it the safe TTL: "
-                  + MeasurementFormat.byValue(elections),
-              "give all the same, and restart them one at a time"));
+              "timing.election-timeout differs between coordinators, and so does the safe TTL: " + MeasurementFormat.byValue(elections),
+              "set the same value on all coordinators, and restart them one at a time"));
     }
     if (MeasurementFormat.differ(modes)) {
       findings.add(
           Finding.warning(
               "settings-differ",
               "tls.mode",
-              "tls.mode differs, and the cluster is as open as the most lenient: "
-                  + MeasurementFormat.byValue(modes),
-              "bring all to the same step, up to require, one restart at a time"));
+              "tls.mode differs between coordinators, and the weakest mode determines the cluster's security: " + MeasurementFormat.byValue(modes),
+              "move all coordinators to the same mode, and finally to require, restarting one at a time"));
     }
     List<String> exposed =
         facts.told().stream()
@@ -45,10 +45,8 @@ final class SettingCheck {
           Finding.note(
               "insecure",
               "",
-              "whoever reaches the ports of "
-                  + String.join(", ", exposed)
-                  + " controls the cluster",
-              "give the coordinators certificates (baton certs --help), and tls.mode require"));
+              "anyone who can reach the ports of " + String.join(", ", exposed) + " controls the cluster",
+              "issue certificates for the coordinators (baton certs --help), and set tls.mode to require"));
     }
     String measured =
         "election timeout "

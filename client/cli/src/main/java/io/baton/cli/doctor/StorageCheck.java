@@ -7,14 +7,17 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Whether the coordinators' disks are quick, and have room. */
+/**
+ * Checks the fsync latency and the free space of the coordinators' disks.
+ */
 final class StorageCheck {
-  /** Every renewal waits for an fsync. Spinning disks take a third of this. */
+  /**
+   * The fsync latency that causes a warning, since every renewal waits for an fsync. A spinning disk takes about a third of this.
+   */
   private static final long SLOW_MICROS = 50_000;
 
   private static final String QUICKER =
-      "give its data directory a local SSD that nothing else keeps busy: every renewal and command"
-          + " waits for the disks of a majority";
+      "put its data directory on a dedicated local SSD; every renewal and command waits for the disks of a majority";
 
   private StorageCheck() {}
 
@@ -39,7 +42,7 @@ final class StorageCheck {
       facts
           .confirmed()
           .filter(GetStatusResponse::getReadOnly)
-          .ifPresent(status -> findings.add(full(status.getLeaderId(), "too little")));
+          .ifPresent(status -> findings.add(full(status.getLeaderId(), "too little space")));
     }
     return new CheckReport("disks", String.join("; ", measured), findings);
   }
@@ -55,25 +58,19 @@ final class StorageCheck {
               "disk-failing",
               id,
               id + " could not write a file in its data directory: " + disk.getFailure(),
-              "look at the kernel's log there; if the disk is bad: baton coordinator replace "
-                  + id
-                  + " NEW"));
+              "check the kernel log on that machine; if the disk is faulty: baton coordinator replace " + id + " NEW"));
     }
     if (disk.getFsyncMicrosCount() == 0) {
       return Optional.of(
           Finding.warning(
-              "disk-stalled", id, "an fsync of " + id + " has not ended in 3 s", QUICKER));
+              "disk-stalled", id, "an fsync on " + id + " did not complete within 3 s", QUICKER));
     }
     return usual(disk) > SLOW_MICROS
         ? Optional.of(
             Finding.warning(
                 "disk-slow",
                 id,
-                "an fsync of %s takes %s; it should take well under %s"
-                    .formatted(
-                        id,
-                        MeasurementFormat.micros(usual(disk)),
-                        MeasurementFormat.micros(SLOW_MICROS)),
+                "an fsync on %s takes %s; it should take well under %s".formatted(id, MeasurementFormat.micros(usual(disk)), MeasurementFormat.micros(SLOW_MICROS)),
                 QUICKER))
         : Optional.empty();
   }
@@ -90,8 +87,7 @@ final class StorageCheck {
             : Finding.warning(
                 "disk-low",
                 id,
-                "%s has %s free; below %s it takes no changes"
-                    .formatted(id, free, MeasurementFormat.bytes(watermark)),
+                "%s has %s free; below %s it rejects changes".formatted(id, free, MeasurementFormat.bytes(watermark)),
                 makeRoom(id)));
   }
 
@@ -99,12 +95,11 @@ final class StorageCheck {
     return Finding.warning(
         "disk-full",
         id,
-        "%s has %s free, below advanced.disk-watermark: it takes no changes while it leads, and ends at advanced.disk-floor"
-            .formatted(id, free),
+        "%s has %s free, below advanced.disk-watermark: it rejects changes while it is the leader, and exits below advanced.disk-floor".formatted(id, free),
         makeRoom(id));
   }
 
   private static String makeRoom(String id) {
-    return "make room on the disk of " + id + ", but delete nothing in its data directory";
+    return "free up disk space on " + id + ", but do not delete anything in its data directory";
   }
 }

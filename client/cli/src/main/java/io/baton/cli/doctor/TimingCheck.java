@@ -12,9 +12,13 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.LongStream;
 
-/** Whether TTLs and election timeouts leave room for the round trips that were measured. */
+/**
+ * Checks that TTLs and election timeouts are long enough for the measured round trips.
+ */
 final class TimingCheck {
-  /** A lease is to outlast a renewal that is lost, a new connection, and the next renewal. */
+  /**
+   * The number of round trips that a lease must outlast: a lost renewal, a reconnect, and the next renewal.
+   */
   private static final int RENEWALS = 3;
 
   private TimingCheck() {}
@@ -57,7 +61,9 @@ final class TimingCheck {
     return group.getSpec().getTtlMillis();
   }
 
-  /** Whoever leads next may wait longer than this leader would. */
+  /**
+   * Returns the highest safe TTL of all coordinators, because the next leader may have a longer election timeout than the current one.
+   */
   private static long safeTtlMillis(ClusterFacts facts, GetStatusResponse leaders) {
     return facts.roster().answering().stream()
         .flatMap(contact -> contact.status().stream())
@@ -74,8 +80,7 @@ final class TimingCheck {
                 Finding.warning(
                     "ttl-unsafe",
                     first.getName(),
-                    "the TTL of %s is below the safe TTL of %s: the loss of the leading coordinator ends leases"
-                        .formatted(named(below), TimeFormats.setting(safeMillis)),
+                    "the TTL of %s is below the safe TTL of %s: leases expire if the leader fails".formatted(named(below), TimeFormats.setting(safeMillis)),
                     set(below, safeMillis)));
   }
 
@@ -88,7 +93,7 @@ final class TimingCheck {
       return Optional.empty();
     }
     Group first = tight.get(0);
-    String nearer = "shorten the way: the network to the leader, and the coordinators' disks";
+    String nearer = "reduce the latency of the network to the leader, and of the coordinators' disks";
     OptionalLong enough =
         LongStream.iterate(safeMillis, ttl -> ttl <= maxMillis, ttl -> ttl / 1_000 * 1_000 + 1_000)
             .filter(ttl -> tight.stream().allMatch(group -> roomMillis(group, ttl) >= needed))
@@ -97,12 +102,13 @@ final class TimingCheck {
         Finding.warning(
             "ttl-tight",
             first.getName(),
-            "a renewal from here takes %s, and the TTL of %s leaves no room for %d in a row: an active as far away loses its lease by one hiccup"
-                .formatted(MeasurementFormat.micros(renewalMicros), named(tight), RENEWALS),
+            "a renewal from here takes %s, and the TTL of %s is too short for %d in a row: an active member with this latency can lose its lease after one brief delay".formatted(MeasurementFormat.micros(renewalMicros), named(tight), RENEWALS),
             enough.isPresent() ? set(tight, enough.getAsLong()) + "; or " + nearer : nearer));
   }
 
-  /** From when a renewal is due until the agent gives up: less the drift bound and its margin. */
+  /**
+   * Returns the time from when a renewal is due until the agent gives up the lease: the TTL minus the drift bound, the safety margin and the keepalive interval.
+   */
   private static long roomMillis(Group group, long ttlMillis) {
     long said = group.getSpec().getKeepaliveMillis();
     long keepalive = said == 0 ? Math.min(ttlMillis / 5, 2_000) : said;
@@ -143,19 +149,15 @@ final class TimingCheck {
     return trips;
   }
 
-  /** Heartbeats go out every half of the shortest election timeout. */
+  /**
+   * Reports a round trip that is longer than the heartbeat interval, which is half of the minimum election timeout.
+   */
   private static Finding far(Trip trip) {
     long minMillis = (trip.micros() * 4 / 100_000 + 1) * 100;
     return Finding.warning(
         "election-tight",
         "",
-        "a round trip from %s to %s takes %s, over half of the shortest election timeout (%s): leaders are lost for nothing"
-            .formatted(
-                trip.from(),
-                trip.to(),
-                MeasurementFormat.micros(trip.micros()),
-                TimeFormats.setting(trip.electionMinMillis())),
-        "set timing.election-timeout to %s..%s on all coordinators, which raises the safe TTL; or place them closer"
-            .formatted(TimeFormats.setting(minMillis), TimeFormats.setting(2 * minMillis)));
+        "a round trip from %s to %s takes %s, over half of the minimum election timeout (%s): this causes unnecessary elections".formatted(trip.from(), trip.to(), MeasurementFormat.micros(trip.micros()), TimeFormats.setting(trip.electionMinMillis())),
+        "set timing.election-timeout to %s..%s on all coordinators, which raises the safe TTL; or move them closer together".formatted(TimeFormats.setting(minMillis), TimeFormats.setting(2 * minMillis)));
   }
 }

@@ -8,7 +8,9 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** Whether an upgrade was finished, and whom this command could not examine. */
+/**
+ * Checks for an unfinished upgrade, and reports coordinators that could not be examined.
+ */
 final class VersionCheck {
   private VersionCheck() {}
 
@@ -31,9 +33,8 @@ final class VersionCheck {
           Finding.note(
               "command-version",
               "",
-              "this command is %s, and the coordinators are %s"
-                  .formatted(own, versions.get(versions.firstKey())),
-              "they work together; upgrade the older side for what the newer one offers"));
+              "the CLI version is %s, and the coordinator version is %s".formatted(own, versions.get(versions.firstKey())),
+              "the versions are compatible; upgrade the older side to use the newer features"));
     }
     facts.confirmed().flatMap(status -> level(facts.roster(), status)).ifPresent(findings::add);
     facts.examinations().forEach(each -> unexamined(each).ifPresent(findings::add));
@@ -45,7 +46,9 @@ final class VersionCheck {
         findings);
   }
 
-  /** The first release says no level, and knows the first. */
+  /**
+   * Returns the feature level. The first release reports no level, and supports level 1.
+   */
   private static int levelOf(GetStatusResponse status) {
     return Math.max(1, status.getFeatureLevel());
   }
@@ -67,14 +70,13 @@ final class VersionCheck {
                 Finding.note(
                     "level-raisable",
                     "",
-                    "the cluster is at feature level %d, and all coordinators know level %d"
-                        .formatted(levelOf(status), possible),
-                    "once you need no way back to the old version: baton cluster raise-level"));
+                    "the cluster is at feature level %d, and all coordinators support level %d".formatted(levelOf(status), possible),
+                    "once you no longer need to roll back: baton cluster raise-level"));
   }
 
   private static Optional<Finding> unexamined(CoordinatorFacts examination) {
     String id = examination.id();
-    String lack = ": its disk, its certificate and its ways to the others are not looked at";
+    String lack = ": its disk, certificate and links to other coordinators were not checked";
     return examination
         .obstacle()
         .map(
@@ -86,6 +88,6 @@ final class VersionCheck {
                         "not-examined",
                         id,
                         id + " could not be examined (" + why.text() + ")" + lack,
-                        "allow it more time (--timeout 30s), and look at its log"));
+                        "increase the timeout (--timeout 30s), and check its log"));
   }
 }

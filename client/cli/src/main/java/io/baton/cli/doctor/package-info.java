@@ -1,4 +1,6 @@
-/** What {@code baton doctor} makes of the facts that it has gathered, a class a subject. Pure. */
+/**
+ * The checks of {@code baton doctor}, with one class per subject. They evaluate the collected facts and do no I/O.
+ */
 @NullMarked
 package io.baton.cli.doctor;
 

@@ -11,9 +11,13 @@ import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 
-/** The help of one verb in roff, the language of man pages. Pure. */
+/**
+ * Renders one subcommand's help as a man page in roff. Does no I/O.
+ */
 final class ManPage {
-  /** Help breaks its lines there; man breaks them where the reader's terminal ends. */
+  /**
+   * A help width at which picocli does not wrap lines, because man wraps them to the reader's terminal.
+   */
   private static final int UNBROKEN = 10_000;
 
   private final CommandSpec verb;
@@ -23,17 +27,21 @@ final class ManPage {
     this.verb = verb;
     String title = escaped(name(verb).toUpperCase(Locale.ROOT));
     lines.add(".TH %s 1 %s \"Baton %s\" \"Baton Manual\"".formatted(title, date, version));
-    // Options are not to be hyphenated, nor spread out to fill a line.
+    // Turn off hyphenation and justification, so that options stay intact.
     lines.addAll(List.of(".nh", ".ad l", ".SH NAME"));
     lines.add(escaped(name(verb) + " - " + summary(verb)));
   }
 
-  /** As man finds it: {@code baton-group-create}. */
+  /**
+   * Returns the page's name, such as {@code baton-group-create}.
+   */
   static String name(CommandSpec verb) {
     return verb.qualifiedName("-");
   }
 
-  /** The page of a verb that picocli parses. */
+  /**
+   * Renders the page of a subcommand that picocli parses.
+   */
   static String of(CommandSpec verb, String version, LocalDate date) {
     ManPage page = new ManPage(verb, version, date);
     page.paragraphs("SYNOPSIS", page.synopsis());
@@ -45,7 +53,9 @@ final class ManPage {
     return page.ended();
   }
 
-  /** The page of a verb that has a help of its own, which is shown as it is. */
+  /**
+   * Renders the page of a subcommand that has its own help text, which is included verbatim.
+   */
   static String of(CommandSpec verb, String help, String version, LocalDate date) {
     ManPage page = new ManPage(verb, version, date);
     page.lines.addAll(List.of(".SH DESCRIPTION", ".nf"));
@@ -72,7 +82,7 @@ final class ManPage {
 
   private void verbs() {
     if (!verb.subcommands().isEmpty()) {
-      lines.add(".SH VERBS");
+      lines.add(".SH SUBCOMMANDS");
     }
     for (CommandLine below : verb.subcommands().values()) {
       lines.add(".TP");
@@ -121,7 +131,9 @@ final class ManPage {
     return texts(verb.usageMessage().description()).stream().findFirst().orElse("");
   }
 
-  /** The texts of a help are formats, in which {@code %n} ends a line. */
+  /**
+   * Converts picocli help strings, which are format strings, into non-empty lines. {@code %n} ends a line.
+   */
   private static List<String> texts(String... formats) {
     return String.join("\n", formats)
         .replace("%n", "\n")
@@ -132,7 +144,9 @@ final class ManPage {
         .toList();
   }
 
-  /** So that it is shown as it is, and what is copied from the page can be typed. */
+  /**
+   * Escapes text so that roff renders it literally, and commands can be copied from the page.
+   */
   private static String escaped(String text) {
     StringBuilder roff = new StringBuilder(text.startsWith(".") ? "\\&" : "");
     text.codePoints()

@@ -18,17 +18,20 @@ import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 
-/** A man page for each verb and the completion for bash and zsh, as files below {@code share}. */
+/**
+ * Generates a man page for each subcommand and the completion script for bash and zsh, in the layout of a {@code share} directory.
+ */
 public final class ManualGenerator {
-  /** A line of the server's help that explains a flag. */
+  /**
+   * Matches a line of the server's help that describes a flag.
+   */
   private static final Pattern FLAG =
       Pattern.compile("^ +(--[a-z][a-z.-]*)(?: ([A-Z:]+))? ", Pattern.MULTILINE);
 
   private ManualGenerator() {}
 
   /**
-   * Writes the files. The arguments are the directory, the version, the day of the release, and
-   * what {@code baton server --help} prints: the server reads its flags without picocli.
+   * Writes the files. The arguments are the output directory, the version, the release date, and the output of {@code baton server --help}. That output is needed because the server does not use picocli.
    */
   public static void main(String[] arguments) throws IOException {
     Map<String, String> files = files(arguments[1], LocalDate.parse(arguments[2]), arguments[3]);
@@ -39,7 +42,9 @@ public final class ManualGenerator {
     }
   }
 
-  /** The text of each file, by its path. */
+  /**
+   * Returns the content of each file, keyed by its relative path.
+   */
   static Map<String, String> files(String version, LocalDate date, String serverHelp) {
     CommandLine command = BatonCommand.commandLine(ProcessStreams.ofThisProcess());
     CommandSpec server = requireNonNull(command.getSubcommands().get("server")).getCommandSpec();
@@ -63,7 +68,9 @@ public final class ManualGenerator {
     return "man/man1/" + ManPage.name(verb) + ".1";
   }
 
-  /** In place of the options that the verbs inherit, of which the server knows none. */
+  /**
+   * Replaces the inherited global options, which the server does not accept, with the flags from the server's help.
+   */
   private static void replaceOptions(CommandSpec server, String help) {
     List.copyOf(server.options()).forEach(server::remove);
     for (Matcher flag = FLAG.matcher(help); flag.find(); ) {

@@ -1,4 +1,6 @@
-/** Man pages and shell completion, which a release makes from the command's own help. */
+/**
+ * Generates man pages and shell completion from the CLI's help during a release.
+ */
 @NullMarked
 package io.baton.cli.manual;
 

@@ -4,11 +4,12 @@ import java.io.PrintStream;
 import java.util.List;
 
 /**
- * A screen that is written anew in place. The terminal's own screen comes back, with its cursor,
- * when this is closed. Two threads: the verb's, and the one that ends the process.
+ * Redraws text in place on the terminal's alternate screen. Closing the view restores the normal screen and the cursor. Thread-safe, because both the subcommand's thread and a shutdown hook use it.
  */
 public final class FullScreenView implements AutoCloseable {
-  /** The other screen, without a cursor, and lines that end where the window does. */
+  /**
+   * Switches to the alternate screen, hides the cursor, and turns off line wrapping.
+   */
   static final String OPEN = "\u001b[?1049h\u001b[?25l\u001b[?7l";
 
   static final String CLOSE = "\u001b[?7h\u001b[?25h\u001b[?1049l";
@@ -25,7 +26,9 @@ public final class FullScreenView implements AutoCloseable {
     out.flush();
   }
 
-  /** Shows as many lines as there is room for. */
+  /**
+   * Draws as many lines of the text as fit into the given number of rows.
+   */
   public synchronized void draw(String text, int rows) {
     if (closed) {
       return;
@@ -40,14 +43,16 @@ public final class FullScreenView implements AutoCloseable {
       frame
           .append("\r\n... ")
           .append(lines.size() - shown)
-          .append(" more lines in a higher window");
+          .append(" more lines; enlarge the window");
       frame.append(REST_OF_LINE);
     }
     out.print(frame.append(REST_OF_SCREEN));
     out.flush();
   }
 
-  /** What was drawn last is not seen any more; nothing is drawn after it. */
+  /**
+   * Restores the normal screen. Later calls to {@link #draw} have no effect.
+   */
   @Override
   public synchronized void close() {
     if (!closed) {

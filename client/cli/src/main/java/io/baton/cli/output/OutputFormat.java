@@ -4,17 +4,29 @@ import io.baton.files.Spelling;
 import java.util.Arrays;
 import java.util.List;
 
-/** How data is printed. Lower case, since it is typed. */
+/**
+ * The values of {@code --output}. The constants are lower case because users type them.
+ */
 public enum OutputFormat {
-  /** For people; it fits the terminal. */
+  /**
+   * Human-readable text that fits the terminal.
+   */
   table("table"),
-  /** The same with every column, however long a line gets. */
+  /**
+   * Human-readable text with all columns, regardless of the line length.
+   */
   wide("wide"),
-  /** For programs of the first release: the proto3 JSON mapping of the coordinator's reply. */
+  /**
+   * The proto3 JSON mapping of the coordinator's response, as the first release printed it.
+   */
   json("json"),
-  /** For programs: plain numbers and words, and one array where there are several. */
+  /**
+   * JSON with plain numbers and unprefixed enum values. A list is printed as one array.
+   */
   json2("json=v2"),
-  /** The same as YAML; groups as files that {@code baton apply} takes. */
+  /**
+   * The data of {@code json=v2} as YAML. Groups are printed as group files for {@code baton apply}.
+   */
   yaml("yaml");
 
   private final String typed;
@@ -27,7 +39,9 @@ public enum OutputFormat {
     return Arrays.stream(values()).map(OutputFormat::toString).toList();
   }
 
-  /** Throws IllegalArgumentException with what there is. */
+  /**
+   * Parses a format name. Throws an {@link IllegalArgumentException} that lists the valid names.
+   */
   public static OutputFormat parse(String text) {
     return Arrays.stream(values())
         .filter(format -> format.typed.equalsIgnoreCase(text))
@@ -35,15 +49,12 @@ public enum OutputFormat {
         .orElseThrow(
             () ->
                 new IllegalArgumentException(
-                    "'"
-                        + text
-                        + "' is no format"
-                        + Spelling.suggestion(text, words())
-                        + ": write one of "
-                        + String.join(", ", words())));
+                    "'" + text + "' is not a valid format" + Spelling.suggestion(text, words()) + "; use one of " + String.join(", ", words())));
   }
 
-  /** As it is typed. */
+  /**
+   * Returns the name that is used on the command line.
+   */
   @Override
   public String toString() {
     return typed;

@@ -16,11 +16,12 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * The contract's messages as scripts like them, for {@code -o json=v2}: numbers are numbers, words
- * have no prefix, and a word that is not said is null.
+ * Converts API messages to script-friendly JSON for {@code -o json=v2}. Numbers are JSON numbers, enum values have no type prefix, and an unspecified enum value is null.
  */
 public final class PlainJson {
-  /** From here on a number loses its last digits in many a program. */
+  /**
+   * Numbers of this magnitude or more are printed as strings, because many JSON parsers would round them.
+   */
   private static final long MOST = 1L << 53;
 
   private static final Gson PRETTY =
@@ -34,7 +35,9 @@ public final class PlainJson {
     return PRETTY.toJson(json);
   }
 
-  /** On one line, for what goes on and on. */
+  /**
+   * Formats the JSON on one line, for streaming output.
+   */
   public static String line(JsonElement json) {
     return LINE.toJson(json);
   }
@@ -45,7 +48,9 @@ public final class PlainJson {
     return array;
   }
 
-  /** All fields but those that are absent. */
+  /**
+   * Converts a message. Fields that track presence are omitted if they are not set.
+   */
   public static JsonObject of(Message message) {
     JsonObject json = new JsonObject();
     for (FieldDescriptor field : message.getDescriptorForType().getFields()) {
@@ -76,8 +81,8 @@ public final class PlainJson {
     if (value instanceof Message message) {
       return of(message);
     }
-    if (value instanceof EnumValueDescriptor word) {
-      return word.getNumber() == 0 ? JsonNull.INSTANCE : new JsonPrimitive(word(word));
+    if (value instanceof EnumValueDescriptor constant) {
+      return constant.getNumber() == 0 ? JsonNull.INSTANCE : new JsonPrimitive(word(constant));
     }
     if (value instanceof Boolean truth) {
       return new JsonPrimitive(truth);
@@ -91,7 +96,9 @@ public final class PlainJson {
         value instanceof ByteString bytes ? bytes.toStringUtf8() : value.toString());
   }
 
-  /** {@code CAUSE_DRAINED} of {@code Cause} is {@code DRAINED}. */
+  /**
+   * Returns an enum value's name without the type prefix. For example, {@code CAUSE_DRAINED} becomes {@code DRAINED}.
+   */
   private static String word(EnumValueDescriptor value) {
     String type = value.getType().getName().replaceAll("(?<=[a-z])(?=[A-Z])", "_");
     String prefix = type.toUpperCase(Locale.ROOT) + "_";

@@ -8,7 +8,9 @@ import org.snakeyaml.engine.v2.api.Dump;
 import org.snakeyaml.engine.v2.api.DumpSettings;
 import org.snakeyaml.engine.v2.common.FlowStyle;
 
-/** {@link PlainJson} for people who read YAML. */
+/**
+ * Formats the output of {@link PlainJson} as YAML.
+ */
 public final class PlainYaml {
   private static final int WIDTH = 1_000;
   private static final Gson GSON =
@@ -16,7 +18,9 @@ public final class PlainYaml {
 
   private PlainYaml() {}
 
-  /** Without a line break at the end. */
+  /**
+   * Returns the YAML text without a trailing line break.
+   */
   public static String of(JsonElement json) {
     DumpSettings settings =
         DumpSettings.builder().setDefaultFlowStyle(FlowStyle.BLOCK).setWidth(WIDTH).build();

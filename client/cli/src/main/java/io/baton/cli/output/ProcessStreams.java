@@ -11,14 +11,13 @@ import java.nio.charset.StandardCharsets;
 import java.util.Map;
 
 /**
- * What surrounds the command.
- *
- * @param out data
- * @param err everything else
- * @param in answers to questions
- * @param interactive whether somebody is there to be asked
- * @param environment variables by name
- * @param terminal what {@code out} is shown on
+ * The standard streams, environment and terminal of the CLI process.
+ * @param out the stream for results
+ * @param err the stream for errors, notices and prompts
+ * @param in the stream for answers to prompts, and for piped files
+ * @param interactive whether a user can answer prompts
+ * @param environment the environment variables
+ * @param terminal the terminal that displays {@code out}
  */
 public record ProcessStreams(
     PrintStream out,
@@ -28,7 +27,9 @@ public record ProcessStreams(
     Map<String, String> environment,
     Terminal terminal) {
 
-  /** Surroundings without a terminal. */
+  /**
+   * Creates streams that are not attached to a terminal.
+   */
   public ProcessStreams(
       PrintStream out,
       PrintStream err,
@@ -39,8 +40,7 @@ public record ProcessStreams(
   }
 
   /**
-   * This process's own. The start script asks for java.base's console, which is null without a
-   * terminal in every version of Java.
+   * Returns the streams of this process. The launcher script selects the {@code java.base} console, so {@code System.console()} is null without a terminal in every Java version.
    */
   @SuppressWarnings("SystemConsoleNull")
   public static ProcessStreams ofThisProcess() {
@@ -57,7 +57,9 @@ public record ProcessStreams(
             System.getenv()));
   }
 
-  /** What people read on: a terminal of some width, or any width where programs may read along. */
+  /**
+   * Returns the display for standard output. On a terminal it has the terminal's width. Otherwise the width is unlimited by default, because a program may parse the output.
+   */
   public Display display() {
     if (!terminal.live()) {
       return new Display(columns(false), false);
@@ -68,18 +70,24 @@ public record ProcessStreams(
     return new Display(columns(true), coloured);
   }
 
-  /** How long a line may be; 0: any length. */
+  /**
+   * Returns the maximum line length, or 0 if there is no limit.
+   */
   private int columns(boolean shown) {
     return Terminal.columns(environment)
         .orElseGet(() -> shown ? terminal.size().get().columns() : 0);
   }
 
-  /** A line beside the data: what went wrong, or what is worth knowing. */
+  /**
+   * Prints an error or a notice to standard error, prefixed with {@code baton:}.
+   */
   public void say(String line) {
     err.println(WrappedText.fit("baton: " + line, columns(terminal.errors())));
   }
 
-  /** Asks a question that is answered with yes or no; blocks. */
+  /**
+   * Prompts with a yes/no question, blocks until the user answers, and returns true for yes.
+   */
   public boolean confirmed(String question) {
     err.print(question + " [y/N] ");
     err.flush();
@@ -94,13 +102,17 @@ public record ProcessStreams(
     }
   }
 
-  /** Who is at work, as the history shows it: {@code user@host}. */
+  /**
+   * Returns the actor name that is recorded in the history: {@code user@host}.
+   */
   public String user() {
     String user = environment.getOrDefault("USER", System.getProperty("user.name", "unknown"));
     return user + "@" + host();
   }
 
-  /** Without a look into DNS, which may take seconds. */
+  /**
+   * Returns the host name without a DNS lookup, which could take seconds.
+   */
   public String host() {
     String variable = environment.get("HOSTNAME");
     if (variable != null && !variable.isEmpty()) {

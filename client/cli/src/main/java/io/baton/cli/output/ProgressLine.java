@@ -3,9 +3,13 @@ package io.baton.cli.output;
 import java.io.PrintStream;
 import java.util.Locale;
 
-/** Counts on one line of a terminal what takes a while; silent anywhere else. */
+/**
+ * Shows the progress of a long operation on one line of the terminal. Prints nothing if standard error is not a terminal.
+ */
 public final class ProgressLine implements AutoCloseable {
-  /** Fewer are done before anybody has read it. */
+  /**
+   * No progress is shown for up to this many items, because they finish before the line can be read.
+   */
   private static final int SMALL = 500;
 
   private static final int STEPS_SHOWN = 100;
@@ -18,9 +22,8 @@ public final class ProgressLine implements AutoCloseable {
   private int done;
 
   /**
-   * Of so many.
-   *
-   * @param what they are, as in "groups stored"
+   * Creates a progress line for {@code count} items.
+   * @param what the label after the counts, such as "groups stored"
    */
   public ProgressLine(ProcessStreams shell, String what, int count) {
     this.out = shell.err();

@@ -6,8 +6,7 @@ import com.google.protobuf.util.JsonFormat;
 import java.io.UncheckedIOException;
 
 /**
- * The contract's messages as JSON, by proto3's mapping: 64-bit numbers are strings, and fields
- * without a value are there too, so that a script finds what it looks for.
+ * Formats API messages with the proto3 JSON mapping, in which 64-bit numbers are strings. Fields with default values are included, so that scripts can rely on their presence.
  */
 public final class ProtoJson {
   private static final JsonFormat.Printer PRETTY =

@@ -15,32 +15,41 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What standard output and standard error are shown on.
- *
- * @param live whether standard output is a terminal, on which a line can be written twice
- * @param errors whether standard error is one
- * @param charset in which it shows text
- * @param size asked for each time, since windows are resized
+ * Describes the terminal, if any, of standard output and standard error.
+ * @param live whether standard output is a terminal, on which lines can be redrawn
+ * @param errors whether standard error is a terminal
+ * @param charset the terminal's character encoding
+ * @param size supplies the current size, which changes when the window is resized
  */
 public record Terminal(boolean live, boolean errors, Charset charset, Supplier<Size> size) {
-  /** In characters. */
+  /**
+   * A terminal's size in characters.
+   */
   public record Size(int rows, int columns) {
-    /** Of a terminal that does not say, and of none. */
+    /**
+     * The default if there is no terminal or its size is unknown.
+     */
     public static final Size USUAL = new Size(24, 80);
   }
 
   private static final Pattern SIZE = Pattern.compile("([1-9][0-9]{0,4}) ([1-9][0-9]{0,4})");
 
-  /** One for both. */
+  /**
+   * Creates a terminal for which standard output and standard error are either both terminals or both not.
+   */
   public Terminal(boolean live, Charset charset, Supplier<Size> size) {
     this(live, live, charset, size);
   }
 
-  /** A file or a pipe. */
+  /**
+   * Describes output to a file or a pipe.
+   */
   public static final Terminal NONE =
       new Terminal(false, StandardCharsets.US_ASCII, () -> Size.USUAL);
 
-  /** This process's own. */
+  /**
+   * Returns the terminal of this process.
+   */
   static Terminal ofThisProcess(boolean live, boolean errors, Map<String, String> environment) {
     return new Terminal(
         live,
@@ -49,7 +58,9 @@ public record Terminal(boolean live, boolean errors, Charset charset, Supplier<S
         live || errors ? new Remembered(() -> ask(environment), System::nanoTime) : NONE.size());
   }
 
-  /** Asks no more than once a second, since each time takes a process. One thread. */
+  /**
+   * Caches the size for one second, because each query starts a process. Not thread-safe.
+   */
   static final class Remembered implements Supplier<Size> {
     private final Supplier<Size> source;
     private final LongSupplier nanos;
@@ -74,7 +85,9 @@ public record Terminal(boolean live, boolean errors, Charset charset, Supplier<S
     }
   }
 
-  /** Java 17 has no word for what stdout takes; the locale's encoding is what terminals follow. */
+  /**
+   * Returns the encoding of standard output. Java 17 has no {@code stdout.encoding} property, so the fallback is the locale's encoding, which terminals follow.
+   */
   private static Charset takenByStdout() {
     String name = System.getProperty("stdout.encoding", System.getProperty("native.encoding", ""));
     try {
@@ -84,12 +97,16 @@ public record Terminal(boolean live, boolean errors, Charset charset, Supplier<S
     }
   }
 
-  /** Whether these characters can be shown. */
+  /**
+   * Returns whether the terminal's encoding can represent the text.
+   */
   public boolean shows(String text) {
     return charset.canEncode() && charset.newEncoder().canEncode(text);
   }
 
-  /** What the user wants, whatever it is shown on. */
+  /**
+   * Returns the width that {@code BATON_COLUMNS} sets, which applies with or without a terminal.
+   */
   static Optional<Integer> columns(Map<String, String> environment) {
     return number(environment, "BATON_COLUMNS");
   }
@@ -108,7 +125,9 @@ public record Terminal(boolean live, boolean errors, Charset charset, Supplier<S
     return new Size(rows.orElse(own.rows()), columns.orElse(own.columns()));
   }
 
-  /** What {@code stty size} prints: rows and columns. */
+  /**
+   * Parses the output of {@code stty size}: the rows and the columns.
+   */
   static Optional<Size> parse(String text) {
     Matcher size = SIZE.matcher(text.strip());
     return size.matches()
@@ -116,7 +135,9 @@ public record Terminal(boolean live, boolean errors, Charset charset, Supplier<S
         : Optional.empty();
   }
 
-  /** Nothing in Java knows a terminal's size. Empty where there is no such command. */
+  /**
+   * Runs {@code stty size}, because Java has no API for the terminal's size. Returns an empty string if the command is unavailable.
+   */
   private static String stty() {
     try {
       Process process =

@@ -8,16 +8,17 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * A key of a check in a group's file that holds one value.
- *
- * @param name in the file
- * @param field as the cluster calls it where it refuses one
- * @param kind of the checks that it is for; empty: all
+ * A scalar key of a health check in a group file.
+ * @param name the key's name in the file
+ * @param field the field name that the cluster uses in a rejection
+ * @param kind the kind of check that the key applies to, or an empty string for all kinds
  */
 record CheckKey(String name, String field, String kind, WireField wire) {
   private static final String MIN_FREE = "min-free";
 
-  /** In the order in which a file is written; a command, which is a list, is none of them. */
+  /**
+   * All scalar keys, in the order in which they are written. {@code command} is a list, so it is not included.
+   */
   static final List<CheckKey> ALL =
       List.of(
           key("http", "http", "http.url"),
@@ -36,7 +37,9 @@ record CheckKey(String name, String field, String kind, WireField wire) {
     return new CheckKey(name, field, kind, WireField.of(Check.getDescriptor(), path));
   }
 
-  /** As a file says {@code checks.web.interval_millis}, or what is no key as it is. */
+  /**
+   * Converts a field path such as {@code checks.web.interval_millis} to its name in a group file. Returns an unknown path unchanged.
+   */
   static String nameOf(String path) {
     String field = path.substring(path.lastIndexOf('.') + 1);
     return ALL.stream()
@@ -46,14 +49,18 @@ record CheckKey(String name, String field, String kind, WireField wire) {
         .orElse(path);
   }
 
-  /** All keys of a check. */
+  /**
+   * Returns the names of all keys that a check may have.
+   */
   static Set<String> names() {
     Set<String> names = new LinkedHashSet<>(CheckReader.KINDS);
     ALL.forEach(key -> names.add(key.name()));
     return names;
   }
 
-  /** {@code {http: "http://127.0.0.1:8080/health", interval: 2s, ...}}. */
+  /**
+   * Formats a check as a YAML flow mapping, such as {@code {http: "http://127.0.0.1:8080/health", interval: 2s, ...}}.
+   */
   static String write(Check check) {
     String kind = check.getKindCase().name().toLowerCase(Locale.ROOT);
     String keys =

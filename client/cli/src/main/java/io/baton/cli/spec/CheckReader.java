@@ -9,13 +9,17 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Reads what members look at: {@code checks}, by name. */
+/**
+ * Reads the {@code checks} section of a group file, which maps names to health checks.
+ */
 final class CheckReader {
   static final String CHECKS = "checks";
   static final String FIELD = SpecKey.SPEC + CHECKS;
   static final String COMMAND = "command";
 
-  /** One of them says what kind of check it is. */
+  /**
+   * The keys that determine a check's kind. A check has exactly one of them.
+   */
   static final List<String> KINDS = List.of("http", "tcp", "grpc", "disk", COMMAND);
 
   private final FieldReader reader;
@@ -24,7 +28,9 @@ final class CheckReader {
     this.reader = reader;
   }
 
-  /** Empty where the file says nothing of them. */
+  /**
+   * Returns the checks, or empty if the file has no {@code checks} key.
+   */
   Optional<CheckList> read(YamlFile.@Nullable Entry entry) {
     if (entry == null) {
       return Optional.empty();
@@ -47,10 +53,7 @@ final class CheckReader {
     if (kinds.size() != 1) {
       reader.mistake(
           entry.keyOrigin(),
-          what
-              + ": needs one of "
-              + String.join(", ", KINDS)
-              + (kinds.isEmpty() ? "" : ", and has " + String.join(" and ", kinds)));
+          what + ": needs exactly one of " + String.join(", ", KINDS) + (kinds.isEmpty() ? "" : ", but has " + String.join(" and ", kinds)));
       return Optional.empty();
     }
     String kind = kinds.get(0);
@@ -59,10 +62,10 @@ final class CheckReader {
       YamlFile.Entry value = of.get(key.name());
       if (value == null && key.isNeededBy(kind)) {
         reader.mistake(
-            entry.keyOrigin(), path + key.name() + ": is missing: " + kind + " needs it");
+            entry.keyOrigin(), path + key.name() + ": is required for a check of kind " + kind);
       } else if (value != null && !key.goesWith(kind)) {
         reader.mistake(
-            value.keyOrigin(), path + key.name() + ": means nothing for a check of kind " + kind);
+            value.keyOrigin(), path + key.name() + ": does not apply to a check of kind " + kind);
       } else if (value != null) {
         String field = SpecKey.SPEC + path + key.field();
         reader.read(path + key.name(), field, value, key.wire(), check);

@@ -8,43 +8,48 @@ import io.baton.proto.v1.Mode;
 import java.util.List;
 
 /**
- * How long a group may be without its active after that one died without a word: the formula, with
- * the numbers of its spec put in (rules 6, 7 and 9). For one machine or data centre: a round trip
- * is counted as nothing.
+ * Formats the worst-case time that a group has no active member after that member crashes: the formula, filled in with the values of the group's spec. Round trips are counted as zero, as within one machine or data center.
+ * <p>The formula follows from three protocol rules. Leases age by a clock that stops while the leader cannot commit (protocol rule 6), expiry is a replicated command (protocol rule 7), and a new leader gives sessions time to reconnect (protocol rule 9).
  */
 public final class FailoverTime {
-  /** What the leader allows for the difference of two clocks. */
+  /**
+   * The leader's allowance for the drift between two clocks.
+   */
   private static final int DRIFT_PERMILLE = 10;
 
-  /** Deadlines are looked at once a tick of the lease clock. */
+  /**
+   * The lease clock's tick. Deadlines are checked once per tick.
+   */
   private static final long TICK_MILLIS = 100;
 
-  /** Ratis' election timeout at most three times: one to notice, and two attempts. */
+  /**
+   * Three maximum Ratis election timeouts: one to detect the failure, and two election attempts.
+   */
   private static final long ELECTION_MILLIS = 3 * 600;
 
-  /** Two seconds, by a clock that is slow. */
+  /**
+   * The duration of a peer's promise: two seconds, plus the drift of a slow clock.
+   */
   private static final long PROMISE_MILLIS = 2_020;
 
   private static final long MAX_KEEPALIVE_MILLIS = 2_000;
   private static final long RECONNECT_MILLIS = 500;
 
   private static final String ASSUMED =
-      "  assumed, since each cluster may be set up otherwise: drift of "
-          + DRIFT_PERMILLE / 10
-          + "%, election in "
-          + TimeFormats.setting(ELECTION_MILLIS)
-          + " (three timeouts of 600ms)";
+      "  assumptions (your cluster may differ): drift of " + DRIFT_PERMILLE / 10 + "%, election in " + TimeFormats.setting(ELECTION_MILLIS) + " (three timeouts of 600ms)";
 
   private FailoverTime() {}
 
-  /** Lines for people. */
+  /**
+   * Returns the calculation as lines of text.
+   */
   public static List<String> lines(GroupSpec spec) {
     if (spec.getMode() == Mode.MODE_ALL_ACTIVE) {
       return ofOneThatNobodyFollows(spec);
     }
     FailoverKind kind = spec.getFailover().getKind();
     if (kind == FailoverKind.FAILOVER_KIND_MANUAL || kind == FailoverKind.FAILOVER_KIND_OBSERVE) {
-      return List.of("worst-case failover: until an operator orders it (baton failover)");
+      return List.of("worst-case failover: unbounded, until an operator runs baton failover");
     }
     long ttl = spec.getTtlMillis();
     long drift = ttl * DRIFT_PERMILLE / 1_000;
@@ -54,52 +59,31 @@ public final class FailoverTime {
     long active = granted + promise + spec.getPromoteMillis();
     long withLeader = Math.max(granted, ELECTION_MILLIS + grace(spec) + TICK_MILLIS + delay);
     return List.of(
-        "worst-case failover, where the active dies without a word:",
-        "  granted to another: ttl + drift + tick + lock-delay = "
-            + sum(ttl, drift, TICK_MILLIS, delay)
-            + " = "
-            + TimeFormats.setting(granted),
-        "  active there: that"
-            + (promise == 0 ? "" : " + what it has promised")
-            + " + promote-deadline = "
-            + (promise == 0
-                ? sum(granted, spec.getPromoteMillis())
-                : sum(granted, promise, spec.getPromoteMillis()))
-            + " = "
-            + TimeFormats.setting(active),
-        "  and the coordinator leader with it: granted after max(that, election + grace + tick +"
-            + " lock-delay) = max("
-            + TimeFormats.setting(granted)
-            + ", "
-            + sum(ELECTION_MILLIS, grace(spec), TICK_MILLIS, delay)
-            + ") = "
-            + TimeFormats.setting(withLeader),
+        "worst-case failover if the active member crashes:",
+        "  new lease granted: ttl + drift + tick + lock-delay = " + sum(ttl, drift, TICK_MILLIS, delay) + " = " + TimeFormats.setting(granted),
+        "  new member active: granted" + (promise == 0 ? "" : " + peer promise") + " + promote-deadline = " + (promise == 0 ? sum(granted, spec.getPromoteMillis()) : sum(granted, promise, spec.getPromoteMillis())) + " = " + TimeFormats.setting(active),
+        "  granted if the coordinator leader also fails: max(granted, election + grace + tick + lock-delay) = max(" + TimeFormats.setting(granted) + ", " + sum(ELECTION_MILLIS, grace(spec), TICK_MILLIS, delay) + ") = " + TimeFormats.setting(withLeader),
         ASSUMED);
   }
 
-  /** Its slot goes with its lease: no policy, and no operator, gives it to another. */
+  /**
+   * Returns the calculation for an all-active group. A slot of such a group disappears with its lease, so neither a policy nor an operator moves it to another member.
+   */
   private static List<String> ofOneThatNobodyFollows(GroupSpec spec) {
     long ttl = spec.getTtlMillis();
     long drift = ttl * DRIFT_PERMILLE / 1_000;
     long ended = ttl + drift + TICK_MILLIS;
     long withLeader = Math.max(ended, ELECTION_MILLIS + grace(spec) + TICK_MILLIS);
     return List.of(
-        "no failover: every healthy member is active, and nobody follows one that dies without a"
-            + " word",
-        "  its lease ends: ttl + drift + tick = "
-            + sum(ttl, drift, TICK_MILLIS)
-            + " = "
-            + TimeFormats.setting(ended),
-        "  and the coordinator leader with it: max(that, election + grace + tick) = max("
-            + TimeFormats.setting(ended)
-            + ", "
-            + sum(ELECTION_MILLIS, grace(spec), TICK_MILLIS)
-            + ") = "
-            + TimeFormats.setting(withLeader),
+        "no failover: every healthy member is active, and a crashed member is not replaced",
+        "  lease expiry: ttl + drift + tick = " + sum(ttl, drift, TICK_MILLIS) + " = " + TimeFormats.setting(ended),
+        "  if the coordinator leader also fails: max(expiry, election + grace + tick) = max(" + TimeFormats.setting(ended) + ", " + sum(ELECTION_MILLIS, grace(spec), TICK_MILLIS) + ") = " + TimeFormats.setting(withLeader),
         ASSUMED);
   }
 
-  /** With hold-if-peers-agree who is next may have promised the last active to wait. */
+  /**
+   * Returns the extra delay with hold-if-peers-agree, in which the successor may have promised the previous active member to wait.
+   */
   private static long promise(GroupSpec spec) {
     return spec.getFailover().getOnCoordinatorLoss()
             == CoordinatorLoss.COORDINATOR_LOSS_HOLD_IF_PEERS_AGREE
@@ -107,7 +91,9 @@ public final class FailoverTime {
         : 0;
   }
 
-  /** Rule 9: a new leader gives the living time to reconnect. */
+  /**
+   * Returns the time that a new leader gives sessions to reconnect (protocol rule 9).
+   */
   private static long grace(GroupSpec spec) {
     long keepalive =
         spec.getKeepaliveMillis() == 0

@@ -8,8 +8,7 @@ import java.util.Map;
 import org.snakeyaml.engine.v2.nodes.Node;
 
 /**
- * Reads a document's values into messages, and remembers where each stands: the cluster refuses a
- * field by its name on the wire, and people want to know the line.
+ * Reads the values of a YAML document into protobuf messages, and records the position of each value. The cluster rejects a field by its protobuf name, and the position lets the error point to the line in the file.
  */
 final class FieldReader {
   private final YamlFile yaml;
@@ -29,7 +28,9 @@ final class FieldReader {
     mistakes.add(origin, message);
   }
 
-  /** A field stands there. */
+  /**
+   * Records the position of a field's value in the file.
+   */
   void stands(String field, Node node) {
     origins.put(field, yaml.at(node));
   }
@@ -39,10 +40,9 @@ final class FieldReader {
   }
 
   /**
-   * Sets a field to what the file says; not where that is empty, or a mistake.
-   *
-   * @param key as messages name it
-   * @param field as the cluster names it
+   * Sets a field to the entry's value. An empty or invalid value leaves the field unset.
+   * @param key the name used in error messages
+   * @param field the name that the cluster uses for the field
    */
   void read(
       String key, String field, YamlFile.Entry entry, WireField wire, Message.Builder message) {

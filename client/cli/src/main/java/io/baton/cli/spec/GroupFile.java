@@ -8,10 +8,9 @@ import java.util.Map;
 import java.util.regex.Pattern;
 
 /**
- * One group as a file says it; what the file leaves out is not set.
- *
- * @param origin where the document begins, as {@code groups.yaml:3:1}
- * @param origins where each field's value stands, by its name on the wire: {@code spec.ttl_millis}
+ * One group as defined in a file. Fields that the file omits are not set.
+ * @param origin the position at which the document starts, such as {@code groups.yaml:3:1}
+ * @param origins the position of each value, keyed by protobuf field path, such as {@code spec.ttl_millis}
  */
 public record GroupFile(String name, GroupSpec spec, String origin, Map<String, String> origins) {
   private static final String RANGE = "[0-9]+ is not .*[0-9]";
@@ -21,12 +20,16 @@ public record GroupFile(String name, GroupSpec spec, String origin, Map<String, 
     origins = Map.copyOf(origins);
   }
 
-  /** Where a field stands; the document where the file left it out. */
+  /**
+   * Returns the position of a field's value, or of the document if the file omits the field.
+   */
   String originOf(String field) {
     return origins.getOrDefault(field, origin);
   }
 
-  /** The cluster's refusal, at the place where the file says what is refused. */
+  /**
+   * Formats a rejection from the cluster, prefixed with the position and the key of the rejected value.
+   */
   public String refused(ErrorDetail refusal) {
     String key = SpecKey.nameOf(refusal.getField());
     String message = refusal.getMessage();
@@ -38,7 +41,9 @@ public record GroupFile(String name, GroupSpec spec, String origin, Map<String, 
             : message);
   }
 
-  /** Nobody writes milliseconds: {@code 500 is not between 1000 and 60000}. */
+  /**
+   * Rewrites the milliseconds in a message such as {@code 500 is not between 1000 and 60000} as durations with units, as users write them.
+   */
   private static String inUnits(String message) {
     return NUMBER
         .matcher(message)

@@ -9,7 +9,9 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Reads who is preferred: {@code zones}, {@code max-lag} and {@code members}. */
+/**
+ * Reads the placement preferences of a group file: {@code zones}, {@code max-lag} and {@code members}.
+ */
 final class PreferenceReader {
   static final String ZONES = "zones";
   static final String MAX_LAG = "max-lag";
@@ -18,10 +20,14 @@ final class PreferenceReader {
   static final String WEIGHT = "weight";
   static final List<String> KEYS = List.of(ZONES, MAX_LAG, MEMBERS);
 
-  /** Of one of the {@link #MEMBERS}. */
+  /**
+   * The keys of one entry under {@link #MEMBERS}.
+   */
   static final List<String> MEMBER_KEYS = List.of(PRIORITY, WEIGHT);
 
-  /** Of {@link #MAX_LAG}: however far they are behind. */
+  /**
+   * The value of {@link #MAX_LAG} that allows any lag.
+   */
   static final String ANY = "any";
 
   static final String FIELD = SpecKey.SPEC + "preference.";
@@ -35,7 +41,9 @@ final class PreferenceReader {
     this.reader = reader;
   }
 
-  /** Empty where the file says nothing of it. */
+  /**
+   * Returns the preferences, or empty if the file has none of their keys.
+   */
   Optional<Preference> read(Map<String, YamlFile.Entry> entries) {
     if (KEYS.stream().noneMatch(entries::containsKey)) {
       return Optional.empty();

@@ -8,13 +8,14 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** What a change of a spec changes, defaults included. */
+/**
+ * Computes the difference between two group specs, including default values.
+ */
 public final class SpecDiff {
   private SpecDiff() {}
 
   /**
-   * Lines as {@code -ttl: 5s} and {@code +ttl: 3s}, in the order of a file; none where nothing
-   * changes.
+   * Returns lines such as {@code -ttl: 5s} and {@code +ttl: 3s} in file order, or an empty list if the specs are equal.
    */
   public static List<String> between(String name, GroupSpec from, GroupSpec to) {
     List<String> before = SpecText.lines(name, from);
@@ -34,7 +35,9 @@ public final class SpecDiff {
     return changes;
   }
 
-  /** What is said of a group that is not there yet. */
+  /**
+   * Returns the diff for a new group, which lists the settings that its file specifies.
+   */
   public static List<String> ofNew(String name, GroupSpec said) {
     GroupSpec nothing = GroupSpec.newBuilder().setMode(said.getMode()).build();
     List<String> lines = new ArrayList<>(SpecText.lines(name, said));
@@ -45,7 +48,9 @@ public final class SpecDiff {
     return lines.stream().map(line -> "+" + line).toList();
   }
 
-  /** The new lines up to one that both have; returns where it goes on behind that. */
+  /**
+   * Appends the added lines that precede the given common line. Returns the index after that line.
+   */
   private static int addedUntil(
       @Nullable String line, List<String> after, int from, Set<String> kept, List<String> changes) {
     int at = from;

@@ -11,17 +11,17 @@ import java.util.Map;
 import java.util.Optional;
 import org.snakeyaml.engine.v2.nodes.Node;
 
-/** A file of groups: a YAML document for each, or lists of them. */
+/**
+ * Parses a group file. Each YAML document is one group or a list of groups.
+ */
 public final class SpecFile {
   private SpecFile() {}
 
   /**
-   * Reads all of it, or says everything that is wrong with it.
-   *
-   * @param name as it appears in messages
-   * @param environment for {@code ${VAR}} and {@code ${VAR:-default}}
-   * @throws InvalidSettingsException one line each, with file, line, column, key and what is
-   *     allowed
+   * Parses all groups, or reports every error in the file.
+   * @param name the file name to use in error messages
+   * @param environment the variables for {@code ${VAR}} and {@code ${VAR:-default}}
+   * @throws InvalidSettingsException if the file is invalid; it has one line per error, with the file, line, column, key and allowed values
    */
   public static List<GroupFile> read(String name, String text, Map<String, String> environment)
       throws InvalidSettingsException {
@@ -30,7 +30,7 @@ public final class SpecFile {
     List<Node> roots =
         yaml.parseAll(text).stream().flatMap(root -> YamlFile.items(root).stream()).toList();
     if (roots.isEmpty() && mistakes.none()) {
-      mistakes.add(name + ":1:1", "is empty: expected one document a group");
+      mistakes.add(name + ":1:1", "the file is empty; expected one document per group");
     }
     List<GroupFile> groups = new ArrayList<>();
     Map<String, String> seen = new HashMap<>();
@@ -42,7 +42,7 @@ public final class SpecFile {
             if (before != null) {
               mistakes.add(
                   read.originOf(SpecReader.NAME_FIELD),
-                  "group: '" + read.name() + "' stands here twice, first at " + before);
+                  "group: '" + read.name() + "' is defined twice, first at " + before);
             }
             groups.add(read);
           });

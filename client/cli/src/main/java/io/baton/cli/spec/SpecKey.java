@@ -10,19 +10,22 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * A key of a group's file that holds one value.
- *
- * @param name in the file
- * @param field of the spec, by its name on the wire: {@code failover.kind}
- * @param modes for which it means something
+ * A scalar key of a group file.
+ * @param name the key's name in the file
+ * @param field the protobuf path of the spec field, such as {@code failover.kind}
+ * @param modes the group modes to which the key applies
  */
 record SpecKey(String name, String field, WireField wire, Set<Mode> modes) {
   static final String SPEC = "spec.";
 
-  /** Modes whose number of slots somebody has to say. */
+  /**
+   * The modes that require the number of slots to be specified.
+   */
   static final Set<Mode> WITH_SLOTS = Set.of(Mode.MODE_N_ACTIVE, Mode.MODE_SHARDED);
 
-  /** Those whose names or places the contract doesn't say. */
+  /**
+   * The keys whose name or position cannot be derived from the protobuf definition.
+   */
   private static final List<SpecKey> FIRST =
       List.of(
           key("mode", "mode"),
@@ -43,7 +46,9 @@ record SpecKey(String name, String field, WireField wire, Set<Mode> modes) {
           key("on-coordinator-loss", "failover.on_coordinator_loss"),
           key("max-moves", "max_moves", Set.of(Mode.MODE_SHARDED)));
 
-  /** In the order in which a file is written: a new field of the contract is a key at once. */
+  /**
+   * All keys, in the order in which they are written. A new scalar field of {@code GroupSpec} becomes a key automatically.
+   */
   static final List<SpecKey> ALL =
       Stream.concat(
               FIRST.stream(),
@@ -66,7 +71,9 @@ record SpecKey(String name, String field, WireField wire, Set<Mode> modes) {
     return WireField.of(GroupSpec.getDescriptor(), field);
   }
 
-  /** The key that sets a field of a request; empty where it is no field of a spec. */
+  /**
+   * Returns the key that sets the given request field, or an empty string if the field is not part of a spec.
+   */
   static String nameOf(String field) {
     if (field.equals(SpecReader.NAME_FIELD)) {
       return SpecReader.NAME;

@@ -13,8 +13,7 @@ import java.util.stream.Collectors;
 import org.snakeyaml.engine.v2.nodes.Node;
 
 /**
- * Reads one document: one group. Says what can't be read, and what has no meaning; what a value may
- * be, the cluster judges.
+ * Reads one group from a YAML document. Reports values that cannot be parsed and keys that do not apply. The cluster validates the ranges of values.
  */
 final class SpecReader {
   static final String NAME = "group";
@@ -29,7 +28,9 @@ final class SpecReader {
     this.root = root;
   }
 
-  /** Empty where it is too broken to have a name; mistakes tell of the rest. */
+  /**
+   * Returns the group, or empty if its name cannot be read. Errors are added to the error list in either case.
+   */
   Optional<GroupFile> read() {
     if (!YamlFile.isMapping(root)) {
       reader.mistake(reader.yaml().at(root), "the group: expected keys and values");
@@ -66,7 +67,7 @@ final class SpecReader {
   private Optional<String> name(Map<String, YamlFile.Entry> entries) {
     YamlFile.Entry entry = entries.get(NAME);
     if (entry == null) {
-      reader.mistake(place(), NAME + ": is missing: the group's name");
+      reader.mistake(place(), NAME + ": is required; set it to the group's name");
       return Optional.empty();
     }
     reader.stands(NAME_FIELD, entry.node());
@@ -75,7 +76,7 @@ final class SpecReader {
 
   private void together(Map<String, YamlFile.Entry> entries) {
     if (entries.containsKey("mode") && spec.getMode() == Mode.MODE_UNSPECIFIED) {
-      return; // It could not be read, which was said.
+      return; // The mode is invalid, which has already been reported.
     }
     Mode mode = spec.getMode() == Mode.MODE_UNSPECIFIED ? Mode.MODE_ACTIVE_PASSIVE : spec.getMode();
     for (SpecKey key : SpecKey.ALL) {
@@ -83,7 +84,7 @@ final class SpecReader {
       if (entry != null && !key.modes().contains(mode)) {
         reader.mistake(
             entry.keyOrigin(),
-            key.name() + ": means nothing in mode " + word(mode) + "; it is for " + modesOf(key));
+            key.name() + ": does not apply to mode " + word(mode) + ", only to " + modesOf(key));
       }
     }
     YamlFile.Entry said = entries.get("mode");

@@ -10,17 +10,21 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * A stored group as a file that would store it again: every key that means something, by itself.
+ * Formats a stored group as a group file that recreates it. Every key that applies to the group's mode is written explicitly.
  */
 public final class SpecText {
   private SpecText() {}
 
-  /** YAML; ends with a line break. */
+  /**
+   * Returns the YAML text, with a trailing line break.
+   */
   public static String of(String name, GroupSpec spec) {
     return String.join("\n", lines(name, spec)) + "\n";
   }
 
-  /** The lines of that file; each tells its key without the lines before it. */
+  /**
+   * Returns the lines of the file. Each line contains its own key, so the lines can be diffed individually.
+   */
   static List<String> lines(String name, GroupSpec spec) {
     List<String> lines = new ArrayList<>();
     lines.add(SpecReader.NAME + ": " + quoted(name));
@@ -61,8 +65,7 @@ public final class SpecText {
   }
 
   /**
-   * JSON's way of quoting is YAML's, too. What looks like a variable is put together anew when it
-   * is read.
+   * Quotes a string if necessary, in the JSON style that YAML also accepts. Text that looks like a variable reference is escaped, so that it is read back literally.
    */
   static String quoted(String text) {
     if (text.matches("[a-z][a-z0-9._-]*") && !text.equals("null")) {

@@ -16,8 +16,7 @@ import java.util.Locale;
 import java.util.Map;
 
 /**
- * A field of the contract that holds one value, as a file says it: {@code ttl_millis} is a duration
- * and {@code min_free_bytes} a size. What the value may be, the cluster says.
+ * Converts a scalar protobuf field to and from its text in a group file. The field's name determines the unit: {@code ttl_millis} is a duration, and {@code min_free_bytes} is a size. The cluster validates the range of the value.
  */
 final class WireField {
   private static final String MILLIS = "_millis";
@@ -31,7 +30,9 @@ final class WireField {
     this.words = last().getJavaType() == JavaType.ENUM ? words(last().getEnumType()) : Map.of();
   }
 
-  /** The field of that name, within others where it has dots. */
+  /**
+   * Looks up a field by name. A name with dots refers to a nested field.
+   */
   static WireField of(Descriptor message, String name) {
     List<FieldDescriptor> path = new ArrayList<>();
     Descriptor within = message;
@@ -44,7 +45,7 @@ final class WireField {
   }
 
   /**
-   * {@code SPREAD_HOST} of {@code Spread} is {@code host}; the first stands for what is not set.
+   * Maps the names in a file to enum values, for example {@code host} to {@code SPREAD_HOST}. The first entry is also the name for an unset value.
    */
   private static Map<String, EnumValueDescriptor> words(EnumDescriptor type) {
     String prefix = type.getName().replaceAll("(?<=[a-z])(?=[A-Z])", "_") + "_";
@@ -62,14 +63,18 @@ final class WireField {
     return path.get(path.size() - 1);
   }
 
-  /** As a file calls it where it has no name of its own: {@code return-grace}. */
+  /**
+   * Returns the key that is derived from the field's name, such as {@code return-grace}.
+   */
   String key() {
     return last().getName().replace(MILLIS, "").replace('_', '-');
   }
 
   // ------------------------------------------------------------------ reading
 
-  /** Sets it; throws IllegalArgumentException with what is wrong with the text. */
+  /**
+   * Parses the text and sets the field. Throws an {@link IllegalArgumentException} if the text is invalid.
+   */
   void read(Message.Builder message, String text) {
     Message.Builder within = message;
     for (FieldDescriptor field : path.subList(0, path.size() - 1)) {
@@ -95,14 +100,16 @@ final class WireField {
     };
   }
 
-  /** On the wire 0 means "not said" where there is no other way to say that. */
+  /**
+   * Validates a number. Rejects 0 for an unsigned field without presence, because the cluster would treat it as not set.
+   */
   private long number(String text, long number, long most) {
     boolean signed = last().getType() == FieldDescriptor.Type.SINT32;
     if (number == 0 && !last().hasPresence() && !signed) {
-      throw new IllegalArgumentException("'" + text + "' is not above 0");
+      throw new IllegalArgumentException("'" + text + "' must be greater than 0");
     }
     if (number < 0 && !signed) {
-      throw new IllegalArgumentException("'" + text + "' is below 0");
+      throw new IllegalArgumentException("'" + text + "' must not be negative");
     }
     if (Math.abs(number) > most) {
       throw new IllegalArgumentException("'" + text + "' is too large");
@@ -112,7 +119,9 @@ final class WireField {
 
   // ------------------------------------------------------------------ writing
 
-  /** As a file says it; empty where it is not said. */
+  /**
+   * Returns the value as it is written in a file, or an empty string if the field tracks presence and is not set.
+   */
   String write(MessageOrBuilder message) {
     MessageOrBuilder within = message;
     for (FieldDescriptor field : path.subList(0, path.size() - 1)) {

@@ -1,4 +1,6 @@
-/** Groups as files: read with the place of each mistake, written with all defaults, compared. */
+/**
+ * Reads, writes and compares group files. Errors include their position, and written files include all defaults.
+ */
 @NullMarked
 package io.baton.cli.spec;
 

@@ -4,16 +4,20 @@ import io.baton.proto.v1.Account;
 import io.baton.proto.v1.GetAccessResponse;
 import java.util.Locale;
 
-/** The accounts of a cluster. */
+/**
+ * Formats the accounts of a cluster.
+ */
 public final class AccessText {
   private AccessText() {}
 
-  /** Whether they count, and a table of them. */
+  /**
+   * Returns a line that states whether access control is on, followed by a table of the accounts.
+   */
   public static String of(GetAccessResponse access, Display display) {
     String head =
         access.getEnforced()
             ? "Access control is on."
-            : "Access control is off: whoever is served may do everything.";
+            : "Access control is off: every accepted client has full access.";
     return access.getAccountsCount() == 0
         ? head + " There are no accounts."
         : head

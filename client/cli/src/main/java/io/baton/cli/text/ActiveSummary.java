@@ -12,12 +12,13 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 
 /**
- * How many slots of a group have a holder that has started, of how many there should be.
- *
- * @param holders their members, by id
+ * Counts a group's slots whose holder has started, and the slots that should have a holder.
+ * @param holders the ids of the holders that have started, sorted
  */
 record ActiveSummary(int held, int wanted, List<String> holders) {
-  /** More names than these are a number. */
+  /**
+   * The maximum number of members to list by name. For more, only their count is shown.
+   */
   static final int NAMED = 3;
 
   static ActiveSummary of(GetStatusResponse status, Group group) {
@@ -55,7 +56,9 @@ record ActiveSummary(int held, int wanted, List<String> holders) {
         .getPriority();
   }
 
-  /** Slots that nobody holds and that no rule holds back: for want of a candidate, mostly. */
+  /**
+   * Returns the free slots that no rule holds back. Such a slot usually has no candidate.
+   */
   static SortedSet<Integer> withoutRule(Group group) {
     SortedSet<Integer> free = new TreeSet<>();
     if (group.getDeleting() || group.getSpec().getMode() == Mode.MODE_ALL_ACTIVE) {

@@ -6,15 +6,17 @@ import io.baton.proto.v1.Cause;
 import io.baton.proto.v1.StopKind;
 import java.util.List;
 
-/** Who became active after whom, and why. */
+/**
+ * Formats changes of the active member as a table.
+ */
 public final class ChangeTable {
   private ChangeTable() {}
 
   /**
-   * One change.
-   *
-   * @param from empty: nobody; {@code to} likewise
-   * @param freeMillis below 0: not known
+   * One change of the active member.
+   * @param from the previous holder, or an empty string if there was none
+   * @param to the new holder, or an empty string if there is none
+   * @param freeMillis how long the slot was free, or a negative value if unknown
    */
   public record Row(
       long atMillis,
@@ -25,7 +27,9 @@ public final class ChangeTable {
       StopKind stop,
       long freeMillis) {}
 
-  /** One row a change, in the order given. */
+  /**
+   * Returns a table with one row per change, in the given order.
+   */
   public static String table(List<Row> rows, boolean severalSlots, Display display) {
     Table<Row> table = new Table<Row>().text("AT", r -> TimeFormats.instant(r.atMillis()));
     if (severalSlots) {

@@ -1,16 +1,19 @@
 package io.baton.cli.text;
 
 /**
- * What text is shown on.
- *
- * @param columns how many characters a line may have; 0: any number
- * @param coloured whether it shows colours
+ * The width and color support of the output.
+ * @param columns the maximum line length, or 0 if there is no limit
+ * @param coloured whether to use ANSI colors
  */
 public record Display(int columns, boolean coloured) {
-  /** A file or a pipe. */
+  /**
+   * The display for a file or a pipe: unlimited width and no colors.
+   */
   public static final Display PLAIN = new Display(0, false);
 
-  /** The same with lines of any length. */
+  /**
+   * Returns a copy with unlimited width.
+   */
   public Display wide() {
     return new Display(0, coloured);
   }
@@ -19,7 +22,9 @@ public record Display(int columns, boolean coloured) {
     return columns > 0 && columns < width;
   }
 
-  /** A word about a state in its colour; any other as it is. */
+  /**
+   * Colors a state word such as {@code ACTIVE} or {@code DOWN}. Returns other text unchanged.
+   */
   public String paint(String word) {
     String colour = coloured ? colourOf(word) : "";
     return colour.isEmpty() ? word : colour + word + WrappedText.PLAIN;

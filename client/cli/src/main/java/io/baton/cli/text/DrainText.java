@@ -10,7 +10,9 @@ public final class DrainText {
 
   private DrainText() {}
 
-  /** The result of a completed drain, with one line for each forced stop. */
+  /**
+   * Returns the result of a completed drain, with one line for each forced stop.
+   */
   public static String drained(String name, List<ForcedStop> stops) {
     if (stops.isEmpty()) {
       return name + " is drained.";
@@ -30,7 +32,9 @@ public final class DrainText {
     return text.toString();
   }
 
-  /** Says how many handovers {@code --abort} aborted. */
+  /**
+   * Returns a sentence with the number of handovers that {@code --abort} aborted.
+   */
   public static String aborted(int handovers) {
     return switch (handovers) {
       case 0 -> "No handover was pending.";

@@ -7,16 +7,19 @@ import io.baton.proto.v1.Event;
 import java.util.Locale;
 import java.util.stream.Collectors;
 
-/** An event on one line, as the watch prints it. */
+/**
+ * Formats an event as one line for {@code baton watch}.
+ */
 public final class EventLine {
-  /** The name under which the cluster itself acts. */
+  /**
+   * The actor name of events that the cluster itself causes.
+   */
   private static final String NOBODY = "system";
 
   private EventLine() {}
 
   /**
-   * {@code 10391 2026-11-21T08:06:55.944Z LEASE_GRANTED scheduler/sched-b epoch 42 FREE_SLOT ...};
-   * for people at a terminal its sentence alone, which names all of that.
+   * Returns a line such as {@code 10391 2026-11-21T08:06:55.944Z LEASE_GRANTED scheduler/sched-b epoch 42 FREE_SLOT ...}. If the display's width is limited, the line has only the revision, the time and the event's text, which repeats the other fields.
    */
   public static String of(Event event, Display display) {
     if (display.columns() > 0) {
@@ -44,14 +47,15 @@ public final class EventLine {
         : event.getGroup() + "/" + event.getMember();
   }
 
-  /** The event's own sentence, or its details where it has none; and who asked for it, and why. */
+  /**
+   * Returns the event's text, or its details if it has no text, followed by the actor and the reason.
+   */
   static String sentence(Event event) {
     return withActor(event, event.getText().isEmpty() ? details(event) : event.getText());
   }
 
   /**
-   * The sentence without what the reader knows: the group, and who asked where that was the member
-   * or nobody.
+   * Returns the event's text for a table row. Omits the group, and omits the actor if it is the member or the cluster and gave no reason.
    */
   static String shortSentence(Event event) {
     String text = event.getText();

@@ -8,17 +8,20 @@ import io.baton.proto.v1.ExplainResponse;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** Why a member is active, would be, or would not. */
+/**
+ * Formats the output of {@code baton explain}: the rule that selects or excludes each member.
+ */
 public final class ExplanationText {
-  /** Members that fit into a sentence. */
+  /**
+   * The maximum number of members to list in a sentence.
+   */
   private static final int NAMED = 3;
 
   private ExplanationText() {}
 
   /**
-   * Several lines, without a line break at the end.
-   *
-   * @param asked the slot it is about where the coordinator does not say so
+   * Returns the explanation, without a trailing line break.
+   * @param asked the requested slot, which is used if the response does not name one
    */
   public static String of(String group, int asked, ExplainResponse why, Display display) {
     int slot = why.hasSlot() ? why.getSlot() : asked;
@@ -36,12 +39,9 @@ public final class ExplanationText {
   }
 
   /**
-   * By which rules those are no candidates who might follow the holder: {@code SYNCING, its data
-   * are not up to date yet} of the one asked for, {@code db-2 SYNCING, db-3 DRAINED} of all, but a
-   * few of them only. Who is a candidate, and counted on elsewhere, has no rule against it.
-   *
-   * @param member empty: all of them
-   * @return empty where nothing is known of them
+   * Returns the rules that exclude members from succeeding the holder. For one member, the result is the rule's name and its description. For all members, it is a short list such as {@code db-2 SYNCING, db-3 DRAINED}. No rule excludes a candidate that is merely reserved for another slot.
+   * @param member the member to explain, or an empty string for all members
+   * @return the rules, or an empty string if none is known
    */
   public static String whyNot(String member, ExplainResponse now) {
     List<Candidate> others =
@@ -73,11 +73,7 @@ public final class ExplanationText {
     String omitted =
         event.getCandidatesOmitted() == 0
             ? ""
-            : "\nHistory keeps "
-                + event.getCandidatesCount()
-                + " candidates of a decision; "
-                + event.getCandidatesOmitted()
-                + " more were looked at.";
+            : "\nThe history keeps " + event.getCandidatesCount() + " candidates per decision; " + event.getCandidatesOmitted() + " more were considered.";
     return "Revision "
         + event.getRevision()
         + ", "
@@ -101,7 +97,9 @@ public final class ExplanationText {
             + phase(why);
   }
 
-  /** Says nothing about a lease that is simply active, or if the coordinator is too old to tell. */
+  /**
+   * Describes the lease's state. Returns an empty string if the lease is active without a note, or if the coordinator's version does not report the lease.
+   */
   private static String phase(ExplainResponse why) {
     String state = LeaseText.state(why.getLease());
     String note = LeaseText.note(why.getLease());
@@ -113,11 +111,11 @@ public final class ExplanationText {
 
   private static String choice(ExplainResponse why) {
     boolean free = why.getHolder().isEmpty();
-    String nobody = free ? "Nobody" : "nobody";
+    String nobody = free ? "No member" : "no member";
     String held =
         why.getHeldBack().isEmpty()
             ? ""
-            : ", for it is held back: " + why.getRulesOrDefault(why.getHeldBack(), "");
+            : ", because it is held back: " + why.getRulesOrDefault(why.getHeldBack(), "");
     return (free ? "" : "If it were free now: ")
         + (why.getChosen().isEmpty() ? nobody : why.getChosen())
         + " would get it"

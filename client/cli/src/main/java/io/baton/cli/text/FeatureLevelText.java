@@ -4,11 +4,15 @@ import io.baton.proto.v1.KnownLevel;
 import io.baton.proto.v1.RaiseLevelResponse;
 import java.util.stream.Collectors;
 
-/** The cluster's feature level, and whether it can be raised. */
+/**
+ * Describes the cluster's feature level, and whether it can be raised.
+ */
 public final class FeatureLevelText {
   private FeatureLevelText() {}
 
-  /** Lines without a last line break. */
+  /**
+   * Returns the description, without a trailing line break.
+   */
   public static String text(RaiseLevelResponse levels) {
     String now = "The cluster is at feature level " + levels.getLevel() + ".";
     if (levels.getPossible() > levels.getLevel()) {
@@ -21,18 +25,16 @@ public final class FeatureLevelText {
             .collect(Collectors.joining(", "));
     boolean somebodyKnowsMore =
         levels.getCoordinatorsList().stream().anyMatch(c -> c.getLevel() > levels.getLevel());
-    return somebodyKnowsMore ? now + " It can't be raised yet: " + behind + "." : now;
+    return somebodyKnowsMore ? now + " It cannot be raised yet: " + behind + "." : now;
   }
 
   static String canBeRaised(int possible) {
-    return "All coordinators know level "
-        + possible
-        + ". Once you need no way back to the old version: baton cluster raise-level";
+    return "All coordinators support level " + possible + ". Once you no longer need to roll back: baton cluster raise-level";
   }
 
   private static String known(KnownLevel coordinator) {
     return coordinator.getLevel() == 0
-        ? coordinator.getCoordinatorId() + " does not answer"
-        : coordinator.getCoordinatorId() + " knows level " + coordinator.getLevel();
+        ? coordinator.getCoordinatorId() + " does not respond"
+        : coordinator.getCoordinatorId() + " supports level " + coordinator.getLevel();
   }
 }

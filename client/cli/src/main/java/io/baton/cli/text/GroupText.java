@@ -7,11 +7,15 @@ import io.baton.proto.v1.Agreement;
 import io.baton.proto.v1.Group;
 import io.baton.proto.v1.Lease;
 
-/** One group in full. */
+/**
+ * Formats the full description of one group.
+ */
 public final class GroupText {
   private GroupText() {}
 
-  /** Lines that end with a line break. */
+  /**
+   * Returns the description, with a trailing line break.
+   */
   public static String describe(Group group) {
     StringBuilder text = new StringBuilder();
     line(text, "Group", group.getName() + (group.getDeleting() ? "   (being deleted)" : ""));
@@ -41,7 +45,7 @@ public final class GroupText {
     for (String warning : group.getWarningsList()) {
       line(text, "Warning", warning);
     }
-    text.append("\nSpec, as baton apply -f takes it:\n\n");
+    text.append("\nSpec (input for baton apply -f):\n\n");
     SpecText.of(group.getName(), group.getSpec())
         .lines()
         .forEach(each -> text.append("  ").append(each).append('\n'));
@@ -53,8 +57,8 @@ public final class GroupText {
   private static String relies(Agreement agreement) {
     String peers = String.join(", ", agreement.getPeersList());
     return agreement.getOpen()
-        ? agreement.getHolder() + " may be active still, for as long as all of " + peers + " let it"
-        : agreement.getHolder() + ", on " + peers;
+        ? agreement.getHolder() + " may still be active while all of " + peers + " agree"
+        : agreement.getHolder() + " relies on " + peers;
   }
 
   private static void line(StringBuilder text, String name, String value) {

@@ -11,7 +11,9 @@ import java.util.List;
 import java.util.Locale;
 import java.util.TreeMap;
 
-/** What a watch of a group's picture is told, one line a slot and a member. */
+/**
+ * Formats the messages of a group watch, with one line per slot and per member.
+ */
 public final class GroupViewLines {
   private final String group;
   private final long revision;
@@ -22,7 +24,9 @@ public final class GroupViewLines {
     this.revision = revision;
   }
 
-  /** {@code 10391 slot 0 sched-b epoch 42 STARTED}; nothing of a bookmark. */
+  /**
+   * Returns lines such as {@code 10391 slot 0 sched-b ACTIVE epoch 42}. A bookmark produces no lines.
+   */
   public static List<String> of(String group, WatchGroupResponse message) {
     GroupViewLines all = new GroupViewLines(group, message.getRevision());
     switch (message.getWhatCase()) {

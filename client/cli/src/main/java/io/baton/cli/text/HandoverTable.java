@@ -9,18 +9,21 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The records of finished handovers: what happened, why, and how long it took from the moment at
- * which the cluster learnt of it.
+ * Formats completed handovers as a table: the members, the cause, and the time of each phase after the cluster detected the need for the handover.
  */
 public final class HandoverTable {
   private HandoverTable() {}
 
-  /** One row a handover, in the order given; each of the events ends one. */
+  /**
+   * Returns a table with one row per event, in the given order. Each event must complete a handover.
+   */
   public static String of(List<Event> events, Display display) {
     return rest(detected().text("GROUP", Event::getGroup)).render(events, display);
   }
 
-  /** The same of one group, whose name the reader knows. */
+  /**
+   * Returns the table for the handovers of one group, without the group column.
+   */
   public static String ofGroup(List<Event> events, Display display) {
     return rest(detected()).render(events, display);
   }
@@ -57,7 +60,9 @@ public final class HandoverTable {
     return handover.getSilentMillis() == 0 ? "" : TimeFormats.span(handover.getSilentMillis());
   }
 
-  /** Below 0 where another leader's clock was behind. */
+  /**
+   * Formats the time since detection. It is negative if a later leader's clock was behind.
+   */
   private static String after(Handover handover, long atMillis) {
     long after = atMillis - handover.getDetectedAtMillis();
     return (after < 0 ? "-" : "+") + TimeFormats.span(Math.abs(after));
@@ -73,7 +78,7 @@ public final class HandoverTable {
     }
     if (handover.hasOrderedBy()) {
       Actor by = handover.getOrderedBy();
-      parts.add("ordered by " + by.getName() + reason(by));
+      parts.add("requested by " + by.getName() + reason(by));
     }
     if (handover.getEndedCause() != handover.getCause()) {
       parts.add("ended " + EnumNames.of(handover.getEndedCause()));

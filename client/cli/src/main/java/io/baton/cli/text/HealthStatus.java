@@ -5,20 +5,34 @@ import io.baton.proto.v1.GetStatusResponse;
 import io.baton.proto.v1.Group;
 import java.util.Set;
 
-/** How a group does, or all of them together, in one word. The names are part of the interface. */
+/**
+ * The health of a group or of the whole cluster. The names are part of the CLI's stable interface.
+ */
 public enum HealthStatus {
-  /** Nothing to look at. */
+  /**
+   * There are no problems.
+   */
   OK,
-  /** Somebody is active, and something is to be looked at. */
+  /**
+   * A member is active, but something needs attention.
+   */
   WARNING,
-  /** Nobody is active, or nothing can be decided. */
+  /**
+   * No member is active, or the cluster has no quorum.
+   */
   DOWN,
-  /** The group is on its way out. */
+  /**
+   * The group is being deleted.
+   */
   DELETING,
-  /** Whoever answers hears no leader. */
+  /**
+   * The coordinator that responded has no leader.
+   */
   UNKNOWN;
 
-  /** One group's. */
+  /**
+   * Returns the health of one group.
+   */
   public static HealthStatus of(GetStatusResponse status, Group group) {
     if (isUnknown(status)) {
       return UNKNOWN;
@@ -33,9 +47,8 @@ public enum HealthStatus {
   }
 
   /**
-   * The cluster's, with all its groups.
-   *
-   * @param answering API addresses at which a coordinator answered this client
+   * Returns the health of the cluster, including all its groups.
+   * @param answering the API addresses at which a coordinator responded to this client
    */
   public static HealthStatus of(GetStatusResponse status, Set<String> answering) {
     if (isUnknown(status)) {
@@ -50,12 +63,16 @@ public enum HealthStatus {
     return ProblemFinder.of(status, answering).isEmpty() ? OK : WARNING;
   }
 
-  /** A coordinator that hears no leader can't know who has stopped since, or become active. */
+  /**
+   * Returns whether the status is from a coordinator without a leader, which may have missed changes of the active member.
+   */
   static boolean isUnknown(GetStatusResponse status) {
     return status.getLocal() && status.getLeaderId().isEmpty();
   }
 
-  /** Since when, where the coordinator says so: " since 2026-11-21T08:06:57.980Z". */
+  /**
+   * Returns a suffix such as " since 2026-11-21T08:06:57.980Z" with the time at which the state was last known, or an empty string if the coordinator does not report it.
+   */
   static String since(GetStatusResponse status) {
     return status.getKnownAtMillis() == 0
         ? ""

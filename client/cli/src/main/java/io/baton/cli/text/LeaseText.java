@@ -14,7 +14,9 @@ import java.util.Optional;
 final class LeaseText {
   private LeaseText() {}
 
-  /** The state in one word, with its cause if the lease is ending. */
+  /**
+   * Returns the state in one word, with its cause if the lease is ending.
+   */
   static String state(Lease lease) {
     if (lease.getRevokedAtRevision() != 0) {
       return "REVOKED (" + EnumNames.of(lease.getRevokeCause()) + ")";
@@ -25,7 +27,9 @@ final class LeaseText {
     return lease.getStarted() ? "ACTIVE" : "STARTING";
   }
 
-  /** Details of a pending or aborted handover; empty if there is neither. */
+  /**
+   * Returns the details of a pending or aborted handover, or an empty string if there is neither.
+   */
   static String note(Lease lease) {
     if (ReleaseDescriptions.isPending(lease)) {
       PendingRelease release = lease.getRelease();
@@ -41,12 +45,16 @@ final class LeaseText {
         : "a handover was aborted at revision " + lease.getHandoverAbortedAtRevision();
   }
 
-  /** The group's leases whose holders are finishing their work. */
+  /**
+   * Returns the group's leases whose holders are finishing their work.
+   */
   static List<Lease> releasing(Group group) {
     return group.getLeasesList().stream().filter(ReleaseDescriptions::isPending).toList();
   }
 
-  /** The members that hold a lease of the group that they have not started yet. */
+  /**
+   * Returns the members that hold a lease of the group but have not started yet.
+   */
   static List<String> starting(Group group) {
     return group.getLeasesList().stream()
         .filter(lease -> !lease.getStarted() && lease.getRevokedAtRevision() == 0)
@@ -56,7 +64,9 @@ final class LeaseText {
         .toList();
   }
 
-  /** One line about the group's pending handovers, with the command to try. */
+  /**
+   * Returns one line about the group's pending handovers, with the command to try.
+   */
   static Optional<String> releaseProblem(Group group, long nowMillis) {
     List<Lease> leases = releasing(group);
     if (leases.isEmpty()) {

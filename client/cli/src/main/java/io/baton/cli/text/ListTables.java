@@ -13,11 +13,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/** The tables of the listing verbs. */
+/**
+ * Formats the tables of the listing subcommands.
+ */
 public final class ListTables {
   private ListTables() {}
 
-  /** One row a group. */
+  /**
+   * Returns a table with one row per group.
+   */
   public static String groups(List<Group> groups, Display display) {
     return new Table<Group>()
         .text("GROUP", Group::getName)
@@ -38,7 +42,9 @@ public final class ListTables {
     return actives(ActiveSummary.started(group));
   }
 
-  /** Who holds them: some names, or their number. */
+  /**
+   * Returns the names of the lease holders, or their count if there are many.
+   */
   public static String actives(List<Lease> leases) {
     return ActiveSummary.names(leases.stream().map(Lease::getMember).distinct().toList());
   }
@@ -60,13 +66,17 @@ public final class ListTables {
         : "has warnings: baton group describe " + group.getName();
   }
 
-  /** One row a member. */
+  /**
+   * Returns a table with one row per member.
+   */
   public static String members(List<Member> members, Display display) {
     return ofMembers(new Table<Member>().text("GROUP", Member::getGroup), "ROLE")
         .render(members, display);
   }
 
-  /** What there is to say of members, behind what tells them apart. */
+  /**
+   * Appends the member columns to a table, using the given header for the role column.
+   */
   static Table<Member> ofMembers(Table<Member> table, String role) {
     return table
         .text("MEMBER", Member::getId)
@@ -96,7 +106,9 @@ public final class ListTables {
     return member.getStarting() ? "STARTING" : EnumNames.of(member.getRole());
   }
 
-  /** Whether it has left, or was lost. */
+  /**
+   * Returns whether the member has left or was lost.
+   */
   public static boolean isGone(Member member) {
     return member.getPresence() == Presence.PRESENCE_GONE;
   }
@@ -114,7 +126,9 @@ public final class ListTables {
         : "";
   }
 
-  /** One row a lease. */
+  /**
+   * Returns a table with one row per lease.
+   */
   public static String leases(List<Lease> leases, Display display) {
     return new Table<Lease>()
         .text("GROUP", Lease::getGroup)
@@ -135,7 +149,9 @@ public final class ListTables {
         .render(leases, display);
   }
 
-  /** One row a claim. */
+  /**
+   * Returns a table with one row per lock claim.
+   */
   public static String locks(List<LockClaim> claims, Display display) {
     return new Table<LockClaim>()
         .text("GROUP", LockClaim::getGroup)
@@ -156,12 +172,16 @@ public final class ListTables {
     return claim.getPermits() == 1 ? "" : Integer.toString(claim.getPermits());
   }
 
-  /** One row a coordinator. */
+  /**
+   * Returns a table with one row per coordinator.
+   */
   public static String coordinators(List<Coordinator> coordinators, Display display) {
     return coordinators(coordinators, Map.of(), display);
   }
 
-  /** The same with their versions, by id; the column is left out where none is known. */
+  /**
+   * Returns the coordinator table with the given versions, keyed by id. The version column is omitted if no version is known.
+   */
   public static String coordinators(
       List<Coordinator> coordinators, Map<String, String> versions, Display display) {
     return new Table<Coordinator>()
@@ -186,12 +206,16 @@ public final class ListTables {
         : TimeFormats.span(coordinator.getLastContactMillis()) + " ago";
   }
 
-  /** One row an event, in the order given. */
+  /**
+   * Returns a table with one row per event, in the given order.
+   */
   public static String events(List<Event> events, Display display) {
     return why(when().text("GROUP", Event::getGroup)).render(events, display);
   }
 
-  /** One row an event of one group, whose name the reader knows. */
+  /**
+   * Returns the table for the events of one group, without the group column.
+   */
   public static String eventsOfGroup(List<Event> events, Display display) {
     return why(when()).render(events, display);
   }

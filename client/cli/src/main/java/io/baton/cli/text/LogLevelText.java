@@ -5,11 +5,15 @@ import io.baton.proto.v1.LogLevelsResponse;
 import java.time.Duration;
 import java.util.List;
 
-/** How much coordinators log. */
+/**
+ * Formats the coordinators' log levels.
+ */
 public final class LogLevelText {
   private LogLevelText() {}
 
-  /** A row for each. */
+  /**
+   * Returns a table with one row per coordinator.
+   */
   public static String of(List<LogLevelsResponse> coordinators, Display display) {
     return new Table<LogLevelsResponse>()
         .text("ID", LogLevelsResponse::getCoordinatorId)

@@ -12,29 +12,39 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
-/** What there is to say of a group's members. */
+/**
+ * Selects and describes the members of a group.
+ */
 final class MemberText {
   private static final int BAR = 10;
 
-  /** An agent that knows why says so, in these words and its own. */
+  /**
+   * The prefix of the readiness detail with which an agent reports why a start failed.
+   */
   private static final String NOT_STARTED = "could not be started";
 
   private MemberText() {}
 
-  /** Those that are there. */
+  /**
+   * Returns the group's members that are not gone.
+   */
   static Stream<Member> of(GetStatusResponse status, Group group) {
     return status.getMembersList().stream()
         .filter(member -> member.getGroup().equals(group.getName()) && !ListTables.isGone(member));
   }
 
-  /** Drained by themselves, there or not, or with their host. */
+  /**
+   * Returns the ids of members that are drained individually, even if they are gone, and of present members whose host is drained.
+   */
   static SortedSet<String> drained(GetStatusResponse status, Group group) {
     SortedSet<String> ids = new TreeSet<>(group.getDrainedList());
     of(status, group).filter(Member::getDrained).forEach(member -> ids.add(member.getId()));
     return ids;
   }
 
-  /** What stands in no other column; empty: nothing. */
+  /**
+   * Returns the text for the member's {@code NOTE} column, which may be empty.
+   */
   static String note(Member member) {
     if (ListTables.isGone(member)) {
       return ListTables.farewell(member);
@@ -50,7 +60,7 @@ final class MemberText {
     if (member.getReadiness() == Readiness.READINESS_READY
         && !member.getDrained()
         && !member.getExcludedBy().isEmpty()) {
-      notes.add("no candidate: " + member.getExcludedBy());
+      notes.add("not a candidate: " + member.getExcludedBy());
     }
     if (member.getStartFailed()
         && member.getRole() == Role.ROLE_PASSIVE
@@ -67,7 +77,9 @@ final class MemberText {
     return String.join(", ", notes);
   }
 
-  /** {@code [##### ] 52 %}; full only where it is done. */
+  /**
+   * Returns a progress bar such as {@code [#####     ] 52 %}. The bar is full only at 100%.
+   */
   static String bar(int permille) {
     int done = Math.max(0, Math.min(1_000, permille));
     int full = done * BAR / 1_000;

@@ -16,7 +16,9 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** What an operator should look at, each with the command to try. */
+/**
+ * Finds the problems in a cluster's status that need an operator's attention, and suggests a command for each.
+ */
 final class ProblemFinder {
   private ProblemFinder() {}
 
@@ -29,9 +31,9 @@ final class ProblemFinder {
       }
     }
     if (!quorum.isThere()) {
-      problems.add("no quorum: nothing is decided until more coordinators run");
+      problems.add("no quorum: no decisions are made until more coordinators are running");
     } else if (quorum.up() == quorum.majority() && quorum.voters() > 2) {
-      problems.add("the loss of one more coordinator stops all decisions");
+      problems.add("one more coordinator failure would lose the quorum");
     }
     if (HealthStatus.isUnknown(status)) {
       problems.add(leaderless(status));
@@ -39,9 +41,7 @@ final class ProblemFinder {
     }
     if (status.getGroupsOfOldCopy() > 0) {
       problems.add(
-          "the coordinators run on an older copy of their data, and grant nothing in "
-              + status.getGroupsOfOldCopy()
-              + " of the groups. Try: baton recover --help");
+          "the coordinators' data was rolled back to an older copy, so no leases are granted in " + status.getGroupsOfOldCopy() + " of the groups. Try: baton recover --help");
     }
     if (status.getReadOnly()) {
       problems.add("read-only: a disk is nearly full. Try: free space on the coordinators' disks");
@@ -59,18 +59,14 @@ final class ProblemFinder {
         .forEach(
             (group, leases) ->
                 problems.add(
-                    leases.get(0).getMember()
-                        + " of "
-                        + leases.get(0).getGroup()
-                        + (leases.size() == 1 ? "" : ", and " + (leases.size() - 1) + " more,")
-                        + " waits: its host is drained one group after another, and "
-                        + group
-                        + " is on its way"));
+                    leases.get(0).getMember() + " of " + leases.get(0).getGroup() + (leases.size() == 1 ? "" : " (and " + (leases.size() - 1) + " more)") + " is waiting: its host is drained one group at a time, and " + group + " is in progress"));
     status.getGroupsList().forEach(group -> problems.addAll(ofGroup(status, group)));
     return problems;
   }
 
-  /** Leases that a host's drain is to take yet, by the group whose turn it is. */
+  /**
+   * Returns the leases that a host drain has yet to move, keyed by the group that they are waiting for.
+   */
   private static SortedMap<String, List<Lease>> waiting(GetStatusResponse status) {
     return status.getGroupsList().stream()
         .flatMap(group -> group.getLeasesList().stream())
@@ -79,20 +75,14 @@ final class ProblemFinder {
   }
 
   private static String silent(Coordinator coordinator, Set<String> answering) {
-    String where = coordinator.getId() + " does not answer at " + coordinator.getApiAddress();
+    String where = coordinator.getId() + " does not respond at " + coordinator.getApiAddress();
     return QuorumStatus.isUp(coordinator, answering)
-        ? where + ", though its leader hears it. Try: is the way from here to it open?"
-        : where
-            + ". Try: start it again; if its disk is lost: baton coordinator remove "
-            + coordinator.getId()
-            + " once another was added";
+        ? where + ", but the leader has contact with it. Try: check the network path from this machine"
+        : where + ". Try: restart it; if its disk is lost, add a new coordinator, then: baton coordinator remove " + coordinator.getId();
   }
 
   private static String leaderless(GetStatusResponse status) {
-    return status.getAnsweredBy()
-        + " hears no leader: who is active is not known"
-        + HealthStatus.since(status)
-        + ". Try: baton status, or another coordinator with -e";
+    return status.getAnsweredBy() + " has no leader: the active members are unknown" + HealthStatus.since(status) + ". Try: baton status, or another coordinator with -e";
   }
 
   static List<String> ofGroup(GetStatusResponse status, Group group) {
@@ -108,16 +98,12 @@ final class ProblemFinder {
     List<String> starting = LeaseText.starting(group);
     if (actives.held() == 0 && !starting.isEmpty()) {
       problems.add(
-          name
-              + " has no active yet; starting: "
-              + ActiveSummary.names(starting)
-              + ". Try: baton leases "
-              + name);
+          name + " has no active member yet; starting: " + ActiveSummary.names(starting) + ". Try: baton leases " + name);
     } else if (actives.held() == 0) {
       String look = group.getHeldBackCount() > 0 ? "explain " : "members ";
-      problems.add(name + " has no active: " + whyNone(group) + ". Try: baton " + look + name);
+      problems.add(name + " has no active member: " + whyNone(group) + ". Try: baton " + look + name);
     } else if (lacksStandBy(status, group)) {
-      problems.add(name + " has no stand-by that could take over. Try: baton members " + name);
+      problems.add(name + " has no standby that could take over. Try: baton members " + name);
     }
     if (actives.held() > 0 && actives.held() < actives.wanted()) {
       String look =
@@ -125,7 +111,7 @@ final class ProblemFinder {
               ? ". Try: baton members " + name
               : ": see its slots above";
       String why = starting.isEmpty() ? look : "; starting: " + ActiveSummary.names(starting);
-      problems.add(name + " has an active for " + actives.count() + " slots only" + why);
+      problems.add(name + " has an active member for only " + actives.count() + " slots" + why);
     }
     LeaseText.releaseProblem(group, status.getAtMillis()).ifPresent(problems::add);
     problems.addAll(operators(group));
@@ -134,10 +120,7 @@ final class ProblemFinder {
           && lease.getRevokedAtRevision() == 0
           && isLate(status, group, lease)) {
         problems.add(
-            lease.getMember()
-                + " has not finished its promotion in "
-                + name
-                + ". Try: look at its log");
+            lease.getMember() + " has not finished its promotion in " + name + ". Try: check its log");
       }
     }
     for (Member member : status.getMembersList()) {
@@ -145,7 +128,7 @@ final class ProblemFinder {
           && !ListTables.isGone(member)
           && member.getReadiness() == Readiness.READINESS_UNHEALTHY) {
         problems.add(
-            member.getId() + " of " + name + " says it is unhealthy. Try: look at its log");
+            member.getId() + " of " + name + " reports that it is unhealthy. Try: check its log");
       }
     }
     for (String warning : group.getWarningsList()) {
@@ -155,7 +138,9 @@ final class ProblemFinder {
     return problems;
   }
 
-  /** What an operator did, or has to do. */
+  /**
+   * Returns the problems that an operator caused or has to resolve.
+   */
   private static List<String> operators(Group group) {
     List<String> problems = new ArrayList<>();
     String name = group.getName();
@@ -165,22 +150,15 @@ final class ProblemFinder {
     }
     if (group.getFlappingSinceRevision() != 0) {
       problems.add(
-          name + " has used up its flap budget and waits for an operator. Try: baton ack " + name);
+          name + " has exhausted its flap budget and is waiting for an operator. Try: baton ack " + name);
     }
     if (group.getAgreement().getOpen()) {
       String holder = group.getAgreement().getHolder();
       problems.add(
-          holder
-              + " of "
-              + name
-              + " may be active still, by its peers' word: only "
-              + String.join(", ", group.getAgreement().getPeersList())
-              + " can follow it. Try: bring it back; or, if it is dead: baton failover "
-              + name
-              + " --holder-is-dead");
+          holder + " of " + name + " may still be active by peer agreement, so only " + String.join(", ", group.getAgreement().getPeersList()) + " can take over. Try: bring it back; or, if it is dead: baton failover " + name + " --holder-is-dead");
     }
     if (waitsForOperator(group)) {
-      problems.add(name + " waits for an operator to fail it over. Try: baton failover " + name);
+      problems.add(name + " is waiting for a manual failover. Try: baton failover " + name);
     }
     for (String member : group.getDrainedList()) {
       problems.add(
@@ -195,7 +173,9 @@ final class ProblemFinder {
         .anyMatch(rule -> rule.equals("MANUAL") || rule.equals("OBSERVE"));
   }
 
-  /** Where every member is active, or has its share, the others stand by for one. */
+  /**
+   * Returns whether no member could take over. In sharded and all-active groups, the active members are standbys for each other.
+   */
   private static boolean lacksStandBy(GetStatusResponse status, Group group) {
     if (!group.hasCandidates()) {
       return lacksReadyMembers(status, group);
@@ -207,7 +187,9 @@ final class ProblemFinder {
     };
   }
 
-  /** As far as can be known where the coordinator does not count candidates. */
+  /**
+   * Approximates {@link #lacksStandBy} for a coordinator that does not report the number of candidates.
+   */
   private static boolean lacksReadyMembers(GetStatusResponse status, Group group) {
     return switch (group.getSpec().getMode()) {
       case MODE_SHARDED, MODE_ALL_ACTIVE -> group.getMembersReady() <= 1;
@@ -220,7 +202,7 @@ final class ProblemFinder {
       return "no member is present";
     }
     if (group.getLeasesCount() > 0) {
-      return "a handover is under way";
+      return "a handover is in progress";
     }
     if (group.getHeldBackCount() > 0) {
       return "held back by " + group.getHeldBack(0).getRule();
@@ -230,7 +212,7 @@ final class ProblemFinder {
     }
     return group.hasCandidates() && group.getCandidates() == 0
         ? "no member is a candidate"
-        : "a handover is under way";
+        : "a handover is in progress";
   }
 
   private static long readyActives(GetStatusResponse status, Group group) {

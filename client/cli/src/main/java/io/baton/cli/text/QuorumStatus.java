@@ -6,10 +6,9 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * How many of the coordinators that vote are there.
- *
- * @param up those that answered this client, or that the leader heard from a moment ago
- * @param voters all that vote
+ * Counts the voting coordinators that are up.
+ * @param up the number of voters that responded to this client or had recent contact with the leader
+ * @param voters the total number of voters
  */
 record QuorumStatus(int up, int voters) {
   private static final long RECENT_MILLIS = 3_000;

@@ -10,13 +10,14 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * What the end of a drain leaves: a member can be drained by itself and with its host, and a name
- * can be misspelt. Pure; judges by the status before it.
+ * Explains why an undrain may not have the intended effect: a member can be drained both individually and through its host, and a name can be misspelled. Uses the status from before the undrain, and does no I/O.
  */
 public final class RemainingDrains {
   private RemainingDrains() {}
 
-  /** After a member's drain was ended; empty: nothing stands in its way. */
+  /**
+   * Returns a message if the member is still drained through its host, or was not drained at all.
+   */
   public static Optional<String> member(GetStatusResponse before, String group, String member) {
     String host =
         before.getMembersList().stream()
@@ -26,11 +27,7 @@ public final class RemainingDrains {
             .orElse("");
     if (before.getDrainedHostsList().contains(host)) {
       return Optional.of(
-          member
-              + " of "
-              + group
-              + " is drained still, with its host. Try: baton undrain --host "
-              + host);
+          member + " of " + group + " is still drained, because its host is. Try: baton undrain --host " + host);
     }
     List<String> drained =
         before.getGroupsList().stream()
@@ -42,7 +39,9 @@ public final class RemainingDrains {
         : Optional.of(member + " of " + group + " was not drained" + others(drained));
   }
 
-  /** After a host's drain was ended; empty: nothing stands in the way of any member. */
+  /**
+   * Returns a message if members of the host are still drained individually, or if the host was not drained at all.
+   */
   public static Optional<String> host(GetStatusResponse before, String host) {
     if (!before.getDrainedHostsList().contains(host)) {
       return Optional.of(
@@ -55,11 +54,7 @@ public final class RemainingDrains {
     return byThemselves.isEmpty()
         ? Optional.empty()
         : Optional.of(
-            "Host "
-                + host
-                + " is drained no more, but by themselves are still: "
-                + byThemselves
-                + ". Try: baton undrain GROUP MEMBER");
+            "Host " + host + " is no longer drained, but these members are still drained individually: " + byThemselves + ". Try: baton undrain GROUP MEMBER");
   }
 
   private static Stream<String> drainedOn(GetStatusResponse status, Group group, String host) {
@@ -71,6 +66,6 @@ public final class RemainingDrains {
   }
 
   private static String others(List<String> drained) {
-    return drained.isEmpty() ? "; nothing is" : "; drained are: " + String.join(", ", drained);
+    return drained.isEmpty() ? "; nothing is drained" : "; currently drained: " + String.join(", ", drained);
   }
 }

@@ -4,14 +4,20 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedSet;
 
-/** Slots as people write them. */
+/**
+ * Formats a set of slots as ranges.
+ */
 public final class SlotRanges {
-  /** More say nothing to people. */
+  /**
+   * The maximum number of ranges to list.
+   */
   private static final int SHOWN = 4;
 
   private SlotRanges() {}
 
-  /** {@code 3}, {@code 0-17,40}; of many ranges the first, and how many slots there are. */
+  /**
+   * Returns text such as {@code 3} or {@code 0-17,40}. If there are many ranges, returns the first few and the number of slots.
+   */
   public static String of(SortedSet<Integer> slots) {
     List<String> ranges = new ArrayList<>();
     int first = -1;

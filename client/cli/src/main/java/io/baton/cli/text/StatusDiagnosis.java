@@ -7,16 +7,14 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * What this command makes of an answer.
- *
- * @param of what it is about, for people
- * @param problems each with the command to try
+ * The health and the problems that the CLI derives from a status response.
+ * @param of a description of the diagnosed cluster or group
+ * @param problems the problems, each with the command to try
  */
 public record StatusDiagnosis(String of, HealthStatus health, List<String> problems) {
   /**
-   * The cluster with all its groups.
-   *
-   * @param answering API addresses at which a coordinator answered this client
+   * Diagnoses the cluster, including all its groups.
+   * @param answering the API addresses at which a coordinator responded to this client
    */
   public static StatusDiagnosis ofCluster(GetStatusResponse status, Set<String> answering) {
     return new StatusDiagnosis(
@@ -25,7 +23,9 @@ public record StatusDiagnosis(String of, HealthStatus health, List<String> probl
         ProblemFinder.of(status, answering));
   }
 
-  /** One group. */
+  /**
+   * Diagnoses one group.
+   */
   public static StatusDiagnosis ofGroup(GetStatusResponse status, Group group) {
     ActiveSummary actives = ActiveSummary.of(status, group);
     String active = actives.held() == 0 ? "" : ", active: " + actives.names();
@@ -35,7 +35,9 @@ public record StatusDiagnosis(String of, HealthStatus health, List<String> probl
         ProblemFinder.ofGroup(status, group));
   }
 
-  /** Lines for people and their monitoring; the first says it all. */
+  /**
+   * Returns the output of {@code status --check}: a summary line, followed by one line per problem.
+   */
   public String text() {
     StringBuilder text = new StringBuilder(health + ": " + EnumNames.printable(of));
     problems.forEach(problem -> text.append("\n  ").append(EnumNames.printable(problem)));

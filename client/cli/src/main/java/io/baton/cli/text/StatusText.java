@@ -12,12 +12,18 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 
-/** The whole cluster on one screen. */
+/**
+ * Formats the output of {@code baton status}.
+ */
 public final class StatusText {
-  /** More of them are noise here; {@code baton members} shows all. */
+  /**
+   * The maximum number of gone members to show per group. {@code baton members} lists all of them.
+   */
   private static final int GONE_SHOWN = 3;
 
-  /** More than these are a number; {@code baton leases} shows all. */
+  /**
+   * The maximum number of leases to show in detail on a group's line. {@code baton leases} lists all of them.
+   */
   private static final int LEASES_SHOWN = 3;
 
   private final GetStatusResponse status;
@@ -34,10 +40,9 @@ public final class StatusText {
   }
 
   /**
-   * Lines that end with a line break.
-   *
-   * @param answering API addresses at which a coordinator answered this client
-   * @param possibleLevel the feature level that the cluster can be raised to; 0: none
+   * Returns the status text, with a trailing line break.
+   * @param answering the API addresses at which a coordinator responded to this client
+   * @param possibleLevel the feature level that the cluster can be raised to, or 0 if there is none
    */
   public static String render(
       GetStatusResponse status, Set<String> answering, int possibleLevel, Display display) {
@@ -59,7 +64,7 @@ public final class StatusText {
       }
       List<UnfilledSlots> held = UnfilledSlots.of(status, group);
       if (!held.isEmpty() && group.getMembersPresent() > 0 && !HealthStatus.isUnknown(status)) {
-        text.append("Slots without an active:\n")
+        text.append("Slots without an active member:\n")
             .append(UnfilledSlots.tableOfGroup(held, display))
             .append('\n');
       }
@@ -115,7 +120,7 @@ public final class StatusText {
       return line.append(HealthStatus.since(status)).append(wasActive(group)).toString();
     }
     if (group.getLeasesCount() == 0) {
-      return line.append("   no active").toString();
+      return line.append("   no active member").toString();
     }
     ActiveSummary actives = ActiveSummary.of(status, group);
     if (actives.wanted() > 1) {
@@ -137,7 +142,7 @@ public final class StatusText {
 
   private static String wasActive(Group group) {
     List<Lease> started = ActiveSummary.started(group);
-    return started.isEmpty() ? "   had no active" : "   active was " + ListTables.actives(started);
+    return started.isEmpty() ? "   had no active member" : "   last active " + ListTables.actives(started);
   }
 
   private List<Member> membersOf(Group group) {

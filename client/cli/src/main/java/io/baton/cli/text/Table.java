@@ -6,9 +6,8 @@ import java.util.List;
 import java.util.function.Function;
 
 /**
- * A table without borders: what its columns are. {@link TableLayout} makes it fit.
- *
- * @param <T> a row's type
+ * Defines the columns of a borderless table. {@link TableLayout} fits them to the display.
+ * @param <T> the type of a row
  */
 public final class Table<T> {
   private record ColumnSource<T>(TableLayout.Kind kind, boolean ifAny, Function<T, Object> value) {}
@@ -20,34 +19,46 @@ public final class Table<T> {
     return this;
   }
 
-  /** A column of words. */
+  /**
+   * Adds a left-aligned text column.
+   */
   public Table<T> text(String header, Function<T, Object> value) {
     return add(new TableLayout.Kind(header, false, false, false), false, value);
   }
 
-  /** A column of quantities. */
+  /**
+   * Adds a right-aligned numeric column.
+   */
   Table<T> number(String header, Function<T, Object> value) {
     return add(new TableLayout.Kind(header, true, false, false), false, value);
   }
 
-  /** The last column, of sentences. It is left out where no row has any. */
+  /**
+   * Adds a column of free text, which must be the last column. It is omitted if all its cells are empty.
+   */
   public Table<T> message(String header, Function<T, Object> value) {
     return add(new TableLayout.Kind(header, false, false, true), true, value);
   }
 
-  /** Says of the column before that a narrow screen can do without it. */
+  /**
+   * Allows the most recently added column to be dropped on a narrow display.
+   */
   Table<T> optional() {
     ColumnSource<T> last = columns.remove(columns.size() - 1);
     return add(last.kind().asOptional(), last.ifAny(), last.value());
   }
 
-  /** Says of the column before that it is left out where no row has any of it. */
+  /**
+   * Omits the most recently added column if all its cells are empty.
+   */
   Table<T> ifAny() {
     ColumnSource<T> last = columns.remove(columns.size() - 1);
     return add(last.kind(), true, last.value());
   }
 
-  /** Lines that end without a line break. */
+  /**
+   * Returns the table, without a trailing line break.
+   */
   public String render(List<T> rows, Display display) {
     List<TableLayout.Column> filled = new ArrayList<>();
     for (ColumnSource<T> column : columns) {

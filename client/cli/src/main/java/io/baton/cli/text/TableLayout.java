@@ -7,14 +7,20 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Makes a table fit what it is shown on: first it goes without its optional columns, the last one
- * first, and tells times to the second; then its sentences take several lines, beneath the other
- * columns if need be; then long names lose their middle.
+ * Fits a table to the display's width. It takes these steps, as far as necessary:
+ * <ol>
+ * <li>Drop optional columns, from right to left.
+ * <li>Shorten timestamps to seconds.
+ * <li>Wrap the message column, or move it below the other columns.
+ * <li>Shorten long names in the middle.
+ * </ol>
  */
 final class TableLayout {
   private static final String GAP = "  ";
 
-  /** Fewer characters than these are no room for a sentence. */
+  /**
+   * The minimum width of a wrapped message column.
+   */
   private static final int LEAST_MESSAGE = 30;
 
   private static final int LEAST_NAME = 12;
@@ -23,11 +29,10 @@ final class TableLayout {
   private static final Pattern TIME = Pattern.compile("[0-9-]{10}[T ][0-9:]{8}.*");
 
   /**
-   * What a column is.
-   *
-   * @param number whether it stands on the right
-   * @param optional whether a narrow screen can do without it
-   * @param message whether it holds sentences; the last one only
+   * The properties of a column.
+   * @param number whether the column is right-aligned
+   * @param optional whether the column may be dropped on a narrow display
+   * @param message whether the column contains free text; only the last column may
    */
   record Kind(String header, boolean number, boolean optional, boolean message) {
     Kind asOptional() {
@@ -66,7 +71,9 @@ final class TableLayout {
   private final int leastMessage;
   private final int[] widths;
 
-  /** Columns that stand side by side; a message may stand beneath them. */
+  /**
+   * The number of columns that are printed side by side. It excludes the message column if that is moved below them.
+   */
   private final int aside;
 
   TableLayout(List<Column> columns, int rows, Display display) {
@@ -103,7 +110,9 @@ final class TableLayout {
     }
   }
 
-  /** How wide it is where sentences take several lines. */
+  /**
+   * Returns the table's width if the message column is wrapped to its minimum width.
+   */
   private int least() {
     int all = GAP.length() * (columns.size() - 1);
     for (Column column : columns) {
@@ -113,7 +122,9 @@ final class TableLayout {
     return all;
   }
 
-  /** By so many columns and the gaps between them. */
+  /**
+   * Returns the width of the first {@code count} columns, including the gaps between them.
+   */
   private int taken(int count) {
     return IntStream.range(0, count).map(i -> widths[i]).sum()
         + GAP.length() * Math.max(0, count - 1);
@@ -133,14 +144,16 @@ final class TableLayout {
   }
 
   /**
-   * How wide a column is that may lose some of it: a time or a number that lacks a part is wrong.
+   * Returns a column's width if it may be shortened, and otherwise 0. A shortened time or number would be wrong.
    */
   private int room(int column) {
     Column it = columns.get(column);
     return it.hasTimes() || it.kind().number() ? 0 : widths[column];
   }
 
-  /** Lines that end without a line break. */
+  /**
+   * Returns the table, without a trailing line break.
+   */
   String text() {
     List<String> lines = new ArrayList<>();
     lines.add(line(columns.stream().map(column -> column.kind().header()).toList(), Display.PLAIN));

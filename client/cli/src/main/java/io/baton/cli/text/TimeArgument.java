@@ -11,16 +11,21 @@ import java.time.ZoneOffset;
 import java.time.temporal.ChronoUnit;
 import java.util.Locale;
 
-/** A moment as people name one. All of them UTC. */
+/**
+ * Parses a point in time from the command line. Times without an offset are UTC.
+ */
 public final class TimeArgument {
   private TimeArgument() {}
 
   /**
-   * Reads {@code 30m} and {@code 1d}, which count back from now; {@code today}, {@code yesterday}
-   * and {@code 08:15}, the last one that there was; {@code 2026-11-21}, {@code 2026-11-21 08:15}
-   * and {@code 2026-11-21T08:06:57.980Z}.
-   *
-   * @throws IllegalArgumentException with a line for people
+   * Parses one of these forms:
+   * <ul>
+   * <li>a duration before now, such as {@code 30m} or {@code 1d}
+   * <li>{@code now}, {@code today} or {@code yesterday}
+   * <li>a time of day such as {@code 08:15}, which means its most recent occurrence
+   * <li>{@code 2026-11-21}, {@code 2026-11-21 08:15} or {@code 2026-11-21T08:06:57.980Z}
+   * </ul>
+   * @throws IllegalArgumentException if the text is invalid; the message is suitable for users
    */
   public static Instant parse(String text, Instant now) {
     String words = text.strip();
@@ -51,7 +56,7 @@ public final class TimeArgument {
       return now.minus(Quantities.duration(words));
     } catch (DateTimeException | IllegalArgumentException wrong) {
       throw new IllegalArgumentException(
-          "'" + text + "' is no time: write 30m, 1d, yesterday, 08:15 or '2026-11-21 08:15'",
+          "'" + text + "' is not a valid time; use 30m, 1d, yesterday, 08:15 or '2026-11-21 08:15'",
           wrong);
     }
   }

@@ -11,14 +11,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 
-/** The cluster's groups on one screen, a line each. */
+/**
+ * Formats the output of {@code baton top}, with one line per group.
+ */
 public final class TopText {
   private TopText() {}
 
   /**
-   * Lines that end with a line break.
-   *
-   * @param answering API addresses at which a coordinator answered this client
+   * Returns the text, with a trailing line break.
+   * @param answering the API addresses at which a coordinator responded to this client
    */
   public static String render(GetStatusResponse status, Set<String> answering, Display display) {
     List<String> parts = new ArrayList<>();
@@ -34,7 +35,7 @@ public final class TopText {
     List<UnfilledSlots> held =
         status.getGroupsList().stream().flatMap(g -> UnfilledSlots.of(status, g).stream()).toList();
     if (!held.isEmpty() && !HealthStatus.isUnknown(status)) {
-      parts.add("\nSlots without an active:");
+      parts.add("\nSlots without an active member:");
       parts.add(UnfilledSlots.tableOfAll(held, display));
     }
     parts.add("\n" + StatusText.problems(status, answering));
@@ -75,10 +76,10 @@ public final class TopText {
       notes.add("paused" + by(group.getPaused()));
     }
     if (group.getFlappingSinceRevision() != 0) {
-      notes.add("flapping: waits for an operator");
+      notes.add("flapping: needs an operator");
     }
     if (ProblemFinder.waitsForOperator(group)) {
-      notes.add("failover waits for an operator");
+      notes.add("needs a manual failover");
     }
     String withheld = WithheldText.text(group);
     if (!withheld.isEmpty()) {

@@ -13,10 +13,9 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 
 /**
- * Slots without an active, for one reason.
- *
- * @param rule which holds them back; empty: none does
- * @param previous who held them; empty: not said
+ * Slots of a group that have no active member for the same reason.
+ * @param rule the rule that holds the slots back, or an empty string if there is none
+ * @param previous the previous holder, or an empty string if it is unknown
  */
 record UnfilledSlots(
     String group,
@@ -63,19 +62,21 @@ record UnfilledSlots(
         + name(group, slots);
   }
 
-  /** What a rule waits for; docs/concepts/failover.md says more. */
+  /**
+   * Describes what the rule is waiting for. The rules are documented in docs/concepts/failover.md.
+   */
   private static String next(
       GetStatusResponse status, Group group, SortedSet<Integer> slots, String rule) {
     return switch (rule) {
-      case "OLD_COPY" -> "the coordinators run on an older copy of their data";
-      case "RESTORED" -> "the cluster was restored: every earlier lease has to run out";
-      case "LOCK_DELAY" -> "its last holder did not say that it stopped: lock-delay has to pass";
-      case "FLAPPING" -> "the flap budget is used up. Try: baton ack " + group.getName();
+      case "OLD_COPY" -> "the coordinators' data was rolled back to an older copy";
+      case "RESTORED" -> "the cluster was restored: waiting for earlier leases to expire";
+      case "LOCK_DELAY" -> "the last holder did not confirm its stop: waiting for lock-delay";
+      case "FLAPPING" -> "the flap budget is exhausted. Try: baton ack " + group.getName();
       case "PAUSED" ->
           group.hasPaused() || !status.hasPaused()
               ? "the group is paused. Try: baton resume " + group.getName()
               : "the cluster is paused. Try: baton resume --cluster";
-      case "MANUAL", "OBSERVE" -> "an operator decides. Try: baton failover " + name(group, slots);
+      case "MANUAL", "OBSERVE" -> "failover is manual. Try: baton failover " + name(group, slots);
       default -> "Try: baton explain " + name(group, slots);
     };
   }
@@ -90,23 +91,29 @@ record UnfilledSlots(
     return SlotRanges.of(slots);
   }
 
-  /** {@code sched-a (SESSION_EXPIRED)}. */
+  /**
+   * Returns the previous holder and the cause, such as {@code sched-a (SESSION_EXPIRED)}.
+   */
   String last() {
     String why = EnumNames.of(cause);
     return previous.isEmpty() || why.isEmpty() ? previous : previous + " (" + why + ")";
   }
 
-  /** One row a reason. */
+  /**
+   * Returns a table with one row per group and reason.
+   */
   static String tableOfAll(List<UnfilledSlots> all, Display display) {
-    return why(new Table<UnfilledSlots>().text("GROUP", UnfilledSlots::group)).render(all, display);
+    return addReasonColumns(new Table<UnfilledSlots>().text("GROUP", UnfilledSlots::group)).render(all, display);
   }
 
-  /** One row a reason, of one group. */
+  /**
+   * Returns the table for one group, without the group column.
+   */
   static String tableOfGroup(List<UnfilledSlots> all, Display display) {
-    return why(new Table<>()).render(all, display);
+    return addReasonColumns(new Table<>()).render(all, display);
   }
 
-  private static Table<UnfilledSlots> why(Table<UnfilledSlots> table) {
+  private static Table<UnfilledSlots> addReasonColumns(Table<UnfilledSlots> table) {
     return table
         .text("SLOTS", UnfilledSlots::ranges)
         .text("RULE", UnfilledSlots::rule)

@@ -6,7 +6,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** Text that fits into lines of a given width. */
+/**
+ * Measures, wraps and shortens text for a display of a given width.
+ */
 public final class WrappedText {
   static final String GREEN = "\u001b[32m";
   static final String YELLOW = "\u001b[33m";
@@ -20,13 +22,17 @@ public final class WrappedText {
 
   private WrappedText() {}
 
-  /** Characters that it takes on a screen. */
+  /**
+   * Returns the number of terminal columns that the text occupies, ignoring color codes.
+   */
   static int width(String text) {
     String seen = text.indexOf('\u001b') < 0 ? text : COLOUR.matcher(text).replaceAll("");
     return seen.codePoints().map(WrappedText::width).sum();
   }
 
-  /** Han, Kana and Hangul take two columns, and what changes the letter before it none. */
+  /**
+   * Returns 2 for wide characters such as Han, Kana and Hangul, 0 for combining marks, and otherwise 1.
+   */
   private static int width(int codePoint) {
     if (codePoint < 0x300) {
       return 1;
@@ -46,10 +52,8 @@ public final class WrappedText {
   }
 
   /**
-   * Breaks lines that are too long: where they have a wide gap, or else between words. What follows
-   * stands a little further in. A word that is too long by itself stays whole.
-   *
-   * @param columns 0: all stays as it is
+   * Wraps long lines, preferably at a run of several spaces, and otherwise between words. Continuation lines are indented. A word that is longer than a line is not split.
+   * @param columns the maximum line length, or 0 to leave the text unchanged
    */
   public static String fit(String text, int columns) {
     return columns <= 0 || (text.length() <= columns && text.indexOf('\n') < 0)
@@ -76,7 +80,9 @@ public final class WrappedText {
     return lines;
   }
 
-  /** Before it the line fits; below 0: there is none. */
+  /**
+   * Returns the index at which to break the line so that its first part fits, or a negative value if there is no place to break it.
+   */
   private static int lastBreak(String line, int columns, int after) {
     int words = -1;
     int gap = -1;
@@ -86,7 +92,7 @@ public final class WrappedText {
         continue;
       }
       if (width(line.substring(0, blanks.start())) > columns) {
-        // Better too long than never broken: the word is longer than a line.
+        // If the first word alone is too long, break after it rather than not at all.
         return gap >= 0 ? gap : words >= 0 ? words : blanks.start();
       }
       words = blanks.start();
@@ -95,12 +101,16 @@ public final class WrappedText {
     return gap >= 0 ? gap : words;
   }
 
-  /** The words of a text in lines of that width. */
+  /**
+   * Wraps the text to the given width, and returns the lines without indentation.
+   */
   static List<String> words(String text, int columns) {
     return fit(text, columns).lines().map(String::strip).toList();
   }
 
-  /** The beginning and the end of a text that is too long. */
+  /**
+   * Shortens text that is too long by replacing its middle with {@code ..}.
+   */
   static String shortened(String text, int columns) {
     if (width(text) <= columns) {
       return text;

@@ -1,4 +1,6 @@
-/** What people read: tables, times, the status screen. Pure. */
+/**
+ * Formats human-readable output, such as tables and the status screen. Does no I/O.
+ */
 @NullMarked
 package io.baton.cli.text;
 

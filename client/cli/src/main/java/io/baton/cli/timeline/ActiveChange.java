@@ -4,12 +4,11 @@ import io.baton.proto.v1.Cause;
 import io.baton.proto.v1.StopKind;
 
 /**
- * Somebody else, or nobody, became active for a slot.
- *
- * @param from empty: nobody held it before
- * @param to empty: nobody has it yet
- * @param stop how the former holder stopped
- * @param freeMillis how long nobody held it; below 0: not known
+ * A change of a slot's holder.
+ * @param from the previous holder, or an empty string if there was none
+ * @param to the new holder, or an empty string if the slot is still free
+ * @param stop how the previous holder stopped
+ * @param freeMillis how long the slot was free, or a negative value if unknown
  */
 record ActiveChange(
     long atMillis, int slot, String from, String to, Cause cause, StopKind stop, long freeMillis) {}

@@ -5,9 +5,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeSet;
 
-/** Changes of active, those that belong together as one: slots that went the same way at once. */
+/**
+ * A list of holder changes, in which slots that moved between the same members at about the same time are merged into one entry.
+ */
 record ChangeList(List<Joint> joints) {
-  /** What is left of a crash or a rebalance that moves many slots. */
+  /**
+   * Changes that were merged, such as those of a crash or a rebalance that moves many slots.
+   */
   record Joint(ActiveChange first, TreeSet<Integer> slots, long freeMillis) {
     String ranges() {
       return SlotRanges.of(slots);
@@ -15,9 +19,8 @@ record ChangeList(List<Joint> joints) {
   }
 
   /**
-   * The oldest first.
-   *
-   * @param togetherMillis how far apart they may be
+   * Merges the changes, which must be in chronological order.
+   * @param togetherMillis the time window within which changes are merged
    */
   static ChangeList of(List<ActiveChange> changes, long togetherMillis) {
     List<Joint> joints = new ArrayList<>();
@@ -36,7 +39,9 @@ record ChangeList(List<Joint> joints) {
     return new ChangeList(joints);
   }
 
-  /** The place of the joint that the change belongs to; -1: it begins another. */
+  /**
+   * Returns the index of the entry that the change can be merged into, or -1 if there is none.
+   */
   private static int joint(List<Joint> joints, ActiveChange change, long togetherMillis) {
     for (int place = joints.size() - 1; place >= 0; place--) {
       Joint joint = joints.get(place);

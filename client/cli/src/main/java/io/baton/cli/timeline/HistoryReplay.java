@@ -16,12 +16,12 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * Goes through history once, from the oldest event to the newest. The events' order counts; their
- * times are different leaders' clocks, so that a time before the one of the event before is taken
- * for that one.
+ * Replays the history once, from the oldest event to the newest, to reconstruct the members' states. The order of the events is authoritative. Their timestamps come from different leaders' clocks, so a timestamp that goes backwards is raised to that of the previous event.
  */
 final class HistoryReplay {
-  /** A slot: who holds it, or who gave it up, when and why. */
+  /**
+   * The state of one slot: its holder, or the previous holder and when and why its lease ended.
+   */
   private static final class SlotTrack {
     private String holder = "";
     private String last = "";
@@ -76,7 +76,9 @@ final class HistoryReplay {
     }
   }
 
-  /** Whether an event tells what became of a lease that was granted. */
+  /**
+   * Returns whether the event describes a change to an existing lease.
+   */
   private static boolean isOfLease(Event event) {
     return switch (event.getType()) {
       case "LEASE_STARTED",
@@ -89,12 +91,16 @@ final class HistoryReplay {
     };
   }
 
-  /** The lease of a grant that lasts alone may have ended long ago: it was a shared slot's. */
+  /**
+   * Returns whether the grant is the only event of its lease that survived compaction. Such a lease was for a shared slot, and may have ended long ago.
+   */
   private boolean lastsAlone(Event grant) {
     return grant.getRevision() <= compacted && !known.contains(grant.getRevision());
   }
 
-  /** What a grant that is not kept any more has led to. */
+  /**
+   * Records the holder of a lease whose grant event has been compacted.
+   */
   private void inherit(Event event) {
     SlotTrack slot = slot(event);
     if (slot.holder.isEmpty()) {
@@ -173,7 +179,9 @@ final class HistoryReplay {
     member(event.getMember()).gaveUp(event.getSlot());
   }
 
-  /** It drops all leases and members without an event for each. */
+  /**
+   * Handles a cluster restore, which drops all leases and members without an event for each.
+   */
   private void restored() {
     slots.forEach(
         (index, slot) -> {
@@ -194,7 +202,9 @@ final class HistoryReplay {
     return members.computeIfAbsent(id, name -> new MemberTrack(before, begin));
   }
 
-  /** When the last event happened. */
+  /**
+   * Returns the time of the last event.
+   */
   long now() {
     return now;
   }
@@ -206,7 +216,9 @@ final class HistoryReplay {
     return rows;
   }
 
-  /** The changes of active, and the slots that have been free since somebody lost them. */
+  /**
+   * Returns the holder changes, plus an entry for each slot that has been free since its last lease ended.
+   */
   List<ActiveChange> changes(long until) {
     List<ActiveChange> all = new ArrayList<>(changes);
     slots.forEach(

@@ -1,22 +1,36 @@
 package io.baton.cli.timeline;
 
-/** What a member was, in one word: where several fit, the one that an operator would say first. */
+/**
+ * A member's state in the timeline. If several states apply, the one that matters most to an operator is shown.
+ */
 enum MemberState {
-  /** It holds a lease, and has started. */
+  /**
+   * The member holds a lease and has started.
+   */
   ACTIVE('#', '\u2588'),
-  /** It holds a lease, but has not started yet. */
+  /**
+   * The member holds a lease but has not started yet.
+   */
   STARTING('<', '<'),
-  /** It is finishing its work for a planned handover. */
+  /**
+   * The member is finishing its work for a planned handover.
+   */
   RELEASING('>', '>'),
-  /** A candidate. */
+  /**
+   * The member is ready and holds no lease.
+   */
   PASSIVE('-', '\u2581'),
   SYNCING('~', '\u2592'),
   UNHEALTHY('!', '!'),
   DRAINED('d', 'd'),
   GONE('.', '\u00b7'),
-  /** History does not reach back so far. */
+  /**
+   * The history does not show the member's state at that time.
+   */
   UNKNOWN('?', '?'),
-  /** It had not joined yet. */
+  /**
+   * The member had not joined yet.
+   */
   ABSENT(' ', ' ');
 
   private final char plain;

@@ -5,7 +5,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** One member through time: what is known of it now, and its spans so far. */
+/**
+ * Tracks one member during a replay of the history: its current state, and its completed spans.
+ */
 final class MemberTrack {
   private final List<StateSpan> spans = new ArrayList<>();
   private final Map<Integer, MemberState> slots = new TreeMap<>();
@@ -14,14 +16,18 @@ final class MemberTrack {
   private MemberState shown;
   private long since;
 
-  /** A member of which nothing is known but what the given state says. */
+  /**
+   * Creates a track that starts in the given state at the given time.
+   */
   MemberTrack(MemberState before, long since) {
     this.presence = before;
     this.shown = before;
     this.since = since;
   }
 
-  /** Its presence and readiness from now on. */
+  /**
+   * Sets the member's presence or readiness.
+   */
   void is(MemberState next) {
     presence = next;
   }
@@ -48,7 +54,9 @@ final class MemberTrack {
     return slots.size();
   }
 
-  /** Ends the present span where what is shown has changed. */
+  /**
+   * Closes the current span if the displayed state has changed.
+   */
   void settle(long now) {
     MemberState next = state();
     if (next != shown) {
@@ -57,7 +65,9 @@ final class MemberTrack {
     }
   }
 
-  /** All of it, up to now. */
+  /**
+   * Closes the current span at the given time, and returns all spans.
+   */
   List<StateSpan> until(long now) {
     close(now);
     return List.copyOf(spans);

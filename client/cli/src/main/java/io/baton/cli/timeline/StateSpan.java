@@ -1,8 +1,12 @@
 package io.baton.cli.timeline;
 
-/** A time within which a member's state was the same. */
+/**
+ * A period during which a member's state did not change.
+ */
 record StateSpan(long fromMillis, long toMillis, MemberState state) {
-  /** How much of it lies within the given time. */
+  /**
+   * Returns how many milliseconds of this span overlap the given period.
+   */
   long within(long from, long to) {
     return Math.max(0, Math.min(to, toMillis) - Math.max(from, fromMillis));
   }

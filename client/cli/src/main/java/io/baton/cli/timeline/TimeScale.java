@@ -1,9 +1,8 @@
 package io.baton.cli.timeline;
 
 /**
- * Equal steps of time, of a length that people count in.
- *
- * @param fromMillis where the first begins
+ * Divides a period into equal steps of a round length, such as 5 seconds or 1 hour.
+ * @param fromMillis the start of the first step
  */
 record TimeScale(long fromMillis, long stepMillis, int count) {
   private static final long SECOND = 1_000;
@@ -39,7 +38,9 @@ record TimeScale(long fromMillis, long stepMillis, int count) {
     12 * HOUR,
   };
 
-  /** At most so many that end at the given time, and begin at or shortly before the other. */
+  /**
+   * Returns a scale of at most {@code atMost} steps that ends at {@code to}, and starts at or shortly before {@code from}.
+   */
   static TimeScale between(long from, long to, int atMost) {
     long length = Math.max(1, to - from);
     long step = step(length, atMost);
@@ -57,18 +58,24 @@ record TimeScale(long fromMillis, long stepMillis, int count) {
     return days * DAY;
   }
 
-  /** Where a step begins; of the one after the last: where all of them end. */
+  /**
+   * Returns the start time of a step. For the index {@code count}, returns the end of the scale.
+   */
   long begin(int index) {
     return fromMillis + index * stepMillis;
   }
 
-  /** The step in which something happened; -1: before or after them. */
+  /**
+   * Returns the index of the step that contains the time, or -1 if the time is outside the scale.
+   */
   int of(long atMillis) {
     boolean within = atMillis >= fromMillis && atMillis <= begin(count);
     return within ? (int) Math.min(count - 1, (atMillis - fromMillis) / stepMillis) : -1;
   }
 
-  /** Whether a clock alone does not tell the time. */
+  /**
+   * Returns whether the scale is longer than a day, so that labels need a date.
+   */
   boolean needDate() {
     return begin(count) - fromMillis > DAY;
   }

@@ -8,13 +8,12 @@ import java.util.SortedMap;
 import java.util.stream.Stream;
 
 /**
- * The roles of a group's members over time, as history tells them.
- *
- * @param history what it was made from
- * @param toMillis where it ends
- * @param rows by member id
- * @param changes of the actives, the oldest first
- * @param severalSlots whether more than one slot was seen
+ * The roles of a group's members over time, reconstructed from the history.
+ * @param history the history from which the timeline was built
+ * @param toMillis the end of the timeline
+ * @param rows the track of each member, keyed by member id
+ * @param changes the holder changes, oldest first
+ * @param severalSlots whether the history mentions more than one slot
  */
 public record Timeline(
     History history,
@@ -24,12 +23,10 @@ public record Timeline(
     boolean severalSlots) {
 
   /**
-   * What is left of the cluster's history.
-   *
-   * @param events of the group and the cluster at least, the oldest first; of other groups they
-   *     count for how far back it reaches
-   * @param compactedRevision events at or below it are gone
-   * @param hosts where members run, by member id, as far as known: a host may be drained
+   * The part of the cluster's history that is still available.
+   * @param events at least the events of the group and of the cluster, oldest first; events of other groups only show how far back the history reaches
+   * @param compactedRevision the revision up to which the history has been compacted
+   * @param hosts the known hosts, keyed by member id; needed to apply host drains
    */
   public record History(
       String group, List<Event> events, long compactedRevision, Map<String, String> hosts) {
@@ -38,43 +35,59 @@ public record Timeline(
       hosts = Map.copyOf(hosts);
     }
 
-    /** Whether nothing of the group's is missing. */
+    /**
+     * Returns whether none of the group's events are missing.
+     */
     boolean complete() {
       return compactedRevision == 0
           || ofGroup().anyMatch(event -> event.getType().equals("GROUP_CREATED"));
     }
 
-    /** Whether the oldest of it is only what lasts. */
+    /**
+     * Returns whether the group has retained events from the compacted part of the history.
+     */
     boolean lasts() {
       return ofGroup().anyMatch(event -> event.getRevision() <= compactedRevision);
     }
 
-    /** Whether any event is the group's. */
+    /**
+     * Returns whether any event belongs to the group.
+     */
     public boolean knowsGroup() {
       return ofGroup().findAny().isPresent();
     }
 
-    /** The group's own. */
+    /**
+     * Returns the group's events.
+     */
     public Stream<Event> ofGroup() {
       return events.stream().filter(event -> event.getGroup().equals(group));
     }
 
-    /** When the oldest event happened; 0: there is none. */
+    /**
+     * Returns the time of the oldest event, or 0 if there are no events.
+     */
     long begin() {
       return events.isEmpty() ? 0 : events.get(0).getAtMillis();
     }
   }
 
-  /** One member: what it was, from where history begins, and how many slots it holds at the end. */
+  /**
+   * One member's states since the start of the history, and the number of slots that it holds at the end.
+   */
   record Track(List<StateSpan> spans, int slotsHeld) {
-    /** Whether it was a member at all within the given time. */
+    /**
+     * Returns whether the member was in the group at any time during the given period.
+     */
     boolean wasThere(long from, long to) {
       return spans.stream()
           .filter(span -> span.state() != MemberState.GONE && span.state() != MemberState.ABSENT)
           .anyMatch(span -> span.within(from, to) > 0);
     }
 
-    /** What it was for the longest part of the given time; of equal parts the later. */
+    /**
+     * Returns the state that covers most of the given period, or the later state in a tie.
+     */
     MemberState mostly(long from, long to, MemberState outside) {
       Map<MemberState, Long> parts = new EnumMap<>(MemberState.class);
       spans.forEach(span -> parts.merge(span.state(), span.within(from, to), Long::sum));
@@ -92,9 +105,8 @@ public record Timeline(
   }
 
   /**
-   * Made from history alone.
-   *
-   * @param nowMillis by the reader's clock; what happened later by the coordinators' is not cut off
+   * Builds the timeline from the history.
+   * @param nowMillis the current time on the local clock; the timeline is extended if events have later timestamps
    */
   public static Timeline of(History history, long nowMillis) {
     HistoryReplay replay = new HistoryReplay(history);

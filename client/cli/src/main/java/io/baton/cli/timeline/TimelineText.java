@@ -13,15 +13,23 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** The picture: a line a member, a column a step of time, and what happened beneath. */
+/**
+ * Draws a timeline with one row per member and one column per time step, followed by a list of the holder changes.
+ */
 public final class TimelineText {
-  /** {@code baton history} shows all of them. */
+  /**
+   * The maximum number of changes to list. {@code baton history} shows all of them.
+   */
   private static final int CHANGES_SHOWN = 30;
 
-  /** What a terminal has to be able to show where blocks are asked for. */
+  /**
+   * The characters that a terminal must support for a diagram with block symbols.
+   */
   public static final String BLOCKS = "\u2588\u2581\u2592\u00b7";
 
-  /** Usually too short to be drawn, so the legend lists them only if they are. */
+  /**
+   * States that are usually too short to appear in the diagram, so the legend lists them only if they do.
+   */
   private static final Set<MemberState> TRANSITIONS =
       Set.of(MemberState.STARTING, MemberState.RELEASING);
 
@@ -57,11 +65,10 @@ public final class TimelineText {
   }
 
   /**
-   * Lines that end with a line break.
-   *
-   * @param width how many characters a line of the picture may have
-   * @param blocks whether more than ASCII can be shown
-   * @param display what the list beneath it is shown on
+   * Returns the text, with a trailing line break.
+   * @param width the maximum line length of the diagram
+   * @param blocks whether to use Unicode block symbols instead of ASCII
+   * @param display the display for the text around the diagram
    */
   public static String render(
       Timeline timeline, long fromMillis, int width, boolean blocks, Display display) {
@@ -126,7 +133,9 @@ public final class TimelineText {
     return line(member.getKey(), cells.toString());
   }
 
-  /** The state of a member in each column. */
+  /**
+   * Returns the member's state in each column.
+   */
   private List<MemberState> states(Timeline.Track row) {
     MemberState outside = timeline.history().complete() ? MemberState.ABSENT : MemberState.UNKNOWN;
     return IntStream.range(0, steps.count())
@@ -160,32 +169,27 @@ public final class TimelineText {
     return rows.values().stream().anyMatch(row -> states(row).contains(state));
   }
 
-  /** What history no longer tells. */
+  /**
+   * Returns notes about the information that compaction has removed.
+   */
   private List<String> reach() {
     Timeline.History history = timeline.history();
     if (history.lasts()) {
       return List.of(
-          "Up to revision "
-              + history.compactedRevision()
-              + " history keeps who was active, and not who was healthy.");
+          "Up to revision " + history.compactedRevision() + ", the history shows which member was active, but not the members' health.");
     }
     if (history.complete()) {
       return List.of();
     }
     return List.of(
-        "History reaches back to "
-            + TimeFormats.instant(history.begin())
-            + " only: events up to revision "
-            + history.compactedRevision()
-            + " are gone.",
-        "What was so before is shown as ? where it has changed since, and not at all where it has"
-            + " not.");
+        "The history starts at " + TimeFormats.instant(history.begin()) + "; events up to revision " + history.compactedRevision() + " have been compacted.",
+        "Earlier states are shown as ? if they have changed since, and are omitted otherwise.");
   }
 
   private List<String> list() {
     List<ChangeList.Joint> joints = ChangeList.of(changes, steps.stepMillis()).joints();
     if (joints.isEmpty()) {
-      return List.of("The active did not change.");
+      return List.of("The active member did not change.");
     }
     List<String> lines = new ArrayList<>();
     int omitted = Math.max(0, joints.size() - CHANGES_SHOWN);

@@ -1,4 +1,6 @@
-/** A picture of a group's roles over time, made from its history. Pure. */
+/**
+ * Builds and draws a timeline of a group's roles from its history. Does no I/O.
+ */
 @NullMarked
 package io.baton.cli.timeline;
 

@@ -12,16 +12,20 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** A verb that changes who may do what. */
+/**
+ * The base class of subcommands that change accounts or turn access control on or off.
+ */
 public abstract class AccessChangeCommand extends ClusterSubcommand {
-  @Option(names = "--reason", paramLabel = "TEXT", description = "Kept in the history.")
+  @Option(names = "--reason", paramLabel = "TEXT", description = "Reason to record in the history.")
   String reason = "";
 
   AccessChangeCommand(CliContext context) {
     super(context);
   }
 
-  /** At the same coordinator, and with the same patience. */
+  /**
+   * Returns an access service stub with the same channel and deadline as the admin stub.
+   */
   static AccessServiceGrpc.AccessServiceBlockingStub beside(
       AdminServiceGrpc.AdminServiceBlockingStub admin) {
     return AccessServiceGrpc.newBlockingStub(admin.getChannel())
@@ -39,9 +43,9 @@ public abstract class AccessChangeCommand extends ClusterSubcommand {
     return ExitCode.OK;
   }
 
-  @Command(name = "revoke", description = "Remove an account, with its token. Its streams end.")
+  @Command(name = "revoke", description = "Remove an account and its token, and close its open streams.")
   public static final class Revoke extends AccessChangeCommand {
-    @Parameters(paramLabel = "NAME", description = "The account.")
+    @Parameters(paramLabel = "NAME", description = "Account name.")
     String name = "";
 
     public Revoke(CliContext context) {
@@ -58,7 +62,7 @@ public abstract class AccessChangeCommand extends ClusterSubcommand {
 
   @Command(
       name = "enable",
-      description = "Refuse whatever no account allows. Give all agents their roles first.")
+      description = "Enable authorization: reject requests that no account permits. Grant all agents their roles first.")
   public static final class Enable extends AccessChangeCommand {
     public Enable(CliContext context) {
       super(context);
@@ -74,7 +78,7 @@ public abstract class AccessChangeCommand extends ClusterSubcommand {
 
   @Command(
       name = "disable",
-      description = "Let everybody do everything who proves a name. Accounts are kept.")
+      description = "Disable authorization: every authenticated client has full access. Accounts are kept.")
   public static final class Disable extends AccessChangeCommand {
     public Disable(CliContext context) {
       super(context);

@@ -22,42 +22,44 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Makes or changes an account. A token is made here, and only its hash travels. */
+/**
+ * Creates or changes an account. A token is generated locally, and only its hash is sent to the cluster.
+ */
 @Command(
     name = "grant",
-    description = "Give a role to a name, in the place of the one that it has.")
+    description = "Grant a role to an account, replacing its current role.")
 public final class AccessGrantCommand extends AccessChangeCommand {
   private static final List<String> ROLES = List.of("viewer", "agent", "operator", "admin", "none");
 
   @Parameters(
       index = "0",
       paramLabel = "NAME",
-      description = "As in its certificate; * stands for any characters.")
+      description = "Account name, as in the client's certificate. * matches any characters.")
   String name = "";
 
   @Parameters(
       index = "1",
       paramLabel = "ROLE",
-      description = "One of viewer, agent, operator, admin, none.")
+      description = "Role to grant: viewer, agent, operator, admin or none.")
   String role = "";
 
   @Option(
       names = "--groups",
       split = ",",
       paramLabel = "PATTERN",
-      description = "The groups of an agent, such as 'jobs,mail-*'.")
+      description = "Groups that an agent may join, such as 'jobs,mail-*'.")
   List<String> groups = new ArrayList<>();
 
   @Option(
       names = "--members",
       paramLabel = "PATTERN",
-      description = "The member ids that an agent may take; otherwise its own name only.")
+      description = "Member ids that an agent may use. Default: only its own name.")
   String members = "";
 
   @Option(
       names = "--token",
       paramLabel = "FILE",
-      description = "Write a new token for that name there; its last one ends.")
+      description = "Generate a token for the account and write it to this file. The previous token is revoked.")
   @Nullable Path token;
 
   public AccessGrantCommand(CliContext context) {
@@ -68,7 +70,7 @@ public final class AccessGrantCommand extends AccessChangeCommand {
   public ExitCode run(ClusterClient cluster) {
     if (!ROLES.contains(role.toLowerCase(Locale.ROOT))) {
       throw new CommandFailure(
-          ExitCode.USAGE, "'" + role + "' is no role: write one of " + String.join(", ", ROLES));
+          ExitCode.USAGE, "'" + role + "' is not a valid role; use one of " + String.join(", ", ROLES));
     }
     Account.Builder account =
         Account.newBuilder()
@@ -81,12 +83,11 @@ public final class AccessGrantCommand extends AccessChangeCommand {
         ? tell(change(cluster, ChangeAccessRequest.newBuilder().setGrant(account)), text)
         : tell(
             withToken(cluster, account, token),
-            text + " Its token is in " + token + ", and nowhere else.");
+            text + " Its token was written to " + token + "; there is no other copy.");
   }
 
   /**
-   * The cluster hears of it once it could be written, and the file is replaced once the cluster has
-   * it.
+   * Grants the role with a new token. The request is sent only after the token was written to a temporary file, and the target file is replaced only after the cluster has accepted the request.
    */
   private ChangeAccessResponse withToken(
       ClusterClient cluster, Account.Builder account, Path file) {
@@ -104,7 +105,7 @@ public final class AccessGrantCommand extends AccessChangeCommand {
                         .setGrant(account.setTokenHash(Tokens.hash(secret)))));
           });
     } catch (IOException e) {
-      throw new CommandFailure(ExitCode.FAILED, "--token: " + file + " can't be written: " + e);
+      throw new CommandFailure(ExitCode.FAILED, "--token: cannot write " + file + ": " + e);
     }
     return reply.build();
   }

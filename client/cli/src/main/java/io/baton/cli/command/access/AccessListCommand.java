@@ -9,8 +9,10 @@ import io.baton.proto.v1.GetAccessRequest;
 import io.baton.proto.v1.GetAccessResponse;
 import picocli.CommandLine.Command;
 
-/** Shows who may do what. */
-@Command(name = "list", description = "List the accounts, and say whether they count.")
+/**
+ * Implements {@code baton access list}.
+ */
+@Command(name = "list", description = "List the accounts, and show whether access control is enabled.")
 public final class AccessListCommand extends ClusterSubcommand {
   public AccessListCommand(CliContext context) {
     super(context);

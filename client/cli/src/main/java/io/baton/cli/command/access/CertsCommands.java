@@ -3,17 +3,19 @@ package io.baton.cli.command.access;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 
-/** Holds the verbs about certificates. */
+/**
+ * The parent of the {@code baton certs} subcommands.
+ */
 @Command(
     name = "certs",
-    description = "Make a private certificate authority, and certificates.",
-    synopsisSubcommandLabel = "VERB")
+    description = "Create a private certificate authority and issue certificates.",
+    synopsisSubcommandLabel = "SUBCOMMAND", commandListHeading = "Subcommands:%n")
 public final class CertsCommands implements Runnable {
   @CommandLine.Spec CommandLine.Model.CommandSpec spec = CommandLine.Model.CommandSpec.create();
 
   @Override
   public void run() {
     throw new CommandLine.ParameterException(
-        spec.commandLine(), "a verb is missing: init or issue");
+        spec.commandLine(), "missing subcommand: init or issue");
   }
 }

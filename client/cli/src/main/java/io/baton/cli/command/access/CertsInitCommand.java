@@ -13,18 +13,20 @@ import java.time.Instant;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** Makes a certificate authority; asks no cluster. */
-@Command(name = "init", description = "Make a certificate authority.")
+/**
+ * Creates a certificate authority. Does not connect to the cluster.
+ */
+@Command(name = "init", description = "Create a certificate authority (CA).")
 public final class CertsInitCommand implements Runnable {
   private final CliContext context;
 
   @Option(
       names = "--ca",
       paramLabel = "DIR",
-      description = "The directory of the authority: ${DEFAULT-VALUE}.")
+      description = "Directory in which to create the CA. Default: ${DEFAULT-VALUE}.")
   Path ca = Path.of("baton-ca");
 
-  @Option(names = "--valid", paramLabel = "DURATION", description = "How long it lasts: 3650d.")
+  @Option(names = "--valid", paramLabel = "DURATION", description = "Validity period of the CA certificate. Default: 3650d.")
   Duration valid = Duration.ofDays(3650);
 
   public CertsInitCommand(CliContext context) {
@@ -37,10 +39,10 @@ public final class CertsInitCommand implements Runnable {
       var unused = Authority.create(ca, Instant.now().plus(valid));
     } catch (FileAlreadyExistsException e) {
       throw new CommandFailure(
-          ExitCode.PRECONDITION, ca + " is taken already; name another with --ca");
+          ExitCode.PRECONDITION, ca + " already contains a certificate authority; choose another directory with --ca");
     } catch (IOException | GeneralSecurityException e) {
-      throw new CommandFailure(ExitCode.FAILED, "no authority was made in " + ca + ": " + e);
+      throw new CommandFailure(ExitCode.FAILED, "cannot create a certificate authority in " + ca + ": " + e);
     }
-    context.tell("The authority is in " + ca + ". Who has its ca.key controls the cluster.");
+    context.tell("Created a certificate authority in " + ca + ". Anyone with its ca.key controls the cluster.");
   }
 }

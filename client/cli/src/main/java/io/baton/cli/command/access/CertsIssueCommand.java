@@ -18,16 +18,18 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Issues or renews a certificate; asks no cluster. */
+/**
+ * Issues or renews a certificate. Does not connect to the cluster.
+ */
 @Command(
     name = "issue",
-    description = "Issue a certificate with a new key, or renew one in its place.")
+    description = "Issue a certificate with a new key, or renew an existing certificate.")
 public final class CertsIssueCommand implements Runnable {
   private final CliContext context;
 
   @Parameters(
       paramLabel = "NAME",
-      description = "Whose it is: a person's, a member's, or coordinator-ID.")
+      description = "Name to certify: a user, a member, or coordinator-ID.")
   String name = "";
 
   @Option(
@@ -35,23 +37,22 @@ public final class CertsIssueCommand implements Runnable {
       split = ",",
       paramLabel = "HOST",
       description =
-          "Names and addresses at which others connect to it; a coordinator needs them. A renewal"
-              + " keeps them.")
+          "Host names and IP addresses at which the certificate's owner accepts connections. Required for a coordinator. A renewal keeps the existing hosts by default.")
   List<String> hosts = new ArrayList<>();
 
   @Option(
       names = "--to",
       paramLabel = "DIR",
-      description = "Where to write ca.crt, tls.crt and tls.key; otherwise into NAME.")
+      description = "Directory for ca.crt, tls.crt and tls.key. Default: NAME.")
   @Nullable Path to;
 
   @Option(
       names = "--ca",
       paramLabel = "DIR",
-      description = "The directory of the authority: ${DEFAULT-VALUE}.")
+      description = "Directory of the certificate authority. Default: ${DEFAULT-VALUE}.")
   Path ca = Path.of("baton-ca");
 
-  @Option(names = "--valid", paramLabel = "DURATION", description = "How long it lasts: 365d.")
+  @Option(names = "--valid", paramLabel = "DURATION", description = "Validity period of the certificate. Default: 365d.")
   Duration valid = Duration.ofDays(365);
 
   public CertsIssueCommand(CliContext context) {
@@ -62,7 +63,7 @@ public final class CertsIssueCommand implements Runnable {
   public void run() {
     if (!name.matches("[A-Za-z0-9][A-Za-z0-9._@-]{0,63}")) {
       throw new CommandFailure(
-          ExitCode.USAGE, "NAME takes 1 to 64 letters, digits, '.', '_', '@' and '-'");
+          ExitCode.USAGE, "NAME must consist of 1 to 64 letters, digits, '.', '_', '@' and '-'");
     }
     Path directory = to == null ? Path.of(name) : to;
     try {
@@ -71,25 +72,19 @@ public final class CertsIssueCommand implements Runnable {
       }
       if (name.startsWith("coordinator-") && hosts.isEmpty()) {
         throw new CommandFailure(
-            ExitCode.USAGE, "--host: a coordinator needs the hosts of its addresses");
+            ExitCode.USAGE, "--host is required for a coordinator; list the hosts of its addresses");
       }
       Instant end = Authority.in(ca).issue(name, hosts, Instant.now().plus(valid), directory);
       context.tell(
-          "The certificate of "
-              + name
-              + " is in "
-              + directory
-              + ", valid until "
-              + end.truncatedTo(ChronoUnit.SECONDS)
-              + ".");
+          "Wrote the certificate for " + name + " to " + directory + ". It is valid until " + end.truncatedTo(ChronoUnit.SECONDS) + ".");
     } catch (NoSuchFileException e) {
       throw new CommandFailure(
           ExitCode.NOT_FOUND,
-          e.getFile() + " is missing; name the authority with --ca, or make one: baton certs init");
+          e.getFile() + " is missing; specify the CA directory with --ca, or create a CA: baton certs init");
     } catch (IllegalArgumentException e) {
       throw new CommandFailure(ExitCode.USAGE, "--host: " + e.getMessage());
     } catch (IOException | GeneralSecurityException e) {
-      throw new CommandFailure(ExitCode.FAILED, "no certificate was issued: " + e);
+      throw new CommandFailure(ExitCode.FAILED, "cannot issue the certificate: " + e);
     }
   }
 }

@@ -11,16 +11,20 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
-/** Takes a new coordinator in; it must run, with an empty disk and an id never used before. */
+/**
+ * Adds a coordinator to the cluster. The coordinator must be running, with an empty data directory and an id that was never used.
+ */
 @Command(
     name = "add",
-    footer = {"", "Without --timeout it may take 1m."},
-    description = "Add a coordinator. It must run already, with a new id and an empty directory.")
+    footer = {"", "The default --timeout is 1m."},
+    description = "Add a coordinator. It must already be running, with a new id and an empty data directory.")
 public final class CoordinatorAddCommand extends ClusterSubcommand {
-  /** It catches up before it votes. */
+  /**
+   * Allows time for the new coordinator to catch up, which it must do before it becomes a voter.
+   */
   private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
-  @Parameters(paramLabel = "ID", description = "Its id, never used before.")
+  @Parameters(paramLabel = "ID", description = "Id of the new coordinator. It must never have been used before.")
   String id = "";
 
   @Mixin NewCoordinatorOptions coordinator = new NewCoordinatorOptions();

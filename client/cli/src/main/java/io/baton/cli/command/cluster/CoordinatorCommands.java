@@ -3,17 +3,19 @@ package io.baton.cli.command.cluster;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 
-/** Holds the verbs about the coordinators themselves. */
+/**
+ * The parent of the {@code baton coordinator} subcommands.
+ */
 @Command(
     name = "coordinator",
     description = "List, add, replace or remove coordinators.",
-    synopsisSubcommandLabel = "VERB")
+    synopsisSubcommandLabel = "SUBCOMMAND", commandListHeading = "Subcommands:%n")
 public final class CoordinatorCommands implements Runnable {
   @CommandLine.Spec CommandLine.Model.CommandSpec spec = CommandLine.Model.CommandSpec.create();
 
   @Override
   public void run() {
     throw new CommandLine.ParameterException(
-        spec.commandLine(), "a verb is missing: list, add, replace or remove");
+        spec.commandLine(), "missing subcommand: list, add, replace or remove");
   }
 }

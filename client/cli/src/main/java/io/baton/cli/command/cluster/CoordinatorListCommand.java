@@ -23,10 +23,12 @@ import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
-/** The coordinators, as the leader sees them. */
+/**
+ * Implements {@code baton coordinator list}.
+ */
 @Command(
     name = "list",
-    description = "List the coordinators, and the version of each that answers.")
+    description = "List the coordinators, with the version of each reachable one.")
 public final class CoordinatorListCommand extends ClusterSubcommand {
   @Mixin ReadOptions read = new ReadOptions();
 
@@ -55,7 +57,9 @@ public final class CoordinatorListCommand extends ClusterSubcommand {
     return ExitCode.OK;
   }
 
-  /** By id. Each is asked itself, which works with every version, and without a leader. */
+  /**
+   * Returns the versions by coordinator id. Each coordinator is queried directly, which works with every version and without a leader.
+   */
   private static Map<String, String> versions(
       ClusterClient cluster, List<Coordinator> coordinators) {
     Map<String, HelloResponse> greetings =

@@ -12,24 +12,28 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Lets a coordinator go; its id is never used again. */
+/**
+ * Removes a coordinator from the cluster. Its id cannot be reused.
+ */
 @Command(
     name = "remove",
-    footer = {"", "Without --timeout it may take 1m."},
-    description = "Remove a coordinator for good; its id is never used again.")
+    footer = {"", "The default --timeout is 1m."},
+    description = "Remove a coordinator permanently. Its id cannot be reused.")
 public final class CoordinatorRemoveCommand extends ClusterSubcommand {
-  /** Leadership may have to move first. */
+  /**
+   * Allows time for a leadership transfer, which is needed if the leader is removed.
+   */
   private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
-  @Parameters(paramLabel = "ID", description = "Its id.")
+  @Parameters(paramLabel = "ID", description = "Id of the coordinator to remove.")
   String id = "";
 
   @Option(
       names = "--allow-shrink",
-      description = "Needed where fewer than three coordinators would remain.")
+      description = "Allow the removal even if fewer than three coordinators would remain.")
   boolean allowShrink;
 
-  @Option(names = "--reason", paramLabel = "TEXT", description = "Kept in the history.")
+  @Option(names = "--reason", paramLabel = "TEXT", description = "Reason to record in the history.")
   String reason = "";
 
   public CoordinatorRemoveCommand(CliContext context) {

@@ -17,23 +17,24 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
-/** Adds one coordinator and removes another. Each step may be repeated, and so may the whole. */
+/**
+ * Adds one coordinator and removes another. Both steps are safe to retry, so the command can be run again after a failure.
+ */
 @Command(
     name = "replace",
-    footer = {"", "Without --timeout each step may take 2m."},
+    footer = {"", "The default --timeout is 2m for each step."},
     description = {
-      "Put a new coordinator in the place of an old one, which may be dead.",
-      "The new one must run already, with a new id and an empty directory. It catches up without a"
-          + " vote first."
+      "Replace a coordinator, which may be down, with a new one.",
+      "The new coordinator must already be running, with a new id and an empty data directory. It catches up before it becomes a voter."
     })
 public final class CoordinatorReplaceCommand extends ClusterSubcommand {
   private static final Duration TIMEOUT = Duration.ofMinutes(2);
   private static final Duration PAUSE = Duration.ofSeconds(1);
 
-  @Parameters(index = "0", paramLabel = "OLD", description = "The id that is to go.")
+  @Parameters(index = "0", paramLabel = "OLD", description = "Id of the coordinator to remove.")
   String old = "";
 
-  @Parameters(index = "1", paramLabel = "NEW", description = "An id that was never used before.")
+  @Parameters(index = "1", paramLabel = "NEW", description = "Id of the new coordinator. It must never have been used before.")
   String fresh = "";
 
   @Mixin NewCoordinatorOptions coordinator = new NewCoordinatorOptions();
@@ -50,17 +51,17 @@ public final class CoordinatorReplaceCommand extends ClusterSubcommand {
   @Override
   public ExitCode run(ClusterClient cluster) {
     if (old.equals(fresh)) {
-      throw new CommandFailure(ExitCode.USAGE, "NEW: an id is never used again; choose another");
+      throw new CommandFailure(ExitCode.USAGE, "NEW: a coordinator id cannot be reused; choose another");
     }
     if (list(cluster).getCoordinatorsList().stream()
         .noneMatch(known -> known.getId().equals(old))) {
       throw new CommandFailure(
           ExitCode.NOT_FOUND,
-          "there is no coordinator " + old + "; see what there is: baton coordinator list");
+          "there is no coordinator " + old + "; see: baton coordinator list");
     }
     var unused = coordinator.add(context, cluster, fresh);
     awaitApplied(cluster);
-    context.notice(fresh + " has caught up, and votes");
+    context.notice(fresh + " has caught up and is now a voter");
     RemoveCoordinatorResponse reply = remove(cluster);
     context.print(
         reply,
@@ -74,7 +75,9 @@ public final class CoordinatorReplaceCommand extends ClusterSubcommand {
         false, stub -> stub.listCoordinators(ListCoordinatorsRequest.getDefaultInstance()));
   }
 
-  /** It votes once it has the log, and could not lead before it has applied that. */
+  /**
+   * Waits until the new coordinator has applied the log. It becomes a voter as soon as it has received the log, but cannot serve as leader before it has applied it.
+   */
   private void awaitApplied(ClusterClient cluster) {
     long revision = list(cluster).getRevision();
     Deadline deadline = Deadline.in(requestTimeout());
@@ -82,16 +85,15 @@ public final class CoordinatorReplaceCommand extends ClusterSubcommand {
       if (deadline.passed()) {
         throw new CommandFailure(
             ExitCode.OUTCOME_OPEN,
-            fresh
-                + " is in, but is behind or can't be reached from here; what is left: baton"
-                + " coordinator remove "
-                + old);
+            fresh + " was added, but is lagging or unreachable from this machine; to finish, run: baton coordinator remove " + old);
       }
       LockSupport.parkNanos(PAUSE.toNanos());
     }
   }
 
-  /** One that leads hands leadership on, and has the next leader asked. */
+  /**
+   * Removes the old coordinator, with retries. If it is the leader, it first transfers leadership, and the request must be repeated at the new leader.
+   */
   private RemoveCoordinatorResponse remove(ClusterClient cluster) {
     RemoveCoordinatorRequest request =
         RemoveCoordinatorRequest.newBuilder()
@@ -110,7 +112,7 @@ public final class CoordinatorReplaceCommand extends ClusterSubcommand {
                     .filter(refusal -> !refusal.field().equals("allow_shrink"))
                     .isPresent();
         if (!passing || deadline.passed()) {
-          throw failure.adding(fresh + " is in; what is left: baton coordinator remove " + old);
+          throw failure.adding(fresh + " was added; to finish, run: baton coordinator remove " + old);
         }
         LockSupport.parkNanos(PAUSE.toNanos());
       }

@@ -21,31 +21,32 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Asks each coordinator itself, so it works without a quorum; one that is down stops no other. */
+/**
+ * Shows or changes log levels. Each coordinator is contacted directly, so the command works without a quorum, and continues if a coordinator is down.
+ */
 @Command(
     name = "log-level",
     description = {
-      "Show how much the coordinators log, or change it while they run.",
-      "A change takes the place of the one before, and ends with its coordinator's process."
+      "Show or change the coordinators' log levels at runtime.",
+      "A change replaces the previous change, and is lost when the coordinator restarts."
     })
 public final class LogLevelCommand extends ClusterSubcommand {
   @Parameters(
       paramLabel = "LEVELS",
       description =
-          "off, error, warn, info, debug or trace; of the parts baton, raft and grpc as in"
-              + " raft=debug. A level alone is baton's.")
+          "Levels to set: off, error, warn, info, debug or trace. Prefix a level with a component (baton, raft or grpc), as in raft=debug. Without a prefix it applies to baton.")
   List<String> levels = List.of();
 
   @Option(
       names = "--for",
       paramLabel = "DURATION",
-      description = "Go back to the levels of the start after so long.")
+      description = "Restore the startup log levels after this duration.")
   Duration lasting = Duration.ZERO;
 
-  @Option(names = "--reset", description = "Go back to the levels of the start now.")
+  @Option(names = "--reset", description = "Restore the startup log levels now.")
   boolean reset;
 
-  @Option(names = "--coordinator", paramLabel = "ID", description = "Only this one.")
+  @Option(names = "--coordinator", paramLabel = "ID", description = "Show or change only this coordinator. Default: all coordinators.")
   String only = "";
 
   public LogLevelCommand(CliContext context) {
@@ -56,7 +57,7 @@ public final class LogLevelCommand extends ClusterSubcommand {
   public ExitCode run(ClusterClient cluster) {
     if (levels.isEmpty() ? !lasting.isZero() : reset) {
       throw new CommandFailure(
-          ExitCode.USAGE, levels.isEmpty() ? "--for: name the LEVELS" : "--reset: takes no LEVELS");
+          ExitCode.USAGE, levels.isEmpty() ? "--for requires LEVELS" : "--reset cannot be combined with LEVELS");
     }
     LogLevelsList.Builder all = LogLevelsList.newBuilder();
     ExitCode outcome = ExitCode.OK;

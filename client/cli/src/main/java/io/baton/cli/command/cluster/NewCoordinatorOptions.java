@@ -6,29 +6,33 @@ import io.baton.proto.v1.AddCoordinatorRequest;
 import io.baton.proto.v1.AddCoordinatorResponse;
 import picocli.CommandLine.Option;
 
-/** Where a coordinator is that is to be taken in. */
+/**
+ * The options that give the addresses of a new coordinator.
+ */
 final class NewCoordinatorOptions {
   @Option(
       names = "--raft",
       required = true,
       paramLabel = "HOST:PORT",
-      description = "Where the other coordinators reach it.")
+      description = "Raft address of the new coordinator, used by the other coordinators.")
   String raft = "";
 
   @Option(
       names = "--api",
       required = true,
       paramLabel = "HOST:PORT",
-      description = "Where agents and this command reach it.")
+      description = "API address of the new coordinator, used by agents and the CLI.")
   String api = "";
 
-  @Option(names = "--http", paramLabel = "HOST:PORT", description = "Where probes reach it.")
+  @Option(names = "--http", paramLabel = "HOST:PORT", description = "HTTP address of the new coordinator, used by health probes.")
   String http = "";
 
-  @Option(names = "--reason", paramLabel = "TEXT", description = "Kept in the history.")
+  @Option(names = "--reason", paramLabel = "TEXT", description = "Reason to record in the history.")
   String reason = "";
 
-  /** Returns when it has caught up, and votes. */
+  /**
+   * Adds the coordinator. Blocks until it has caught up and is a voter.
+   */
   AddCoordinatorResponse add(CliContext context, ClusterClient cluster, String id) {
     AddCoordinatorRequest request =
         AddCoordinatorRequest.newBuilder()

@@ -12,31 +12,33 @@ import java.util.stream.Stream;
 import picocli.CommandLine.Option;
 
 /**
- * What the verbs share that work on a stopped coordinator's files; the server's own tool does it.
+ * The options and steps shared by subcommands that work on a stopped coordinator's files. The server's {@code baton-recovery} tool does the work.
  */
 final class OfflineRecoveryCommand {
   @Option(
       names = "--config",
       required = true,
       paramLabel = "FILE",
-      description = "The configuration that the coordinators will be started with.")
+      description = "Configuration file that the coordinators will be started with.")
   String config = "";
 
-  @Option(names = "--node.id", paramLabel = "ID", description = "As for baton server.")
+  @Option(names = "--node.id", paramLabel = "ID", description = "Id of this coordinator, as for baton server.")
   String id = "";
 
-  @Option(names = "--node.data-dir", paramLabel = "DIR", description = "As for baton server.")
+  @Option(names = "--node.data-dir", paramLabel = "DIR", description = "Data directory of this coordinator, as for baton server.")
   String directory = "";
 
-  @Option(names = "--dry-run", description = "Say what would be kept and lost, and change nothing.")
+  @Option(names = "--dry-run", description = "Show what would be kept and lost, without changing anything.")
   boolean dryRun;
 
   @Option(
       names = {"-y", "--yes"},
-      description = "Do not ask.")
+      description = "Do not prompt for confirmation.")
   boolean yes;
 
-  /** Says what it will do, asks, and does it. */
+  /**
+   * Prints the plan, prompts for confirmation, and runs the action.
+   */
   void guide(CliContext context, String action, Path file) {
     run(context, arguments("plan-" + action, file));
     if (dryRun) {
@@ -45,12 +47,12 @@ final class OfflineRecoveryCommand {
     }
     if (!yes && !context.shell().interactive()) {
       throw new CommandFailure(
-          ExitCode.USAGE, "nothing was changed, since nobody is there to ask; say --yes");
+          ExitCode.USAGE, "nothing was changed; confirmation needs a terminal, or use --yes");
     }
     if (!yes
         && !context
             .shell()
-            .confirmed("Are all old coordinators stopped for good, and shall this be done?")) {
+            .confirmed("All old coordinators must be stopped permanently. Continue?")) {
       throw new CommandFailure(ExitCode.FAILED, "nothing was changed");
     }
     run(context, arguments(action, file));
@@ -67,14 +69,14 @@ final class OfflineRecoveryCommand {
   static void run(CliContext context, String... arguments) {
     if (context.json()) {
       throw new CommandFailure(
-          ExitCode.USAGE, "--output: this verb speaks to people only; scripts go by its exit code");
+          ExitCode.USAGE, "--output: this subcommand has only text output; use its exit code in scripts");
     }
     ToolProvider tool =
         ToolProvider.findFirst("baton-recovery")
             .orElseThrow(
                 () ->
                     new CommandFailure(
-                        ExitCode.FAILED, "the server is not installed beside this command"));
+                        ExitCode.FAILED, "this subcommand needs the server, which is not installed with this CLI"));
     StringWriter out = new StringWriter();
     StringWriter err = new StringWriter();
     int code = tool.run(new PrintWriter(out), new PrintWriter(err), arguments);

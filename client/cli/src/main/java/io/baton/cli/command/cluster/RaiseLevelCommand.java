@@ -10,18 +10,20 @@ import io.baton.proto.v1.RaiseLevelResponse;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** The last step of an upgrade. */
+/**
+ * Raises the cluster's feature level, which is the last step of an upgrade.
+ */
 @Command(
     name = "raise-level",
     description = {
-      "Let the cluster use what all its coordinators know by now: the last step of an upgrade.",
-      "There is no way back to an older version afterwards."
+      "Raise the feature level to the highest that all coordinators support.",
+      "This is the last step of an upgrade. Afterwards you cannot roll back to an older version."
     })
 public final class RaiseLevelCommand extends ClusterSubcommand {
-  @Option(names = "--dry-run", description = "Only say what is possible.")
+  @Option(names = "--dry-run", description = "Show whether the feature level can be raised, without raising it.")
   boolean dryRun;
 
-  @Option(names = "--reason", paramLabel = "TEXT", description = "Kept in the history.")
+  @Option(names = "--reason", paramLabel = "TEXT", description = "Reason to record in the history.")
   String reason = "";
 
   public RaiseLevelCommand(CliContext context) {

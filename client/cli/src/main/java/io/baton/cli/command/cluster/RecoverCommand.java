@@ -6,13 +6,14 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** Makes a backup of the last disk, and restores it there. */
+/**
+ * Writes a backup from a surviving data directory, and restores that directory from the backup.
+ */
 @Command(
     name = "recover",
     description = {
-      "Go on from one disk, after a quorum was lost for good.",
-      "It also helps where directories were copied back. Stop all coordinators, and run it where"
-          + " --dry-run shows the highest term, and then revision."
+      "Recover the cluster from one data directory after a permanent loss of quorum.",
+      "Also use it if data directories were rolled back to an older copy. Stop all coordinators, then run it on the one for which --dry-run shows the highest term. If terms are equal, choose the highest revision."
     })
 public final class RecoverCommand implements Runnable {
   private final CliContext context;
@@ -21,7 +22,7 @@ public final class RecoverCommand implements Runnable {
       names = "--to",
       paramLabel = "FILE",
       description =
-          "Where to write the backup that the others are restored from: ${DEFAULT-VALUE}.")
+          "Backup file to write, from which you restore the other coordinators. Default: ${DEFAULT-VALUE}.")
   Path file = Path.of("recovered.backup");
 
   @Mixin OfflineRecoveryCommand recovery = new OfflineRecoveryCommand();

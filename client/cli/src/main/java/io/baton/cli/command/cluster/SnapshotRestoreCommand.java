@@ -6,17 +6,19 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
-/** Makes a stopped coordinator begin with a backup. */
+/**
+ * Restores a stopped coordinator's data directory from a backup.
+ */
 @Command(
     name = "restore",
     description = {
-      "Fill this coordinator's data directory from a backup.",
-      "Do it for each coordinator, with the same file, before you start them."
+      "Restore this coordinator's data directory from a backup.",
+      "Restore every coordinator from the same file before you start them."
     })
 public final class SnapshotRestoreCommand implements Runnable {
   private final CliContext context;
 
-  @Parameters(paramLabel = "FILE", description = "The backup.")
+  @Parameters(paramLabel = "FILE", description = "Backup file to restore.")
   Path file = Path.of("");
 
   @Mixin OfflineRecoveryCommand recovery = new OfflineRecoveryCommand();

@@ -20,15 +20,17 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
-/** Fetches a backup. A file that is there stays until the new one is whole. */
+/**
+ * Downloads a backup. An existing file is replaced only when the download is complete.
+ */
 @Command(
     name = "save",
-    footer = {"", "Without --timeout the transfer may take 10m."},
-    description = "Write the cluster's groups, accounts and history to a file.")
+    footer = {"", "The default --timeout for the transfer is 10m."},
+    description = "Save a backup of the cluster's groups, accounts and history to a file.")
 public final class SnapshotSaveCommand extends ClusterSubcommand {
   private static final Duration TRANSFER = Duration.ofMinutes(10);
 
-  @Parameters(paramLabel = "FILE", description = "The backup.")
+  @Parameters(paramLabel = "FILE", description = "Backup file to write.")
   Path file = Path.of("");
 
   @Mixin ReadOptions read = new ReadOptions();
@@ -43,11 +45,13 @@ public final class SnapshotSaveCommand extends ClusterSubcommand {
   public ExitCode run(ClusterClient cluster) {
     context.warnOfOldNews(cluster, read);
     SaveBackupResponse saved = cluster.read(read.local, this::fetch);
-    context.print(saved, () -> "Revision " + revision + " is saved in " + file + ".");
+    context.print(saved, () -> "Saved revision " + revision + " to " + file + ".");
     return ExitCode.OK;
   }
 
-  /** Who stands still is found out by the greeting, which has less time. */
+  /**
+   * Downloads the backup. A hello request with the shorter request timeout is sent first, to detect a stalled coordinator early.
+   */
   private SaveBackupResponse fetch(AdminServiceGrpc.AdminServiceBlockingStub admin) {
     var unused = admin.hello(HelloRequest.getDefaultInstance());
     Iterator<SaveBackupResponse> parts =
@@ -65,7 +69,7 @@ public final class SnapshotSaveCommand extends ClusterSubcommand {
             }
           });
     } catch (IOException e) {
-      throw new CommandFailure(ExitCode.FAILED, file + " can't be written: " + e);
+      throw new CommandFailure(ExitCode.FAILED, "cannot write " + file + ": " + e);
     }
     return SaveBackupResponse.newBuilder().setRevision(revision).build();
   }

@@ -5,12 +5,14 @@ import java.nio.file.Path;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
-/** Reads a backup whole; asks no cluster. */
-@Command(name = "verify", description = "Make sure that a backup is whole, and say what it holds.")
+/**
+ * Verifies a backup by reading all of it. Does not connect to the cluster.
+ */
+@Command(name = "verify", description = "Verify the integrity of a backup, and summarize its contents.")
 public final class SnapshotVerifyCommand implements Runnable {
   private final CliContext context;
 
-  @Parameters(paramLabel = "FILE", description = "The backup.")
+  @Parameters(paramLabel = "FILE", description = "Backup file to verify.")
   Path file = Path.of("");
 
   public SnapshotVerifyCommand(CliContext context) {

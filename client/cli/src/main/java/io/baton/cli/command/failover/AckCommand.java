@@ -10,18 +10,20 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Lets a group go on that used up its flap budget. */
+/**
+ * Re-enables failover for a group that has exhausted its flap budget.
+ */
 @Command(
     name = "ack",
     description = {
-      "Let a group go on that failed over too often: its failovers so far count no more.",
-      "See first why it did: baton history GROUP"
+      "Reset the flap budget of a group that failed over too often.",
+      "Automatic failover then resumes. Find the cause first: baton history GROUP"
     })
 public final class AckCommand extends ClusterSubcommand {
-  @Parameters(paramLabel = "GROUP", description = "The group.")
+  @Parameters(paramLabel = "GROUP", description = "Group name.")
   String group = "";
 
-  @Option(names = "--reason", paramLabel = "TEXT", description = "Kept in the history.")
+  @Option(names = "--reason", paramLabel = "TEXT", description = "Reason to record in the history.")
   String reason = "";
 
   public AckCommand(CliContext context) {

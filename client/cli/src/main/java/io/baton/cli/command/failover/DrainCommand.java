@@ -23,14 +23,15 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** Empties a member or a host. */
+/**
+ * Implements {@code baton drain}, which moves all leases off a member or a host.
+ */
 @Command(
     name = "drain",
     description = {
-      "Empty a member, or every member of a host, and wait until it is empty.",
+      "Move all leases off a member or a host, and wait until they have moved.",
       "%n  baton drain GROUP MEMBER%n  baton drain --host HOST%n",
-      "A drained member hands its leases over and gets none until it is undrained; a host's members"
-          + " do so one after the other. No group gets fewer actives by it than its min-active."
+      "A drained member hands over its leases, and is granted none until it is undrained. The members of a host hand over one after another. A drain never reduces a group's active members below its min-active."
     },
     footer = {
       "",
@@ -51,7 +52,7 @@ public final class DrainCommand extends ClusterSubcommand {
       description = "Revoke each lease without waiting for its holder to finish its work.")
   boolean force;
 
-  @Option(names = "--abort", description = "Abort the pending handovers, and undrain.")
+  @Option(names = "--abort", description = "Abort the pending handovers, and undrain the member or host.")
   boolean abort;
 
   @Option(
@@ -63,7 +64,7 @@ public final class DrainCommand extends ClusterSubcommand {
   @Option(
       names = "--no-wait",
       negatable = true,
-      description = "Whether to wait until the leases have left; it does by default.")
+      description = "Whether to wait until all leases have moved. Default: wait.")
   boolean wait = true;
 
   public DrainCommand(CliContext context) {
@@ -92,7 +93,7 @@ public final class DrainCommand extends ClusterSubcommand {
     if (!wait) {
       context.print(
           drain.begun(),
-          () -> target.name() + " is being drained. What it still holds: baton leases");
+          () -> target.name() + " is being drained. To see its remaining leases: baton leases");
       if (force) {
         context.notice(LATER_NOT_FORCED);
       }
@@ -118,7 +119,7 @@ public final class DrainCommand extends ClusterSubcommand {
 
   private List<String> interrupted(DrainRequest order) {
     return List.of(
-        "interrupted; the drain continues. What it still holds: baton leases",
+        "interrupted; the drain continues. To see the remaining leases: baton leases",
         force ? LATER_NOT_FORCED : ReleaseDescriptions.options(DrainProgress.command(order)));
   }
 

@@ -12,38 +12,43 @@ import java.util.Optional;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** What is drained, or is no more: a member, or a host with all that runs there. */
+/**
+ * The target of a drain or an undrain: one member, or a host with all its members.
+ */
 final class DrainTarget {
-  @Parameters(index = "0", arity = "0..1", paramLabel = "GROUP", description = "The group.")
+  @Parameters(index = "0", arity = "0..1", paramLabel = "GROUP", description = "Group of the member.")
   String group = "";
 
-  @Parameters(index = "1", arity = "0..1", paramLabel = "MEMBER", description = "The member.")
+  @Parameters(index = "1", arity = "0..1", paramLabel = "MEMBER", description = "Member id.")
   String member = "";
 
   @Option(
       names = "--host",
       paramLabel = "HOST",
       description =
-          "Every member that reports this host, in all groups. Case is ignored, "
-              + "and a short name matches a fully qualified one.")
+          "Select every member that reports this host, in all groups. Case is ignored, and a short name matches a fully qualified one.")
   String host = "";
 
-  @Option(names = "--reason", paramLabel = "TEXT", description = "Kept in the history.")
+  @Option(names = "--reason", paramLabel = "TEXT", description = "Reason to record in the history.")
   String reason = "";
 
   boolean isHost() {
     return !host.isEmpty();
   }
 
-  /** For people, at the beginning of a sentence. */
+  /**
+   * Returns the target's name for use at the start of a sentence.
+   */
   String name() {
     return isHost() ? "Host " + host : member + " of " + group;
   }
 
-  /** Replaces the host as it was typed with the name that the cluster knows. */
+  /**
+   * Replaces the host name that the user typed with the name that is registered in the cluster.
+   */
   void useHost(String known, DrainRequest.Builder request, CliContext context) {
     if (!known.equals(host)) {
-      context.notice("the cluster knows host " + host + " as " + known);
+      context.notice("host " + host + " is registered in the cluster as " + known);
       host = known;
       request.setHost(known);
     }
@@ -63,13 +68,15 @@ final class DrainTarget {
         : RemainingDrains.member(before, group, member);
   }
 
-  /** Throws {@link CommandFailure} where nothing is named, or two things. */
+  /**
+   * Builds the request. Throws {@link CommandFailure} unless the arguments name either one member or one host.
+   */
   DrainRequest.Builder request(CliContext context) {
     boolean oneMember = !group.isEmpty() && !member.isEmpty() && host.isEmpty();
     boolean allOfAHost = group.isEmpty() && !host.isEmpty();
     if (!oneMember && !allOfAHost) {
       throw new CommandFailure(
-          ExitCode.USAGE, "name a group and a member, or a --host, which is of all groups");
+          ExitCode.USAGE, "specify either GROUP and MEMBER, or --host, which applies to all groups");
     }
     DrainRequest.Builder request = DrainRequest.newBuilder().setActor(context.actor(reason));
     return isHost()

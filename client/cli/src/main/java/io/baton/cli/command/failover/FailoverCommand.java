@@ -10,35 +10,37 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** What a group that waits for an operator waits for. */
+/**
+ * Implements {@code baton failover}, which triggers a failover manually.
+ */
 @Command(
     name = "failover",
     description = {
-      "Grant a slot that waits for an operator, or whose active is unhealthy.",
-      "A healthy active is moved by switchover."
+      "Fail over a slot that is waiting for an operator, or whose active member is unhealthy.",
+      "To move the role away from a healthy member, use switchover."
     })
 public final class FailoverCommand extends ClusterSubcommand {
-  @Parameters(paramLabel = "GROUP", description = "The group.")
+  @Parameters(paramLabel = "GROUP", description = "Group name.")
   String group = "";
 
   @Option(
       names = "--to",
       paramLabel = "MEMBER",
-      description = "Who is to be active, unhealthy or behind though it be; otherwise the best.")
+      description = "Member to promote, even if it is unhealthy or lagging. Default: the best candidate.")
   String to = "";
 
-  @Option(names = "--slot", paramLabel = "N", description = "Of a group with several. Default: 0.")
+  @Option(names = "--slot", paramLabel = "N", description = "Slot to fail over, if the group has several. Default: 0.")
   int slot;
 
   @Option(
       names = "--holder-is-dead",
       description = {
-        "In a group with hold-if-peers-agree: you know that the last holder's process has ended.",
-        "It may otherwise be active still, and a member that it does not ask gets no lease."
+        "Confirm that the last holder's process is dead, in a group with hold-if-peers-agree.",
+        "Without this option, the last holder may still be active, so only members on its peer list can get the lease."
       })
   boolean holderIsDead;
 
-  @Option(names = "--reason", paramLabel = "TEXT", description = "Kept in the history.")
+  @Option(names = "--reason", paramLabel = "TEXT", description = "Reason to record in the history.")
   String reason = "";
 
   public FailoverCommand(CliContext context) {
@@ -60,12 +62,7 @@ public final class FailoverCommand extends ClusterSubcommand {
     context.print(
         reply,
         () ->
-            "The failover of "
-                + group
-                + " goes on. Follow it: baton watch "
-                + group
-                + " --from-revision "
-                + reply.getRevision());
+            "Started the failover of " + group + ". To follow it: baton watch " + group + " --from-revision " + reply.getRevision());
     return ExitCode.OK;
   }
 }

@@ -39,7 +39,9 @@ final class HostDrainCheck {
     }
   }
 
-  /** The drain may have moved a lease to a member that reports no host, on the same machine. */
+  /**
+   * Checks the host again, because the drain may have moved a lease to a member on the same machine that reports no host.
+   */
   void after(String host) {
     if (skip) {
       return;

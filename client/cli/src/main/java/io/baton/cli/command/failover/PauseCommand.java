@@ -13,27 +13,29 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Stops the coordinator from moving leases by itself. */
+/**
+ * Implements {@code baton pause}, which suspends automatic failover.
+ */
 @Command(
     name = "pause",
     description = {
-      "Move no lease by itself any more.",
-      "Who fails is not replaced, but by whoever held the lease last. What operators order is done."
+      "Pause automatic failover for a group or the whole cluster.",
+      "While failover is paused, a free slot is granted only to its last holder. Operator commands such as switchover and failover still work."
     })
 public final class PauseCommand extends ClusterSubcommand {
-  @Parameters(arity = "0..1", paramLabel = "GROUP", description = "The group.")
+  @Parameters(arity = "0..1", paramLabel = "GROUP", description = "Group to pause.")
   String group = "";
 
-  @Option(names = "--cluster", description = "Every group.")
+  @Option(names = "--cluster", description = "Pause the whole cluster.")
   boolean cluster;
 
   @Option(
       names = "--for",
       paramLabel = "DURATION",
-      description = "Resume by itself after that. Default: never.")
+      description = "Resume automatically after this duration. Default: never.")
   Duration length = Duration.ZERO;
 
-  @Option(names = "--reason", paramLabel = "TEXT", description = "Kept in the history.")
+  @Option(names = "--reason", paramLabel = "TEXT", description = "Reason to record in the history.")
   String reason = "";
 
   public PauseCommand(CliContext context) {
@@ -53,7 +55,7 @@ public final class PauseCommand extends ClusterSubcommand {
         client.command((stub, id) -> stub.pause(request.toBuilder().setId(id).build()));
     String end =
         length.isZero()
-            ? " until: baton resume " + (cluster ? "--cluster" : group)
+            ? " until you run: baton resume " + (cluster ? "--cluster" : group)
             : " for " + TimeFormats.setting(length.toMillis());
     context.print(reply, () -> what(group) + " is paused" + end);
     return ExitCode.OK;
@@ -65,7 +67,7 @@ public final class PauseCommand extends ClusterSubcommand {
 
   static void requireOne(String group, boolean cluster) {
     if (group.isEmpty() != cluster) {
-      throw new CommandFailure(ExitCode.USAGE, "name a group, or give --cluster");
+      throw new CommandFailure(ExitCode.USAGE, "specify either GROUP or --cluster");
     }
   }
 }

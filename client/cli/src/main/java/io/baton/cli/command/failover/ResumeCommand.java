@@ -15,16 +15,18 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Ends a pause. */
-@Command(name = "resume", description = "End a pause: what waits for it is decided at once.")
+/**
+ * Implements {@code baton resume}, which ends a pause.
+ */
+@Command(name = "resume", description = "Resume automatic failover. Pending failovers start immediately.")
 public final class ResumeCommand extends ClusterSubcommand {
-  @Parameters(arity = "0..1", paramLabel = "GROUP", description = "The group.")
+  @Parameters(arity = "0..1", paramLabel = "GROUP", description = "Group to resume.")
   String group = "";
 
-  @Option(names = "--cluster", description = "The pause of the whole cluster.")
+  @Option(names = "--cluster", description = "End the cluster-wide pause.")
   boolean cluster;
 
-  @Option(names = "--reason", paramLabel = "TEXT", description = "Kept in the history.")
+  @Option(names = "--reason", paramLabel = "TEXT", description = "Reason to record in the history.")
   String reason = "";
 
   public ResumeCommand(CliContext context) {
@@ -47,10 +49,7 @@ public final class ResumeCommand extends ClusterSubcommand {
     context.print(
         reply,
         () ->
-            PauseCommand.what(group)
-                + " is paused no more"
-                + left.map(", but "::concat).orElse("")
-                + ".");
+            PauseCommand.what(group) + " is no longer paused" + left.map(", but "::concat).orElse("") + ".");
     if (context.json()) {
       left.ifPresent(context::notice);
     }
@@ -59,7 +58,7 @@ public final class ResumeCommand extends ClusterSubcommand {
 
   private static Optional<String> clusterPaused(GetStatusResponse status) {
     return status.hasPaused()
-        ? Optional.of("the whole cluster is: baton resume --cluster")
+        ? Optional.of("the whole cluster is still paused: baton resume --cluster")
         : Optional.empty();
   }
 
@@ -69,6 +68,6 @@ public final class ResumeCommand extends ClusterSubcommand {
             .filter(Group::hasPaused)
             .map(Group::getName)
             .collect(Collectors.joining(", "));
-    return groups.isEmpty() ? Optional.empty() : Optional.of("by themselves are still: " + groups);
+    return groups.isEmpty() ? Optional.empty() : Optional.of("these groups are still paused individually: " + groups);
   }
 }

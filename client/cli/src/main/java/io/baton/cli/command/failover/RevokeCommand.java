@@ -10,31 +10,33 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Takes a lease away, whoever is there to have it. */
+/**
+ * Revokes a lease, whether or not another member can take over.
+ */
 @Command(
     name = "revoke",
     description = {
-      "Take a lease away from its holder; the best of the others gets it, if there is one.",
-      "To hand it on only where somebody can have it, use switchover."
+      "Revoke a lease. The best other candidate, if there is one, takes over.",
+      "To move the lease only if another member can take over, use switchover."
     })
 public final class RevokeCommand extends ClusterSubcommand {
-  @Parameters(paramLabel = "GROUP", description = "The group.")
+  @Parameters(paramLabel = "GROUP", description = "Group name.")
   String group = "";
 
   @Option(
       names = "--from",
       paramLabel = "MEMBER",
-      description = "Refuse unless this member is the active.")
+      description = "Fail unless this member is the active member.")
   String from = "";
 
-  @Option(names = "--slot", paramLabel = "N", description = "Of a group with several. Default: 0.")
+  @Option(names = "--slot", paramLabel = "N", description = "Slot whose lease to revoke, if the group has several. Default: 0.")
   int slot;
 
   @Option(
       names = "--reason",
       paramLabel = "TEXT",
       required = true,
-      description = "Kept in the history.")
+      description = "Reason to record in the history.")
   String reason = "";
 
   public RevokeCommand(CliContext context) {
@@ -55,11 +57,7 @@ public final class RevokeCommand extends ClusterSubcommand {
     context.print(
         reply,
         () ->
-            reply.getFrom()
-                + " was told to step down. Follow it: baton watch "
-                + group
-                + " --from-revision "
-                + reply.getRevision());
+            "Revoked the lease of " + reply.getFrom() + ". To follow the handover: baton watch " + group + " --from-revision " + reply.getRevision());
     return ExitCode.OK;
   }
 }

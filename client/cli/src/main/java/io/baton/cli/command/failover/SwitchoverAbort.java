@@ -58,10 +58,7 @@ final class SwitchoverAbort {
     return switch (lease.getRelease().getCause()) {
       case CAUSE_HANDOVER_ABORTED -> "it was already aborted";
       case CAUSE_LEFT, CAUSE_RESIGNED ->
-          lease.getMember()
-              + " is stopping by itself ("
-              + EnumNames.of(lease.getRelease().getCause())
-              + ")";
+          lease.getMember() + " is stopping voluntarily (" + EnumNames.of(lease.getRelease().getCause()) + ")";
       default -> "none is pending";
     };
   }

@@ -23,7 +23,9 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** A planned handover from the active to another healthy member. */
+/**
+ * Implements {@code baton switchover}, a planned handover from the active member to another healthy member.
+ */
 @Command(
     name = "switchover",
     description = {
@@ -40,30 +42,29 @@ import picocli.CommandLine.Parameters;
 public final class SwitchoverCommand extends ClusterSubcommand {
   private static final Duration HANDOVER = Duration.ofMinutes(1);
 
-  @Parameters(paramLabel = "GROUP", description = "The group.")
+  @Parameters(paramLabel = "GROUP", description = "Group name.")
   String group = "";
 
   @Option(
       names = "--to",
       paramLabel = "MEMBER",
-      description = "Who is to be active; otherwise the best candidate.")
+      description = "Member to promote. Default: the best candidate.")
   String to = "";
 
   @Option(
       names = "--from",
       paramLabel = "MEMBER",
-      description = "Refuse unless this member is the active.")
+      description = "Fail unless this member is the active member.")
   String from = "";
 
-  @Option(names = "--slot", paramLabel = "N", description = "Of a group with several. Default: 0.")
+  @Option(names = "--slot", paramLabel = "N", description = "Slot to hand over, if the group has several. Default: 0.")
   int slot;
 
   @Option(
       names = "--deadline",
       paramLabel = "DURATION",
       description =
-          "Wait so long until that member, or anybody, is a candidate; then the order is dropped."
-              + " Default: not at all.")
+          "How long to wait for the --to member (or any member) to become a candidate before the switchover is canceled. Default: do not wait.")
   Duration deadline = Duration.ZERO;
 
   @Option(
@@ -76,13 +77,13 @@ public final class SwitchoverCommand extends ClusterSubcommand {
   @Option(names = "--abort", description = "Abort the pending handover; the holder keeps the role.")
   boolean abort;
 
-  @Option(names = "--reason", paramLabel = "TEXT", description = "Kept in the history.")
+  @Option(names = "--reason", paramLabel = "TEXT", description = "Reason to record in the history.")
   String reason = "";
 
   @Option(
       names = "--no-wait",
       negatable = true,
-      description = "Whether to wait until the new active has started; it does by default.")
+      description = "Whether to wait until the new active member has started. Default: wait.")
   boolean wait = true;
 
   public SwitchoverCommand(CliContext context) {
@@ -143,7 +144,9 @@ public final class SwitchoverCommand extends ClusterSubcommand {
         ReleaseDescriptions.options(HandoverTracker.command(order, begun)));
   }
 
-  /** What programs ask for once it is over. */
+  /**
+   * Returns the machine-readable result of a completed switchover.
+   */
   private JsonObject done(SwitchoverResponse begun, Switchover.Result result) {
     JsonObject json = new JsonObject();
     json.addProperty("group", group);
@@ -162,26 +165,25 @@ public final class SwitchoverCommand extends ClusterSubcommand {
           ExitCode.USAGE, "--abort cannot be combined with --force, --to or --deadline");
     }
     if (slot < 0) {
-      throw new CommandFailure(ExitCode.USAGE, "--slot: " + slot + " is less than 0");
+      throw new CommandFailure(ExitCode.USAGE, "--slot: " + slot + " must not be negative");
     }
   }
 
-  /** Once its target is there a handover needs as long as any. */
+  /**
+   * Returns the default timeout: the wait for a candidate, plus the usual time for a handover.
+   */
   static Duration patienceByDefault(Duration deadline) {
     return deadline.plus(HANDOVER);
   }
 
-  /** Whether the order waits is not known yet: what is said fits either. */
+  /**
+   * Returns the message for {@code --no-wait}. It is not yet known whether the switchover must wait for a candidate, so the wording covers both cases.
+   */
   private String announcement(SwitchoverRequest order, SwitchoverResponse begun) {
     String what =
         deadline.isZero()
-            ? " was told to step down" + (slot == 0 ? "" : " from " + HandoverTracker.where(order))
-            : " is to hand over "
-                + HandoverTracker.where(order)
-                + " once "
-                + (to.isEmpty() ? "somebody" : to)
-                + " is a candidate, within "
-                + TimeFormats.setting(deadline.toMillis());
+            ? " is stepping down" + (slot == 0 ? "" : " from " + HandoverTracker.where(order))
+            : " will hand over " + HandoverTracker.where(order) + " if " + (to.isEmpty() ? "another member" : to) + " is a candidate within " + TimeFormats.setting(deadline.toMillis());
     return begun.getFrom() + what + ". Follow the handover: " + HandoverTracker.watch(order, begun);
   }
 
@@ -191,7 +193,9 @@ public final class SwitchoverCommand extends ClusterSubcommand {
     }
   }
 
-  /** Good to know, and no reason to fail where nobody can say. */
+  /**
+   * Returns why the switchover is waiting. This is informational, so a failed request returns an empty string.
+   */
   private String whyItWaits(ClusterClient cluster) {
     ExplainRequest request = ExplainRequest.newBuilder().setGroup(group).setSlot(slot).build();
     try {

@@ -12,11 +12,13 @@ import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
-/** Ends a drain. */
+/**
+ * Implements {@code baton undrain}, which ends a drain.
+ */
 @Command(
     name = "undrain",
     description = {
-      "End the drain of a member or of a host: who was drained may be active again.",
+      "Allow a drained member, or the members of a drained host, to become active again.",
       "%n  baton undrain GROUP MEMBER%n  baton undrain --host HOST"
     })
 public final class UndrainCommand extends ClusterSubcommand {

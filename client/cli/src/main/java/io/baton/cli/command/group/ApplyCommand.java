@@ -18,29 +18,32 @@ import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** Makes groups what a file says. */
+/**
+ * Implements {@code baton apply}, which creates and updates groups from a file.
+ */
 @Command(
     name = "apply",
     description = {
-      "Create and change groups as a file says.",
-      "A file has one YAML document a group. What it leaves out takes its default. Nothing is"
-          + " applied from a file with a mistake."
+      "Create or update groups from a YAML file.",
+      "The file has one YAML document per group. Omitted keys are set to their defaults. If the file contains an error, nothing is applied."
     })
 public final class ApplyCommand extends ClusterSubcommand {
-  /** More names than these say nothing. */
+  /**
+   * The maximum number of group names in an error message.
+   */
   private static final int NAMED = 10;
 
   @Option(
       names = {"-f", "--file"},
       paramLabel = "FILE",
       required = true,
-      description = "The file; - is standard input.")
+      description = "Group file to apply, or - for standard input.")
   String file = "";
 
-  @Option(names = "--dry-run", description = "Say what would change, and change nothing.")
+  @Option(names = "--dry-run", description = "Show what would change, without changing anything.")
   boolean dryRun;
 
-  @Option(names = "--reason", paramLabel = "TEXT", description = "Kept in the history.")
+  @Option(names = "--reason", paramLabel = "TEXT", description = "Reason to record in the history.")
   String reason = "";
 
   public ApplyCommand(CliContext context) {
@@ -93,7 +96,7 @@ public final class ApplyCommand extends ClusterSubcommand {
     } catch (CommandFailure failure) {
       addInOrder(planned, done, report);
       report.printUnanswered();
-      throw failure.adding("not applied, as far as is known: " + names(changes, known[0]));
+      throw failure.adding("not confirmed as applied: " + names(changes, known[0]));
     }
     addInOrder(planned, done, report);
     report.print();
@@ -102,7 +105,9 @@ public final class ApplyCommand extends ClusterSubcommand {
     }
   }
 
-  /** In that of the file. */
+  /**
+   * Adds the completed changes to the report, in the order of the file.
+   */
   private static void addInOrder(
       List<GroupChange> planned, Map<String, GroupChange> done, ApplyReport report) {
     for (GroupChange change : planned) {

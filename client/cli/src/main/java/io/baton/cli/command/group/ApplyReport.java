@@ -19,9 +19,13 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 
-/** What became of the groups of a file, for people and for programs. */
+/**
+ * Reports the outcome for each group of a file, as text or in a machine-readable format.
+ */
 final class ApplyReport {
-  /** Of more groups only what changed is told, in a word. */
+  /**
+   * If a file has more groups than this, the report lists only the changed groups, without diffs.
+   */
   private static final int FEW = 10;
 
   private final CliContext context;
@@ -32,9 +36,8 @@ final class ApplyReport {
   private final List<GroupChange> changes = new ArrayList<>();
 
   /**
-   * Of a file.
-   *
-   * @param groups how many it has
+   * Creates an empty report.
+   * @param groups the number of groups in the file
    */
   ApplyReport(CliContext context, GroupStore store, boolean dryRun, int groups) {
     this.context = context;
@@ -48,13 +51,17 @@ final class ApplyReport {
     changes.add(change);
   }
 
-  /** For programs, whatever they read. */
+  /**
+   * Prints the report as YAML if that format is selected, and otherwise as plain JSON.
+   */
   void printPlain() {
     context.print(
         context.format() == OutputFormat.yaml ? PlainYaml.of(plain()) : PlainJson.pretty(plain()));
   }
 
-  /** Where the cluster answers no more, so that nothing else can be asked. */
+  /**
+   * Prints the report without further requests, for use when the cluster has stopped responding.
+   */
   void printUnanswered() {
     print(Map.of());
   }
@@ -64,7 +71,9 @@ final class ApplyReport {
     print(asks ? stored() : Map.of());
   }
 
-  /** What was done is told, even where the cluster answers no more. */
+  /**
+   * Reads the stored groups back. A failure is only a warning, because the applied changes must be reported even if the cluster has stopped responding.
+   */
   private Map<String, Group> stored() {
     Map<String, Group> found = new HashMap<>();
     try {
@@ -88,10 +97,12 @@ final class ApplyReport {
     } else {
       context.print(Group.getDefaultInstance(), this::text);
     }
-    warnings();
+    printWarnings();
   }
 
-  /** The first release printed each group as it was stored. */
+  /**
+   * Returns the group as it is stored, which is what the first release printed for {@code -o json}.
+   */
   private static Group asReleased(GroupChange change, Map<String, Group> present) {
     return present.getOrDefault(
         change.name(),
@@ -151,13 +162,15 @@ final class ApplyReport {
         unchanged);
   }
 
-  /** What the cluster thinks of specs that it takes all the same. */
-  private void warnings() {
+  /**
+   * Prints the cluster's warnings about specs that it accepted.
+   */
+  private void printWarnings() {
     List<GroupChange> warned =
         changes.stream().filter(change -> change.result().getWarningsCount() > 0).toList();
     if (!few && !warned.isEmpty()) {
       context.notice(
-          "warning: " + warned.size() + " of the groups have warnings; see which: baton groups");
+          "warning: " + warned.size() + " of the groups have warnings; see: baton groups");
       return;
     }
     for (GroupChange change : warned) {

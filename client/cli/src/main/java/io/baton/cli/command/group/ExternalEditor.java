@@ -9,7 +9,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 
-/** The user's editor, and the file that it edits. */
+/**
+ * Runs the user's editor on a temporary file.
+ */
 final class ExternalEditor implements AutoCloseable {
   private final String command;
   private final Path file;
@@ -30,7 +32,9 @@ final class ExternalEditor implements AutoCloseable {
     }
   }
 
-  /** Blocks until the editor has ended; returns what it left. */
+  /**
+   * Opens the text in the editor, blocks until the editor exits, and returns the edited text.
+   */
   String edit(String text) {
     try {
       Files.writeString(file, text);
@@ -41,18 +45,20 @@ final class ExternalEditor implements AutoCloseable {
               .waitFor();
       if (code != 0) {
         throw new CommandFailure(
-            ExitCode.FAILED, "the editor (" + command + ") ended with " + code + "; nothing done");
+            ExitCode.FAILED, "the editor (" + command + ") exited with status " + code + "; nothing was changed");
       }
       return SavedText.decode(Files.readAllBytes(file));
     } catch (IOException e) {
-      throw new CommandFailure(ExitCode.FAILED, "the editor (" + command + ") can't be run: " + e);
+      throw new CommandFailure(ExitCode.FAILED, "cannot run the editor (" + command + "): " + e);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new CommandFailure(ExitCode.INTERRUPTED, "interrupted");
     }
   }
 
-  /** Leaves the file where it is, and says where. */
+  /**
+   * Prevents the temporary file from being deleted on close, and returns its path.
+   */
   Path keep() {
     kept = true;
     return file;
@@ -66,7 +72,7 @@ final class ExternalEditor implements AutoCloseable {
     try {
       Files.deleteIfExists(file);
     } catch (IOException left) {
-      // What is left in the temporary directory does no harm.
+      // A leftover file in the temporary directory is harmless.
     }
   }
 }

@@ -12,12 +12,13 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * What a file says of a group, and what the cluster makes of it.
- *
- * @param result as long as it is planned only, what would come of it
+ * A group's definition in a file, with the result of applying it.
+ * @param result the actual result, or the predicted result while the change is only planned
  */
 record GroupChange(GroupFile file, AppliedGroup result) {
-  /** What the groups of a file would change; throws {@link CommandFailure} with every refusal. */
+  /**
+   * Returns the changes that applying the groups would make. Throws a {@link CommandFailure} that lists every rejection.
+   */
   static List<GroupChange> plan(List<GroupFile> files, GroupStore store, ProgressLine progress) {
     List<GroupChange> planned = new ArrayList<>();
     List<String> refused = new ArrayList<>();
@@ -52,12 +53,16 @@ record GroupChange(GroupFile file, AppliedGroup result) {
         .build();
   }
 
-  /** As it is asked for, unless somebody has changed the group since that revision. */
+  /**
+   * Returns a request to store the group, which fails if the group's spec no longer has the given revision.
+   */
   GroupToApply wanted(long revision) {
     return wanted(file, revision);
   }
 
-  /** The same once it is done. */
+  /**
+   * Returns a copy with the revision and the warnings of the stored group.
+   */
   GroupChange stored(AppliedGroup done) {
     return new GroupChange(
         file,
@@ -80,12 +85,16 @@ record GroupChange(GroupFile file, AppliedGroup result) {
     return result.hasBefore() && result.getBefore().equals(result.getAfter());
   }
 
-  /** In one word: what was done. */
+  /**
+   * Returns the outcome: {@code created}, {@code changed} or {@code unchanged}.
+   */
   String word() {
     return creates() ? "created" : isEmpty() ? "unchanged" : "changed";
   }
 
-  /** Lines of a diff; none where nothing changes. */
+  /**
+   * Returns the lines of the diff, or an empty list if nothing changes.
+   */
   List<String> diff() {
     return creates()
         ? SpecDiff.ofNew(name(), file.spec())

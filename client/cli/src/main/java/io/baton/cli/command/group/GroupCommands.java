@@ -3,17 +3,19 @@ package io.baton.cli.command.group;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 
-/** Holds the verbs about one group. */
+/**
+ * The parent of the {@code baton group} subcommands.
+ */
 @Command(
     name = "group",
     description = "List, create, describe, change or delete groups.",
-    synopsisSubcommandLabel = "VERB")
+    synopsisSubcommandLabel = "SUBCOMMAND", commandListHeading = "Subcommands:%n")
 public final class GroupCommands implements Runnable {
   @CommandLine.Spec CommandLine.Model.CommandSpec spec = CommandLine.Model.CommandSpec.create();
 
   @Override
   public void run() {
     throw new CommandLine.ParameterException(
-        spec.commandLine(), "a verb is missing: list, create, describe, set, edit, diff or delete");
+        spec.commandLine(), "missing subcommand: list, create, describe, set, edit, diff or delete");
   }
 }

@@ -15,17 +15,19 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Makes a group; until then nobody can join it. */
-@Command(name = "create", description = "Create a group. What is not given takes its default.")
+/**
+ * Creates a group. Members cannot join a group before it exists.
+ */
+@Command(name = "create", description = "Create a group. Omitted settings are set to their defaults.")
 public final class GroupCreateCommand extends ClusterSubcommand {
-  @Parameters(paramLabel = "NAME", description = "Its name: a-z, 0-9, '.', '_' and '-'.")
+  @Parameters(paramLabel = "NAME", description = "Group name, consisting of a-z, 0-9, '.', '_' and '-'.")
   String name = "";
 
   @Mixin ModeOptions mode = new ModeOptions();
 
   @Mixin SpecOptions spec = new SpecOptions();
 
-  @Option(names = "--reason", paramLabel = "TEXT", description = "Kept in the history.")
+  @Option(names = "--reason", paramLabel = "TEXT", description = "Reason to record in the history.")
   String reason = "";
 
   public GroupCreateCommand(CliContext context) {

@@ -15,24 +15,26 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Ends a group: its members are dismissed, its active steps down. */
-@Command(name = "delete", description = "Delete a group; its active steps down.")
+/**
+ * Deletes a group. Its members are removed, and its active member steps down.
+ */
+@Command(name = "delete", description = "Delete a group. Its active member steps down.")
 public final class GroupDeleteCommand extends ClusterSubcommand {
-  @Parameters(paramLabel = "NAME", description = "The group.")
+  @Parameters(paramLabel = "NAME", description = "Group name.")
   String name = "";
 
   @Option(
       names = "--if-revision",
       paramLabel = "R",
-      description = "Refuse unless the group's spec still has this revision.")
+      description = "Fail unless the group's spec is still at this revision.")
   long ifRevision;
 
   @Option(
       names = {"-y", "--yes"},
-      description = "Don't ask.")
+      description = "Do not prompt for confirmation.")
   boolean yes;
 
-  @Option(names = "--reason", paramLabel = "TEXT", description = "Kept in the history.")
+  @Option(names = "--reason", paramLabel = "TEXT", description = "Reason to record in the history.")
   String reason = "";
 
   public GroupDeleteCommand(CliContext context) {
@@ -42,7 +44,7 @@ public final class GroupDeleteCommand extends ClusterSubcommand {
   @Override
   public ExitCode run(ClusterClient cluster) {
     boolean ask = !yes && context.shell().interactive();
-    if (ask && !context.shell().confirmed("Delete group " + name + "? Its active steps down.")) {
+    if (ask && !context.shell().confirmed("Delete group " + name + "? Its active member will step down.")) {
       throw new CommandFailure(ExitCode.FAILED, "nothing was deleted");
     }
     DeleteGroupRequest request =
@@ -56,16 +58,12 @@ public final class GroupDeleteCommand extends ClusterSubcommand {
         cluster.command((stub, id) -> stub.deleteGroup(request.toBuilder().setId(id).build()));
     if (!ended.isEmpty()) {
       context.notice(
-          ListTables.actives(ended) + " was active in group " + name + ", and was told to stop");
+          ListTables.actives(ended) + " was active in group " + name + ", and must now stop");
     }
     context.print(
         reply,
         () ->
-            "Group "
-                + name
-                + " is being deleted (revision "
-                + reply.getRevision()
-                + "); its name is free once its lease has ended.");
+            "Group " + name + " is being deleted (revision " + reply.getRevision() + "); the name can be reused once its lease has ended.");
     return ExitCode.OK;
   }
 }

@@ -13,15 +13,17 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
-/** One group in full, with the revision that a careful change names. */
+/**
+ * Shows one group in full, including the spec revision for {@code --if-revision}.
+ */
 @Command(
     name = "describe",
     description = {
-      "Show a group's spec, revision and active.",
-      "With -o yaml: as a file that baton apply takes."
+      "Show a group's spec, revision and active members.",
+      "With -o yaml, the output is a group file for baton apply."
     })
 public final class GroupDescribeCommand extends ClusterSubcommand {
-  @Parameters(paramLabel = "NAME", description = "The group.")
+  @Parameters(paramLabel = "NAME", description = "Group name.")
   String name = "";
 
   @Mixin ReadOptions read = new ReadOptions();

@@ -12,19 +12,21 @@ import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** What a file would change. */
+/**
+ * Shows what applying a group file would change.
+ */
 @Command(
     name = "diff",
     description = {
-      "Compare the groups of a file with what the cluster stores, defaults included.",
-      "Exits 0 where nothing differs and 1 where something does."
+      "Compare a group file with the stored groups, including default values.",
+      "Exits with 0 if there are no differences, and with 1 if there are."
     })
 public final class GroupDiffCommand extends ClusterSubcommand {
   @Option(
       names = {"-f", "--file"},
       paramLabel = "FILE",
       required = true,
-      description = "The file; - is standard input.")
+      description = "Group file to compare, or - for standard input.")
   String file = "";
 
   public GroupDiffCommand(CliContext context) {
@@ -43,7 +45,7 @@ public final class GroupDiffCommand extends ClusterSubcommand {
               .filter(change -> !change.isEmpty())
               .toList();
     }
-    // The first release had no JSON here: its readers get the text that they know.
+    // The first release printed text for -o json here, so that format still does.
     if (context.json() && context.format() != OutputFormat.json) {
       ApplyReport report = new ApplyReport(context, store, true, files.size());
       changes.forEach(report::add);

@@ -16,18 +16,20 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Changes a group in an editor. */
+/**
+ * Implements {@code baton group edit}.
+ */
 @Command(
     name = "edit",
     description = {
-      "Change a group in an editor ($VISUAL, $EDITOR or vi).",
-      "It is stored only if nobody has changed the group meanwhile."
+      "Edit a group in an editor ($VISUAL, $EDITOR or vi).",
+      "The edit is rejected if the group was changed in the meantime."
     })
 public final class GroupEditCommand extends ClusterSubcommand {
-  @Parameters(paramLabel = "NAME", description = "The group.")
+  @Parameters(paramLabel = "NAME", description = "Group name.")
   String name = "";
 
-  @Option(names = "--reason", paramLabel = "TEXT", description = "Kept in the history.")
+  @Option(names = "--reason", paramLabel = "TEXT", description = "Reason to record in the history.")
   String reason = "";
 
   public GroupEditCommand(CliContext context) {
@@ -54,7 +56,7 @@ public final class GroupEditCommand extends ClusterSubcommand {
           return store(text, present, store);
         } catch (CommandFailure failure) {
           if (!isToBeEditedAgain(failure)) {
-            context.notice("your text is kept in " + editor.keep());
+            context.notice("your edits were saved in " + editor.keep());
             throw failure;
           }
         }
@@ -62,7 +64,9 @@ public final class GroupEditCommand extends ClusterSubcommand {
     }
   }
 
-  /** Only a mistake in the text can be mended there; not that somebody else was faster. */
+  /**
+   * Prompts the user to edit again if the text is invalid. Other failures, such as a concurrent change, cannot be fixed in the editor.
+   */
   private boolean isToBeEditedAgain(CommandFailure failure) {
     if (failure.code() != ExitCode.USAGE || !context.shell().interactive()) {
       return false;
@@ -74,7 +78,7 @@ public final class GroupEditCommand extends ClusterSubcommand {
   private ExitCode store(String text, Group present, GroupStore store) {
     List<GroupFile> files = SpecFiles.parse(name, text, context.shell().environment());
     if (files.size() != 1 || !files.get(0).name().equals(name)) {
-      throw new CommandFailure(ExitCode.USAGE, "a group can't be renamed, nor become two");
+      throw new CommandFailure(ExitCode.USAGE, "the file must contain exactly one group, and its name cannot be changed");
     }
     GroupChange planned =
         GroupChange.plan(files, store, new ProgressLine(context.shell(), "", 1)).get(0);

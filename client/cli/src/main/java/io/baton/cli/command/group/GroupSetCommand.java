@@ -17,10 +17,12 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Changes a group's spec. */
-@Command(name = "set", description = "Change a group. What is not given stays as it is.")
+/**
+ * Implements {@code baton group set}, which changes individual settings of a group's spec.
+ */
+@Command(name = "set", description = "Change settings of a group. Omitted settings keep their values.")
 public final class GroupSetCommand extends ClusterSubcommand {
-  @Parameters(paramLabel = "NAME", description = "The group.")
+  @Parameters(paramLabel = "NAME", description = "Group name.")
   String name = "";
 
   @Mixin SpecOptions spec = new SpecOptions();
@@ -28,10 +30,10 @@ public final class GroupSetCommand extends ClusterSubcommand {
   @Option(
       names = "--if-revision",
       paramLabel = "R",
-      description = "Refuse unless the group's spec still has this revision.")
+      description = "Fail unless the group's spec is still at this revision.")
   long ifRevision;
 
-  @Option(names = "--reason", paramLabel = "TEXT", description = "Kept in the history.")
+  @Option(names = "--reason", paramLabel = "TEXT", description = "Reason to record in the history.")
   String reason = "";
 
   public GroupSetCommand(CliContext context) {
@@ -43,8 +45,7 @@ public final class GroupSetCommand extends ClusterSubcommand {
     if (spec.isEmpty()) {
       throw new CommandFailure(
           ExitCode.USAGE,
-          "nothing to set: give --ttl, --promote-deadline, --demote-deadline or"
-              + " --on-demote-deadline");
+          "nothing to set; specify --ttl, --promote-deadline, --demote-deadline or --on-demote-deadline");
     }
     FeatureLevels.requireSupportFor(List.of(spec.spec()), cluster);
     UpdateGroupRequest request =
@@ -60,9 +61,7 @@ public final class GroupSetCommand extends ClusterSubcommand {
     context.print(reply, () -> GroupText.describe(reply.getGroup()));
     if (spec.ttl.toMillis() < oldTtlMillis) {
       context.notice(
-          "nothing expires under the new TTL before the old one ("
-              + TimeFormats.setting(oldTtlMillis)
-              + ") has passed");
+          "no lease expires under the new TTL until the old TTL (" + TimeFormats.setting(oldTtlMillis) + ") has passed");
     }
     context.warnings(reply.getGroup());
     return ExitCode.OK;

@@ -16,14 +16,16 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 
-/** Files of groups, from the disk or from what is piped in. */
+/**
+ * Reads group files from disk or from standard input.
+ */
 final class SpecFiles {
   private static final int MAX_BYTES = 16 << 20;
 
   private SpecFiles() {}
 
   /**
-   * Throws {@link CommandFailure} with every mistake, one line each; {@code -} is standard input.
+   * Reads the file, or standard input if the path is {@code -}. Throws a {@link CommandFailure} with one line for each error.
    */
   static List<GroupFile> read(String path, ProcessStreams shell) {
     boolean piped = path.equals("-");
@@ -31,7 +33,7 @@ final class SpecFiles {
     try (InputStream in = piped ? shell.in() : Files.newInputStream(Path.of(path))) {
       byte[] bytes = in.readNBytes(MAX_BYTES + 1);
       if (bytes.length > MAX_BYTES) {
-        throw new CommandFailure(ExitCode.USAGE, name + ": is larger than " + MAX_BYTES + " bytes");
+        throw new CommandFailure(ExitCode.USAGE, name + ": the file is larger than " + MAX_BYTES + " bytes");
       }
       return parse(name, SavedText.decode(bytes), shell.environment());
     } catch (IOException unreadable) {
@@ -41,11 +43,11 @@ final class SpecFiles {
 
   private static String why(IOException unreadable) {
     if (unreadable instanceof NoSuchFileException) {
-      return "there is no such file";
+      return "no such file";
     }
     return unreadable instanceof AccessDeniedException
-        ? "you are not allowed to read it"
-        : "can't be read: " + unreadable.getMessage();
+        ? "permission denied"
+        : "cannot read the file: " + unreadable.getMessage();
   }
 
   static List<GroupFile> parse(String name, String text, Map<String, String> environment) {

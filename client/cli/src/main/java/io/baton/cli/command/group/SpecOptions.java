@@ -10,12 +10,14 @@ import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.TypeConversionException;
 
-/** What of a group's spec can be set. */
+/**
+ * The options that set fields of a group's spec.
+ */
 final class SpecOptions {
   @Option(
       names = "--ttl",
       paramLabel = "DURATION",
-      description = "How long a silent member keeps its lease.")
+      description = "Lease TTL: how long a member keeps its lease without renewing it.")
   Duration ttl = Duration.ZERO;
 
   @Option(

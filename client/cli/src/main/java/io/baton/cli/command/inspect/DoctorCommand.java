@@ -21,19 +21,17 @@ import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 
-/** Measures what a cluster depends on, and says what to do about it. */
+/**
+ * Implements {@code baton doctor}, which runs diagnostic checks and suggests fixes.
+ */
 @Command(
     name = "doctor",
-    description = "Measure what the cluster depends on, and say what to do about what is wrong.",
+    description = "Diagnose the cluster and its environment, and suggest fixes.",
     footer = {
       "",
-      "Looks at endpoints, credentials, certificates, ports, the quorum, versions, settings,"
-          + " clocks, disks, round trips and groups. It changes nothing, and needs no leader. Round"
-          + " trips count from this machine: run it where the services are. --timeout is for each"
-          + " call.",
+      "Checks endpoints, credentials, certificates, ports, the quorum, versions, settings, clocks, disks, round trips and groups. It changes nothing, and works without a leader. Round trips are measured from this machine, so run it where your services run. --timeout applies to each request.",
       "",
-      "Exit codes: 0 OK, or only notes; 10 WARNING; 11 DOWN (a group has no active); 4 no leader "
-          + "or quorum, 3 no coordinator reachable, 8 this command is refused."
+      "Exit codes: 0 OK or only notes, 10 WARNING, 11 DOWN (a group has no active member), 3 no coordinator reachable, 4 no leader or quorum, 8 permission denied."
     })
 public final class DoctorCommand implements Callable<Integer> {
   private final CliContext context;
@@ -67,7 +65,7 @@ public final class DoctorCommand implements Callable<Integer> {
             List.of(leader), context.credentials(), context.timeout(), context::notice)) {
       return new PagedLister(cluster, true).completed(status);
     } catch (CommandFailure failure) {
-      context.notice("warning: only the first groups are looked at: " + failure.lines().get(0));
+      context.notice("warning: only the first page of groups is checked: " + failure.lines().get(0));
       return status;
     }
   }

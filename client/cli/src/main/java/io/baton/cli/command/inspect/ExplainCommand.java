@@ -13,26 +13,27 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Who would be active now, and why. */
+/**
+ * Implements {@code baton explain}, which shows how the active member is chosen.
+ */
 @Command(
     name = "explain",
-    description = "Say of every member by which rule it would be active, or was, or not.")
+    description = "Explain which rule selects or excludes each member of a group.")
 public final class ExplainCommand extends ClusterSubcommand {
-  @Parameters(paramLabel = "GROUP", description = "The group.")
+  @Parameters(paramLabel = "GROUP", description = "Group name.")
   String group = "";
 
   @Option(
       names = "--slot",
       paramLabel = "N",
       description =
-          "Of a group with several. Default: 0, or where nobody holds it in an all-active group,"
-              + " the next one granted.")
+          "Slot to explain, if the group has several. Default: 0. In an all-active group whose slot 0 is free, the default is the slot that would be granted next.")
   int slot;
 
   @Option(
       names = "--at",
       paramLabel = "REVISION",
-      description = "Explain the decision that history holds under this revision.")
+      description = "Explain the past decision at this revision of the history.")
   long at;
 
   @Mixin ReadOptions read = new ReadOptions();

@@ -12,10 +12,12 @@ import io.baton.proto.v1.ListGroupsResponse;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
-/** The groups. */
+/**
+ * Implements {@code baton groups} and {@code baton group list}.
+ */
 @Command(
     name = "groups",
-    description = {"List the groups.", "With -o yaml: as a file that baton apply takes."})
+    description = {"List the groups.", "With -o yaml, the output is a group file for baton apply."})
 public final class GroupsCommand extends ClusterSubcommand {
   @Mixin ReadOptions read = new ReadOptions();
 

@@ -25,52 +25,54 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** What happened, and why; the newest last. */
-@Command(name = "history", description = "Show what happened and why, the newest last.")
+/**
+ * Implements {@code baton history}, which lists past events in chronological order.
+ */
+@Command(name = "history", description = "List past events and their causes, oldest first.")
 public final class HistoryCommand extends ClusterSubcommand {
-  @Parameters(arity = "0..1", paramLabel = "GROUP", description = "Only of this group.")
+  @Parameters(arity = "0..1", paramLabel = "GROUP", description = "Show only events of this group.")
   String group = "";
 
-  @Option(names = "--group", paramLabel = "GROUP", description = "The same.")
+  @Option(names = "--group", paramLabel = "GROUP", description = "Show only events of this group. Equivalent to the GROUP argument.")
   String groupOption = "";
 
   @Option(
       names = "--since",
       paramLabel = "TIME",
-      description = "Nothing older: 30m, 1d, yesterday, 08:15 or '2026-11-21 08:15'.")
+      description = "Show only events at or after this time: 30m, 1d, yesterday, 08:15 or '2026-11-21 08:15'.")
   Instant since = Instant.EPOCH;
 
   @Option(
       names = "--until",
       paramLabel = "TIME",
-      description = "Nothing younger, written in the same way.")
+      description = "Show only events at or before this time, in the same formats as --since.")
   Instant until = Instant.MAX;
 
-  @Option(names = "--member", paramLabel = "MEMBER", description = "Only of this member.")
+  @Option(names = "--member", paramLabel = "MEMBER", description = "Show only events of this member.")
   String member = "";
 
   @Option(
       names = "--cause",
       paramLabel = "CAUSE",
       split = ",",
-      description = "Only with this cause, or one of several: SESSION_EXPIRED,FORCED.")
+      description = "Show only events with one of these causes, such as SESSION_EXPIRED,FORCED.")
   List<Cause> causes = new ArrayList<>();
 
   @Option(
       names = "--handovers",
-      description = "Only how a slot passed from one active to the next, one row each.")
+      description = "Show only completed handovers, one per row.")
   boolean handovers;
 
   @Option(
       names = "--from-revision",
       paramLabel = "R",
-      description = "The oldest to show; otherwise the newest events are shown.")
+      description = "Start at this revision. Default: show the most recent events.")
   long fromRevision;
 
   @Option(
       names = {"-n", "--limit"},
       paramLabel = "N",
-      description = "How many at most. Default: ${DEFAULT-VALUE}.")
+      description = "Maximum number of events to show. Default: ${DEFAULT-VALUE}.")
   int limit = 50;
 
   @Mixin ReadOptions read = new ReadOptions();
@@ -108,11 +110,11 @@ public final class HistoryCommand extends ClusterSubcommand {
         display -> table(events, display));
     boolean more = events.size() == limit && found.getNextRevision() != 0;
     if (newestFirst && since.isAfter(Instant.EPOCH) && more) {
-      context.notice("the newest " + limit + " only; for more: -n " + 10 * limit);
+      context.notice("showing only the newest " + limit + " events; for more, use -n " + 10 * limit);
     }
     sayWhatIsGone(cluster, found);
     if (events.isEmpty() && !group.isEmpty() && cluster.lacksGroup(group)) {
-      context.notice("there is no group " + group + " now; see what there is: baton groups");
+      context.notice("there is no group " + group + " at present; see: baton groups");
     }
     return ExitCode.OK;
   }
@@ -131,15 +133,17 @@ public final class HistoryCommand extends ClusterSubcommand {
   private void check() {
     if (!groupOption.isEmpty() && !group.isEmpty() && !groupOption.equals(group)) {
       throw new CommandFailure(
-          ExitCode.USAGE, "one group or all: " + group + " and " + groupOption + " were named");
+          ExitCode.USAGE, "specify at most one group, not both " + group + " and " + groupOption);
     }
     group = group.isEmpty() ? groupOption : group;
     if (limit < 1) {
-      throw new CommandFailure(ExitCode.USAGE, "--limit: " + limit + " is not 1 or more");
+      throw new CommandFailure(ExitCode.USAGE, "--limit: " + limit + " must be at least 1");
     }
   }
 
-  /** Whether something was asked for that only lasts in part. */
+  /**
+   * Returns whether the query reaches into the compacted part of the history, of which only some events are retained.
+   */
   private boolean isBefore(ListEventsResponse found, long compacted) {
     return fromRevision == 0
         ? found.getEventsList().stream().anyMatch(event -> event.getRevision() <= compacted)
@@ -152,25 +156,19 @@ public final class HistoryCommand extends ClusterSubcommand {
     if (found.getLastingRevision() != 0 && found.getLastingRevision() <= compacted) {
       if (isBefore(found, compacted) || oldest.isPresent()) {
         context.notice(
-            "up to revision "
-                + compacted
-                + " history keeps only who was active and why, who came and went, and what"
-                + " operators did; the oldest of that is revision "
-                + found.getLastingRevision());
+            "up to revision " + compacted + ", the history retains only changes of the active member, membership changes and operator actions; the oldest retained event is at revision " + found.getLastingRevision());
       }
     } else if (fromRevision != 0 && fromRevision <= compacted) {
-      context.notice("events up to revision " + compacted + " are gone");
+      context.notice("events up to revision " + compacted + " have been compacted");
     } else if (oldest.isPresent()) {
       context.notice(
-          "history reaches back to "
-              + TimeFormats.instant(oldest.get().getAtMillis())
-              + " only: events up to revision "
-              + compacted
-              + " are gone");
+          "the history starts at " + TimeFormats.instant(oldest.get().getAtMillis()) + "; events up to revision " + compacted + " have been compacted");
     }
   }
 
-  /** Where all was read that is kept whole: the first of it, if that is later than asked for. */
+  /**
+   * Returns the oldest uncompacted event if the query read all pages and that event is later than {@code --since}.
+   */
   private Optional<Event> oldestAfterSince(ClusterClient cluster, ListEventsResponse found) {
     long compacted = found.getCompactedRevision();
     return compacted == 0 || !since.isAfter(Instant.EPOCH) || found.getNextRevision() != 0

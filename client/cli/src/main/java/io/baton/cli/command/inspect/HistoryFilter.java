@@ -5,19 +5,17 @@ import io.baton.proto.v1.Event;
 import java.util.Set;
 
 /**
- * Which events are asked for, beyond what a coordinator can be asked.
- *
- * @param sinceMillis nothing older; 0: as old as there is
- * @param untilMillis nothing younger
- * @param member nothing else; empty: of any member, or none
- * @param causes nothing else; empty: of any cause, or none
- * @param handovers only events that end a handover; causes are the handovers' then
+ * A client-side filter for events, for criteria that the gRPC API does not support.
+ * @param sinceMillis the earliest event time, or 0 for no limit
+ * @param untilMillis the latest event time
+ * @param member the member to match, or an empty string to match all events
+ * @param causes the causes to match, or an empty set to match all events
+ * @param handovers whether to match only events that complete a handover; if so, {@code causes} applies to the handover's cause
  */
 record HistoryFilter(
     long sinceMillis, long untilMillis, String member, Set<Cause> causes, boolean handovers) {
   /**
-   * Each event bears the wall clock of the leader of its time, so an older one may seem younger. No
-   * two clocks are thought to be further apart than this.
+   * The assumed maximum clock skew between coordinators. Each event has the wall-clock time of the leader that recorded it, so an older event may have a later timestamp.
    */
   private static final long SKEW_MILLIS = 60_000;
 
@@ -38,7 +36,9 @@ record HistoryFilter(
         && (causes.isEmpty() || causes.contains(cause));
   }
 
-  /** Whether no event before this one can be wanted. */
+  /**
+   * Returns whether this event is so old that no earlier event can match.
+   */
   boolean endsAt(Event event) {
     return event.getAtMillis() < sinceMillis - SKEW_MILLIS;
   }

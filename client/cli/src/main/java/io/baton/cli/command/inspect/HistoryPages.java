@@ -10,8 +10,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Reads history page by page: until enough is found that fits, or nothing more can. A page may be
- * short, or empty, and still not be the last.
+ * Reads the history page by page, until enough events match or no further event can match. A short or empty page is not necessarily the last one.
  */
 final class HistoryPages {
   private static final int PAGE = 1_000;
@@ -31,23 +30,26 @@ final class HistoryPages {
   }
 
   /**
-   * What fits, in the order that the question asks for.
-   *
-   * @param limit how many at most
+   * Returns the matching events in the order that the request specifies.
+   * @param limit the maximum number of events
    */
   static ListEventsResponse read(
       ClusterClient cluster, ListEventsRequest question, HistoryFilter filter, int limit) {
     return new HistoryPages(cluster, question, filter, limit).read();
   }
 
-  /** The first event from a revision on, whatever its group. */
+  /**
+   * Returns the first event of any group at or after the given revision.
+   */
   static Optional<Event> first(ClusterClient cluster, boolean local, long from) {
     ListEventsRequest request =
         ListEventsRequest.newBuilder().setLocal(local).setFromRevision(from).setLimit(1).build();
     return page(cluster, request).getEventsList().stream().findFirst();
   }
 
-  /** All that is kept whole, of every group, and before it what lasts of one. */
+  /**
+   * Returns the given group's retained events from the compacted history, followed by the uncompacted events of all groups.
+   */
   static ListEventsResponse around(ClusterClient cluster, boolean local, String group) {
     ListEventsRequest all = ListEventsRequest.newBuilder().setLocal(local).build();
     HistoryPages pages = new HistoryPages(cluster, all, HistoryFilter.ALL, Integer.MAX_VALUE);
@@ -93,7 +95,9 @@ final class HistoryPages {
     return filter.wantsAll() ? Math.min(PAGE, limit - found.size()) : PAGE;
   }
 
-  /** Keeps what fits; returns where the next page starts, or 0. */
+  /**
+   * Collects the page's matching events. Returns the revision at which the next page starts, or 0 if there is nothing more to read.
+   */
   private long take(ListEventsResponse page) {
     for (Event event : page.getEventsList()) {
       if (found.size() == limit) {

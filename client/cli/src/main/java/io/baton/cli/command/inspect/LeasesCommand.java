@@ -13,10 +13,12 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
-/** Who holds what, under which epoch. */
-@Command(name = "leases", description = "List who is active, under which epoch.")
+/**
+ * Implements {@code baton leases}.
+ */
+@Command(name = "leases", description = "List the leases with their holders and epochs.")
 public final class LeasesCommand extends ClusterSubcommand {
-  @Parameters(arity = "0..1", paramLabel = "GROUP", description = "Only of this group.")
+  @Parameters(arity = "0..1", paramLabel = "GROUP", description = "Show only leases of this group.")
   String group = "";
 
   @Mixin ReadOptions read = new ReadOptions();

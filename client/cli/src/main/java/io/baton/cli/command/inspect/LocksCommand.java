@@ -12,10 +12,12 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
-/** The queue of each lock that is in use. */
-@Command(name = "locks", description = "List who holds which lock, and who waits for it.")
+/**
+ * Implements {@code baton locks}, which shows the queue of each lock that is in use.
+ */
+@Command(name = "locks", description = "List the locks with their holders and waiters.")
 public final class LocksCommand extends ClusterSubcommand {
-  @Parameters(arity = "0..1", paramLabel = "GROUP", description = "Only of this group.")
+  @Parameters(arity = "0..1", paramLabel = "GROUP", description = "Show only locks of this group.")
   String group = "";
 
   @Mixin ReadOptions read = new ReadOptions();

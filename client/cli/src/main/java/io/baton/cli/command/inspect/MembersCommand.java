@@ -13,10 +13,12 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
-/** Who is in the groups, present and gone. */
+/**
+ * Implements {@code baton members}, which lists both present and departed members.
+ */
 @Command(name = "members", description = "List the members of a group, or of all groups.")
 public final class MembersCommand extends ClusterSubcommand {
-  @Parameters(arity = "0..1", paramLabel = "GROUP", description = "Only of this group.")
+  @Parameters(arity = "0..1", paramLabel = "GROUP", description = "Show only members of this group.")
   String group = "";
 
   @Mixin ReadOptions read = new ReadOptions();

@@ -24,23 +24,23 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Everything on one screen. */
+/**
+ * Implements {@code baton status}.
+ */
 @Command(
     name = "status",
-    description = "Show the whole cluster and its problems on one screen.",
+    description = "Show the coordinators, groups and members, and any problems.",
     footer = {
       "",
-      "Exit codes of --check: 0 OK, 10 WARNING (somebody is active, and something is to be "
-          + "looked at), 11 DOWN (a group has no active); 4 no quorum, 3 no coordinator reachable, "
-          + "6 no such group."
+      "Exit codes with --check: 0 OK, 10 WARNING (a member is active, but something needs attention), 11 DOWN (a group has no active member), 3 no coordinator reachable, 4 no quorum, 6 no such group."
     })
 public final class StatusCommand extends ClusterSubcommand {
-  @Parameters(arity = "0..1", paramLabel = "GROUP", description = "Only this group.")
+  @Parameters(arity = "0..1", paramLabel = "GROUP", description = "Show only this group.")
   String group = "";
 
   @Option(
       names = "--check",
-      description = "For scripts: print the health and its reasons, and end with an exit code.")
+      description = "Print only the health and the problems, and report the health in the exit code.")
   boolean check;
 
   @Mixin ReadOptions read = new ReadOptions();
@@ -74,7 +74,9 @@ public final class StatusCommand extends ClusterSubcommand {
     return check ? code(diagnosis.health()) : ExitCode.OK;
   }
 
-  /** The feature level that the cluster could be raised to; 0: none, or nobody knows now. */
+  /**
+   * Returns the feature level that the cluster could be raised to, or 0 if there is none or it cannot be determined.
+   */
   private int possibleLevel(ClusterClient cluster, GetStatusResponse status) {
     if (read.local || status.getLatestLevel() <= status.getFeatureLevel()) {
       return 0;
@@ -102,7 +104,7 @@ public final class StatusCommand extends ClusterSubcommand {
         status.getGroupsList().stream().filter(g -> g.getName().equals(group)).toList();
     if (named.isEmpty()) {
       throw new CommandFailure(
-          ExitCode.NOT_FOUND, "there is no group " + group + "; see what there is: baton groups");
+          ExitCode.NOT_FOUND, "there is no group " + group + "; see: baton groups");
     }
     List<Member> members =
         status.getMembersList().stream().filter(m -> m.getGroup().equals(group)).toList();

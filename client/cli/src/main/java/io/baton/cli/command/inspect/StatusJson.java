@@ -11,15 +11,16 @@ import io.baton.cli.text.HealthStatus;
 import io.baton.cli.text.StatusDiagnosis;
 import io.baton.proto.v1.GetStatusResponse;
 
-/** The status as JSON: the coordinator's answer, and what this command makes of it. */
+/**
+ * Formats the status as JSON: the coordinator's response, plus the CLI's diagnosis.
+ */
 final class StatusJson {
   private static final Gson PRETTY = new GsonBuilder().setPrettyPrinting().create();
 
   private StatusJson() {}
 
   /**
-   * The answer with a {@code health} of its own and of each group, with {@code problems}, and with
-   * the feature level that it can be raised to, if there is one.
+   * Returns the status for {@code -o json}. Adds the {@code health} of the cluster and of each group, the {@code problems}, and the feature level that the cluster can be raised to, if there is one.
    */
   static String of(GetStatusResponse status, StatusDiagnosis diagnosis, int possibleLevel) {
     JsonObject json = JsonParser.parseString(ProtoJson.pretty(status)).getAsJsonObject();
@@ -29,7 +30,9 @@ final class StatusJson {
     return PRETTY.toJson(judged(json, status, diagnosis));
   }
 
-  /** The same in plain numbers and words. */
+  /**
+   * Returns the status and the diagnosis for {@code -o json=v2} and {@code -o yaml}.
+   */
   static JsonObject plain(GetStatusResponse status, StatusDiagnosis diagnosis, int possibleLevel) {
     JsonObject json = PlainJson.of(status);
     json.addProperty("possibleLevel", possibleLevel > 0 ? possibleLevel : status.getFeatureLevel());

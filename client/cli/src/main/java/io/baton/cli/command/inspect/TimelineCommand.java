@@ -30,40 +30,42 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** A picture of who was what, and when. */
+/**
+ * Implements {@code baton timeline}, which draws the roles of a group's members over time.
+ */
 @Command(
     name = "timeline",
     description = {
       "Show the roles of a group's members over time.",
-      "A line a member, a column a step of time, and each change of the active beneath; made from"
-          + " history."
+      "The diagram is built from the history. Each row is a member and each column a time step. The changes of the active member are listed below it."
     },
     footer = {
       "",
-      "Exit codes: 0 shown, 2 usage, 3 no coordinator reachable, 4 no leader or quorum, "
-          + "6 no such group, now or in what is left of history."
+      "Exit codes: 0 success, 2 usage error, 3 no coordinator reachable, 4 no leader or quorum, 6 no such group in the cluster or its history."
     })
 public final class TimelineCommand extends ClusterSubcommand {
   private static final int LEAST_WIDTH = 40;
   private static final int MOST_WIDTH = 1_000;
 
-  /** Taken before the command line is read: a duration in there is never longer than it says. */
+  /**
+   * Read before the arguments are parsed, so that a relative {@code --since} never covers more than the given duration.
+   */
   private final Instant now = Instant.now();
 
-  @Parameters(paramLabel = "GROUP", description = "The group; a deleted one too.")
+  @Parameters(paramLabel = "GROUP", description = "Group name. The group may have been deleted.")
   String group = "";
 
   @Option(
       names = "--since",
       paramLabel = "TIME",
       description =
-          "Where it begins: 30m, 1d, yesterday, 08:15 or '2026-11-21 08:15'. Default: 1h.")
+          "Start of the timeline: 30m, 1d, yesterday, 08:15 or '2026-11-21 08:15'. Default: 1h.")
   Instant since = now.minus(Duration.ofHours(1));
 
   @Option(
       names = "--width",
       paramLabel = "N",
-      description = "How many characters wide, 40 to 1000. Default: the terminal's width, or 80.")
+      description = "Width in characters, from 40 to 1000. Default: the terminal's width, or 80.")
   int width;
 
   @Mixin ReadOptions read = new ReadOptions();
@@ -88,7 +90,9 @@ public final class TimelineCommand extends ClusterSubcommand {
     return ExitCode.OK;
   }
 
-  /** A host may have been drained before all that is kept of the cluster's own history. */
+  /**
+   * Adds a synthetic {@code HOST_DRAINED} event for each drained host whose own event has been compacted.
+   */
   private List<Event> withDrains(ClusterClient cluster, ListEventsResponse all) {
     List<Event> events = new ArrayList<>(all.getEventsList());
     long compacted = all.getCompactedRevision();
@@ -136,14 +140,18 @@ public final class TimelineCommand extends ClusterSubcommand {
     return TimelineText.render(timeline, since.toEpochMilli(), columns, blocks, list);
   }
 
-  /** For programs: the events of the time that the picture would show. */
+  /**
+   * Returns the group's events in the selected period, for machine-readable output.
+   */
   private ListEventsResponse ofGroup(ListEventsResponse all, History history) {
     List<Event> events =
         history.ofGroup().filter(event -> event.getAtMillis() >= since.toEpochMilli()).toList();
     return all.toBuilder().clearEvents().addAllEvents(events).build();
   }
 
-  /** Where the members run; asked for only where a host was drained. */
+  /**
+   * Returns the host of each member. The members are fetched only if a host was drained.
+   */
   private Map<String, String> hosts(ClusterClient cluster, List<Event> events) {
     Map<String, String> hosts = new HashMap<>();
     if (events.stream().noneMatch(event -> event.getType().equals("HOST_DRAINED"))) {

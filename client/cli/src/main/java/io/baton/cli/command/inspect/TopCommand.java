@@ -17,17 +17,18 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** The groups as they are now, and now, and now. */
+/**
+ * Implements {@code baton top}, a periodically refreshed view of the groups.
+ */
 @Command(
     name = "top",
     description = {
-      "Show the groups, their actives and problems, and the slots without an active, live.",
-      "Until interrupted; into a file or a pipe it prints once, or --count times."
+      "Show a live view of the groups, their active members, unfilled slots and problems.",
+      "Runs until interrupted. If the output is a file or a pipe, it prints once, or --count times."
     },
     footer = {
       "",
-      "Exit codes: 0 printed as often as asked, 2 usage, 130 interrupted; without a first "
-          + "answer 3 no coordinator reachable, 4 no leader or quorum."
+      "Exit codes: 0 success, 2 usage error, 130 interrupted. If the first request fails: 3 no coordinator reachable, 4 no leader or quorum."
     })
 public final class TopCommand extends ClusterSubcommand {
   private static final Duration LEAST_INTERVAL = Duration.ofMillis(100);
@@ -35,13 +36,13 @@ public final class TopCommand extends ClusterSubcommand {
   @Option(
       names = "--interval",
       paramLabel = "DURATION",
-      description = "How often, for example 500ms or 10s; 100ms at least. Default: 2s.")
+      description = "Refresh interval, such as 500ms or 10s. At least 100ms. Default: 2s.")
   Duration interval = Duration.ofSeconds(2);
 
   @Option(
       names = "--count",
       paramLabel = "N",
-      description = "Print so many times, one after the other.")
+      description = "Print the view this many times and exit, instead of refreshing it in place.")
   int count;
 
   @Mixin ReadOptions read = new ReadOptions();
@@ -63,7 +64,7 @@ public final class TopCommand extends ClusterSubcommand {
 
   private void check() {
     if (count < 0) {
-      throw new CommandFailure(ExitCode.USAGE, "--count: " + count + " is not 1 or more");
+      throw new CommandFailure(ExitCode.USAGE, "--count: " + count + " must be at least 1");
     }
     if (interval.compareTo(LEAST_INTERVAL) < 0) {
       throw new CommandFailure(
@@ -82,9 +83,11 @@ public final class TopCommand extends ClusterSubcommand {
     }
   }
 
-  /** Ends by an interrupt, or when nobody looks any more. */
+  /**
+   * Redraws the screen until the thread is interrupted or standard output is closed.
+   */
   private void live(ClusterClient cluster) {
-    // A first answer, or the reason why there is none, before the screen is taken.
+    // Fetch the status before switching screens, so that an error stays visible.
     String last = text(cluster, StatusCommand.ask(cluster, read.local));
     FullScreenView screen = new FullScreenView(context.shell().out());
     Thread atTheEnd = new Thread(screen::close, "screen");
@@ -98,7 +101,7 @@ public final class TopCommand extends ClusterSubcommand {
           last = text(cluster, StatusCommand.ask(cluster, read.local));
           frame = last;
         } catch (CommandFailure failure) {
-          frame = "NO ANSWER: " + String.join("; ", failure.lines()) + "\nBefore:\n\n" + last;
+          frame = "NO ANSWER: " + String.join("; ", failure.lines()) + "\nLast known state:\n\n" + last;
         }
       }
     } finally {
@@ -110,7 +113,7 @@ public final class TopCommand extends ClusterSubcommand {
     try {
       Runtime.getRuntime().removeShutdownHook(hook);
     } catch (IllegalStateException ending) {
-      // It is running.
+      // The hook is already running.
     }
   }
 

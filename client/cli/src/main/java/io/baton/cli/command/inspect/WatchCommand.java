@@ -13,28 +13,30 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Events as they happen, or a group's picture and what changes in it, until interrupted. */
+/**
+ * Implements {@code baton watch}, which streams events, or a group's view and its changes, until interrupted.
+ */
 @Command(
     name = "watch",
     description = {
       "Print events as they happen, each once and in order, until interrupted.",
-      "With --snapshot: who is active in a group and which members it has, then what changes in it."
+      "With --snapshot, print a group's active members and member list, followed by changes to them."
     })
 public final class WatchCommand extends ClusterSubcommand {
-  @Parameters(arity = "0..1", paramLabel = "GROUP", description = "Only of this group.")
+  @Parameters(arity = "0..1", paramLabel = "GROUP", description = "Watch only this group.")
   String group = "";
 
   @Option(
       names = "--from-revision",
       paramLabel = "R",
-      description = "Begin with the event at this revision; otherwise with the next that happens.")
+      description = "Start with the event at this revision. Default: the next new event.")
   long fromRevision;
 
   @Option(
       names = "--snapshot",
       description = {
-        "The group's slots and members instead of events: as they are, then as they change.",
-        "-o json prints the coordinator's messages, one a line, a bookmark each second included."
+        "Instead of events, print the group's current slots and members, then each change.",
+        "With -o json, print the coordinator's messages, one per line, including a bookmark every second."
       })
   boolean snapshot;
 
@@ -48,7 +50,7 @@ public final class WatchCommand extends ClusterSubcommand {
       check();
     }
     if (!group.isEmpty() && cluster.lacksGroup(group)) {
-      context.notice("there is no group " + group + " now; waits for one of that name");
+      context.notice("there is no group " + group + " at present; waiting for it to be created");
     }
     if (snapshot) {
       cluster.picture().follow(0, group, this::print);
@@ -58,7 +60,9 @@ public final class WatchCommand extends ClusterSubcommand {
     return ExitCode.OK;
   }
 
-  /** False when nobody reads any more. */
+  /**
+   * Prints the event. Returns false if standard output has been closed.
+   */
   private boolean print(Event event) {
     context.printNext(event, display -> EventLine.of(event, display));
     return !context.shell().out().checkError();
@@ -66,11 +70,11 @@ public final class WatchCommand extends ClusterSubcommand {
 
   private void check() {
     if (group.isEmpty()) {
-      throw new CommandFailure(ExitCode.USAGE, "--snapshot: name the GROUP");
+      throw new CommandFailure(ExitCode.USAGE, "--snapshot requires GROUP");
     }
     if (fromRevision != 0) {
       throw new CommandFailure(
-          ExitCode.USAGE, "--snapshot: begins with what is there; omit --from-revision");
+          ExitCode.USAGE, "--snapshot cannot be combined with --from-revision");
     }
   }
 

@@ -9,31 +9,32 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** HAProxy, by way of its runtime API. */
+/**
+ * Implements {@code baton lb haproxy}, which updates HAProxy through its runtime API.
+ */
 @Command(
     name = "haproxy",
     description = {
-      "Tell a running HAProxy who is active.",
-      "It learns of a change at once, where its own checks have to find it out. Its servers are"
-          + " named like the group's members."
+      "Keep a running HAProxy pointed at the active member.",
+      "HAProxy is updated immediately, without waiting for its own health checks. Its server names must match the group's member ids."
     })
 public final class HaproxyCommand implements Callable<Integer> {
   private final CliContext context;
 
-  @Parameters(index = "0", paramLabel = "GROUP", description = "The group.")
+  @Parameters(index = "0", paramLabel = "GROUP", description = "Group name.")
   String group = "";
 
   @Option(
       names = "--socket",
       required = true,
       paramLabel = "PATH|HOST:PORT",
-      description = "HAProxy's runtime API: \"stats socket\" in its configuration, of level admin.")
+      description = "Address of HAProxy's runtime API: a \"stats socket\" with level admin.")
   String socket = "";
 
   @Option(
       names = "--backend",
       paramLabel = "NAME",
-      description = "The backend, or listen section; otherwise the one named like the group.")
+      description = "HAProxy backend or listen section to update. Default: the group name.")
   String backend = "";
 
   public HaproxyCommand(CliContext context) {

@@ -11,41 +11,41 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** A Service of Kubernetes, by way of its API. */
+/**
+ * Implements {@code baton lb kubernetes}, which updates a Service or a pod label through the Kubernetes API.
+ */
 @Command(
     name = "kubernetes",
     description = {
-      "Keep a Service of Kubernetes on whoever is active.",
-      "The Service has no selector. It leads where the active member advertises that it listens,"
-          + " which has to be its pod's address (baton run --address \"$$POD_IP:8080\")."
+      "Keep a Kubernetes Service pointed at the active member.",
+      "With --service, the Service must have no selector. It routes to the address that the active member advertises, which must be its pod's address (baton run --address \"$$POD_IP:8080\")."
     })
 public final class KubernetesCommand implements Callable<Integer> {
   private final CliContext context;
 
-  @Parameters(index = "0", paramLabel = "GROUP", description = "The group.")
+  @Parameters(index = "0", paramLabel = "GROUP", description = "Group name.")
   String group = "";
 
-  @Option(names = "--service", paramLabel = "NAME", description = "The Service.")
+  @Option(names = "--service", paramLabel = "NAME", description = "Name of the Service to update.")
   String service = "";
 
   @Option(
       names = "--pod-label",
       paramLabel = "KEY=VALUE",
       description =
-          "A label for the active member's pod instead, for a Service that selects by it. Members"
-              + " are named like their pods.")
+          "Set this label on the active member's pod, for a Service that selects by it. Replaces --service. Member ids must match the pod names.")
   String label = "";
 
   @Option(
       names = "--namespace",
       paramLabel = "NAME",
-      description = "Otherwise that of this pod, or of kubectl.")
+      description = "Kubernetes namespace. Default: this pod's namespace, or kubectl's.")
   String namespace = "";
 
   @Option(
       names = "--slot",
       paramLabel = "N",
-      description = "Whose owner it leads to, in a group with several: ${DEFAULT-VALUE}.")
+      description = "Slot to route to, if the group has several. Default: ${DEFAULT-VALUE}.")
   int slot;
 
   public KubernetesCommand(CliContext context) {
@@ -55,7 +55,7 @@ public final class KubernetesCommand implements Callable<Integer> {
   @Override
   public Integer call() throws InterruptedException {
     if (service.isEmpty() == label.isEmpty()) {
-      throw new CommandFailure(ExitCode.USAGE, "give either --service or --pod-label");
+      throw new CommandFailure(ExitCode.USAGE, "specify either --service or --pod-label");
     }
     List<String> endpoints = List.of(context.endpoints());
     try (KubernetesRouter kubernetes =

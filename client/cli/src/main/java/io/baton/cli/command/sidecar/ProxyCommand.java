@@ -15,40 +15,43 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** One address for whoever is active, in this process. */
+/**
+ * Implements {@code baton proxy}, a TCP proxy in this process that gives the active member a stable endpoint.
+ */
 @Command(
     name = "proxy",
     description = {
-      "Lead connections to whoever is active in a group.",
-      "It goes where the active member advertises that it listens (baton run --address)."
-          + " Connections that come during a handover wait for its end."
+      "Proxy TCP connections to a group's active member.",
+      "Connections go to the address that the active member advertises (baton run --address). New connections wait during a handover."
     })
 public final class ProxyCommand implements Callable<Integer> {
-  /** As others take an address without a host. */
+  /**
+   * The bind address if {@code --listen} has no host, as in other tools.
+   */
   private static final String ANYWHERE = "0.0.0.0";
 
   private final CliContext context;
 
-  @Parameters(index = "0", paramLabel = "GROUP", description = "The group.")
+  @Parameters(index = "0", paramLabel = "GROUP", description = "Group name.")
   String group = "";
 
   @Option(
       names = "--listen",
       required = true,
       paramLabel = "HOST:PORT",
-      description = "Where clients connect to; :PORT is every address of this machine.")
+      description = "Address to listen on. Use :PORT for all interfaces.")
   String listen = "";
 
   @Option(
       names = "--slot",
       paramLabel = "N",
-      description = "Whose owner it leads to, in a group with several: ${DEFAULT-VALUE}.")
+      description = "Slot to route to, if the group has several. Default: ${DEFAULT-VALUE}.")
   int slot;
 
   @Option(
       names = "--patience",
       paramLabel = "DURATION",
-      description = "How long a connection waits while nobody is active: 30s.")
+      description = "How long to hold a new connection while no member is active. Default: 30s.")
   Duration patience = Duration.ofSeconds(30);
 
   public ProxyCommand(CliContext context) {
@@ -65,7 +68,7 @@ public final class ProxyCommand implements Callable<Integer> {
             slot,
             new InetSocketAddress(bind.host(), bind.port()),
             patience)) {
-      context.notice("leads from " + listen + " to the active of " + group);
+      context.notice("proxying " + listen + " to the active member of " + group);
       LongRunningCommand.run(context, proxy::problem);
     } catch (IOException e) {
       throw new CommandFailure(ExitCode.FAILED, "--listen: " + e.getMessage());

@@ -32,7 +32,7 @@ import picocli.CommandLine.Parameters;
 public final class RunCommand implements Callable<Integer> {
   private final CliContext context;
 
-  @Parameters(index = "0", paramLabel = "GROUP", description = "The group, which must exist.")
+  @Parameters(index = "0", paramLabel = "GROUP", description = "Group to join. It must already exist.")
   String group = "";
 
   @Parameters(
@@ -55,9 +55,7 @@ public final class RunCommand implements Callable<Integer> {
       names = "--containment",
       paramLabel = "LEVEL",
       description =
-          "subreaper, or pid-namespace, in which the kernel kills the command even if all of"
-              + " Baton's processes are dead or frozen, but the command sees different PIDs."
-              + " Default: subreaper.")
+          "How the command's processes are contained: subreaper or pid-namespace. With pid-namespace, the kernel kills the command even if all of Baton's processes are dead or frozen, but the command sees different PIDs. Default: subreaper.")
   String containment = Containment.SUBREAPER.optionValue();
 
   @Option(
@@ -79,9 +77,7 @@ public final class RunCommand implements Callable<Integer> {
       names = "--on-passive",
       paramLabel = "SIGNAL|URL|LINE",
       description =
-          "How to make it passive. This also runs after each start, so it must succeed if the"
-              + " command is already passive. A signal is not acknowledged, so the next member"
-              + " waits for all of --stop-grace, or for up to one TTL without that option.")
+          "How to make a warm command passive, in the same forms as --on-active. This also runs after each start, so it must succeed if the command is already passive. A signal is not acknowledged, so the next member waits for all of --stop-grace, or for up to one TTL without that option.")
   String onPassive = "";
 
   @Option(
@@ -96,8 +92,7 @@ public final class RunCommand implements Callable<Integer> {
       names = "--linger",
       paramLabel = "DURATION",
       description =
-          "How long the command keeps running at the start of a handover, so that load balancers"
-              + " can route away from it; 50ms by default.")
+          "How long the command keeps running at the start of a handover, so that load balancers can route away from it. Default: 50ms.")
   Duration linger = Duration.ofMillis(50);
 
   @Option(
@@ -127,7 +122,7 @@ public final class RunCommand implements Callable<Integer> {
   @Option(
       names = "--restart-window",
       paramLabel = "DURATION",
-      description = "The period in which --restarts are counted; 1m by default.")
+      description = "The period in which --restarts are counted. Default: 1m.")
   Duration restartWindow = Duration.ofMinutes(1);
 
   @Option(
@@ -170,7 +165,7 @@ public final class RunCommand implements Callable<Integer> {
     }
     if (warm ? onActive.isEmpty() || onPassive.isEmpty() : !(onActive + onPassive).isEmpty()) {
       throw new CommandFailure(
-          ExitCode.USAGE, "--warm, --on-active and --on-passive: give all of them, or none");
+          ExitCode.USAGE, "--warm, --on-active and --on-passive must be used together");
     }
     return new RunSettings(
         group,

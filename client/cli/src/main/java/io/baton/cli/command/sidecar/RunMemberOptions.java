@@ -25,7 +25,7 @@ final class RunMemberOptions {
   @Option(
       names = "--address",
       paramLabel = "HOST:PORT",
-      description = "Where clients reach the service; published to watchers of the group.")
+      description = "Address at which clients reach the service. Published to watchers of the group.")
   String address = "";
 
   @Option(
@@ -37,13 +37,13 @@ final class RunMemberOptions {
   @Option(
       names = "--host",
       paramLabel = "NAME",
-      description = "The machine, for `drain --host` and `spread: host`. Default: the host name.")
+      description = "This member's host, for `drain --host` and `spread: host`. Default: the host name.")
   @Nullable String host;
 
   @Option(
       names = "--zone",
       paramLabel = "NAME",
-      description = "The zone, for the group's `zones` and `spread: zone`.")
+      description = "This member's zone, for the group's `zones` and `spread: zone`.")
   String zone = "";
 
   @Option(
@@ -55,7 +55,7 @@ final class RunMemberOptions {
   @Option(
       names = "--metadata",
       paramLabel = "KEY=VALUE",
-      description = "Published to members and watchers of the group. May be repeated.")
+      description = "Metadata to publish to members and watchers of the group. May be repeated.")
   Map<String, String> metadata = new LinkedHashMap<>();
 
   @Option(
