@@ -2,7 +2,9 @@ package io.baton.files;
 
 import java.util.List;
 
-/** Everything that is wrong with some settings, one line each, as {@code file:line:column: …}. */
+/**
+ * Reports all errors found in a set of settings, one per line, in the form {@code file:line:column: …}.
+ */
 public final class InvalidSettingsException extends Exception {
   private final transient List<String> mistakes;
 
@@ -11,7 +13,9 @@ public final class InvalidSettingsException extends Exception {
     this.mistakes = List.copyOf(mistakes);
   }
 
-  /** One line each. */
+  /**
+   * Returns the error messages, one line each.
+   */
   public List<String> mistakes() {
     return mistakes;
   }

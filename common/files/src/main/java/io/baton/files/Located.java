@@ -1,4 +1,6 @@
 package io.baton.files;
 
-/** A value and where it came from: {@code baton.yaml:7:3}, an environment name, a flag. */
+/**
+ * A value and its origin: a file position such as {@code baton.yaml:7:3}, an environment variable or a flag.
+ */
 public record Located(String value, String origin) {}

@@ -5,16 +5,22 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 
-/** Gathers what is wrong, so that people see all of it at once. */
+/**
+ * Collects errors in settings, so that the user sees all of them at once.
+ */
 public final class Mistakes {
   private final List<String> found = new ArrayList<>();
 
-  /** One more; {@code origin} is empty where none can be named. */
+  /**
+   * Adds an error. {@code origin} is empty if the error has no location.
+   */
   public void add(String origin, String message) {
     found.add(origin.isEmpty() ? message : origin + ": " + message);
   }
 
-  /** Parses a value; empty, and a mistake, where it can't be. */
+  /**
+   * Parses a value. If the parser rejects it, records an error and returns empty.
+   */
   public <T> Optional<T> parse(String name, Located value, Function<String, T> parser) {
     try {
       return Optional.of(parser.apply(value.value()));
@@ -24,17 +30,23 @@ public final class Mistakes {
     }
   }
 
-  /** How many there are so far. */
+  /**
+   * Returns the number of errors so far.
+   */
   public int count() {
     return found.size();
   }
 
-  /** Whether all is well so far. */
+  /**
+   * Returns whether no error has been recorded so far.
+   */
   public boolean none() {
     return found.isEmpty();
   }
 
-  /** Throws all of them. */
+  /**
+   * Throws an exception that lists all recorded errors, if there are any.
+   */
   public void throwIfAny() throws InvalidSettingsException {
     if (!found.isEmpty()) {
       throw new InvalidSettingsException(found);

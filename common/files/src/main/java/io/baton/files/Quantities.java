@@ -10,8 +10,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Times, sizes, numbers and words as people write them. What can't be read, or can be read in two
- * ways, throws IllegalArgumentException with a line for people that begins with the text.
+ * Parses durations, sizes, numbers and keywords in human-friendly formats. Invalid or ambiguous input causes an {@link IllegalArgumentException} with a one-line message that starts with the quoted input.
  */
 public final class Quantities {
   private static final String NUMBER = "[0-9]{1,15}(?:\\.[0-9]{1,9})?";
@@ -23,7 +22,9 @@ public final class Quantities {
 
   private Quantities() {}
 
-  /** {@code 500ms}, {@code 5s}, {@code 1.5 h}, {@code 1m30s}, {@code 10 min}, {@code 0}. */
+  /**
+   * Parses a duration such as {@code 500ms}, {@code 5s}, {@code 1.5 h}, {@code 1m30s}, {@code 10 min} or {@code 0}.
+   */
   public static Duration duration(String text) {
     String words = text.strip().toLowerCase(Locale.ROOT);
     if (words.matches("0+(\\.0+)?")) {
@@ -64,7 +65,9 @@ public final class Quantities {
     return Duration.ofMillis(whole);
   }
 
-  /** As {@link #duration} reads it: {@code 500ms}, {@code 3.5s}, {@code 1h}. */
+  /**
+   * Formats a duration so that {@link #duration} can parse it: {@code 500ms}, {@code 3.5s}, {@code 1h}.
+   */
   public static String text(Duration duration) {
     long millis = duration.toMillis();
     if (millis >= 3_600_000 && millis % 3_600_000 == 0) {
@@ -100,7 +103,7 @@ public final class Quantities {
             text, seconds.add(BigDecimal.valueOf(duration.getNano(), 9)).movePointRight(3));
       }
     } catch (DateTimeException wrong) {
-      // Said below.
+      // Reported below.
     }
     throw noDuration(text);
   }
@@ -110,7 +113,9 @@ public final class Quantities {
         "'" + text + "' is not a duration: write 500ms, 3s, 1.5s, 5m or 1h");
   }
 
-  /** {@code 64KB}, {@code 512 mb}, {@code 1.5GiB}, {@code 1TB}; 1KB is 1024 bytes. */
+  /**
+   * Parses a size such as {@code 64KB}, {@code 512 mb}, {@code 1.5GiB} or {@code 1TB}. 1KB is 1024 bytes.
+   */
   public static long bytes(String text) {
     String words = text.strip().toLowerCase(Locale.ROOT);
     if (BARE.matcher(words).matches() && !words.matches("0+")) {
@@ -135,25 +140,29 @@ public final class Quantities {
     return new IllegalArgumentException("'" + text + "' is not a size: write 64KB, 512MB or 2GB");
   }
 
-  /** {@code 10000}, {@code 10_000}, and what templates make of it: {@code 1e+04}, {@code 5.0}. */
+  /**
+   * Parses an integer such as {@code 10000} or {@code 10_000}. Also accepts the forms that template engines produce, such as {@code 1e+04} and {@code 5.0}.
+   */
   public static long wholeNumber(String text) {
     String digits = text.strip().replaceAll("(?<=[0-9])_(?=[0-9])", "");
     if (digits.matches("[-+\u2212]?[0-9]{1,3}([.,][0-9]{3})+")) {
       String plain = digits.replaceAll("[.,]", "");
       throw new IllegalArgumentException(
-          "'" + text + "' can be read in two ways: write " + plain + ", if that is meant");
+          "'" + text + "' is ambiguous: write " + plain + " if that is what you mean");
     }
     try {
       if (digits.length() <= 30 && digits.matches("[-+\u2212]?[0-9.]+([eE][-+]?[0-9]{1,2})?")) {
         return new BigDecimal(digits.replace('\u2212', '-')).longValueExact();
       }
     } catch (ArithmeticException | NumberFormatException wrong) {
-      // Said below.
+      // Reported below.
     }
     throw new IllegalArgumentException("'" + text + "' is not a whole number");
   }
 
-  /** {@code true}, {@code yes} and {@code on}; {@code false}, {@code no} and {@code off}. */
+  /**
+   * Parses {@code true}, {@code yes} or {@code on} as true, and {@code false}, {@code no} or {@code off} as false.
+   */
   public static boolean bool(String text) {
     return switch (text.strip().toLowerCase(Locale.ROOT)) {
       case "true", "yes", "on" -> true;
@@ -162,7 +171,9 @@ public final class Quantities {
     };
   }
 
-  /** One of these words, in whatever style: {@code Active_Passive} is {@code active-passive}. */
+  /**
+   * Returns the value of the keyword that matches the text, ignoring case and separators: {@code Active_Passive} matches {@code active-passive}.
+   */
   public static <E> E choice(String text, Map<String, E> words) {
     return Spelling.find(text.strip(), words.keySet())
         .map(words::get)
@@ -172,19 +183,14 @@ public final class Quantities {
                     "'" + text + "' is not one of " + String.join(", ", words.keySet())));
   }
 
-  /** One and a half, or fifteen hundred? */
+  /**
+   * Rejects a number with a comma, which is ambiguous: 1,500 could mean 1.5 or 1500.
+   */
   private static void refuseComma(String text, String words) {
     Matcher comma = COMMA.matcher(words);
     if (comma.matches()) {
       throw new IllegalArgumentException(
-          "'"
-              + text
-              + "' has a comma: write "
-              + comma.group(1)
-              + "."
-              + comma.group(2)
-              + comma.group(3).strip()
-              + ", if that is meant");
+          "'" + text + "' contains a comma: write " + comma.group(1) + "." + comma.group(2) + comma.group(3).strip() + " if that is what you mean");
     }
   }
 }

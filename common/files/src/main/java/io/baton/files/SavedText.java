@@ -10,37 +10,43 @@ import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Text as editors, shells and web pages leave it: in UTF-8 or UTF-16, with or without a mark of
- * that, with blanks that only look like one.
- *
- * <p>A byte that is no UTF-8 becomes a character of its own, which means nothing: in a comment it
- * does no harm, and where it matters its place is known ({@link #isForeign}).
+ * Decodes text as editors, shells and web pages produce it: UTF-8 or UTF-16, with or without a byte order mark, and possibly with invisible characters or Unicode spaces. <p>Each byte that is not valid UTF-8 is mapped to a private-use character. It is harmless in a comment, and in a value it can be reported with its position (see {@link #isForeign}).
  */
 public final class SavedText {
-  /** Of Unicode's private use. */
+  /**
+   * The start of the range in Unicode's private use area to which invalid bytes are mapped.
+   */
   private static final char FOREIGN = '\uf700';
 
   private SavedText() {}
 
-  /** The text of a file; its lines and columns are the file's. */
+  /**
+   * Decodes the contents of a file, preserving line and column positions.
+   */
   public static String decode(byte[] bytes) {
     Charset wide = wide(bytes);
     return clean(wide == null ? utf8(bytes) : new String(bytes, wide));
   }
 
-  /** Blanks as they are typed, and nothing that can't be seen. */
+  /**
+   * Replaces Unicode spaces with plain spaces and removes invisible characters.
+   */
   static String clean(String text) {
     return text.replaceAll("[\ufeff\u200b\u200e\u200f\u2060]", "")
         .replaceAll("[\u00a0\u2000-\u200a\u202f\u205f\u3000]", " ")
         .replaceAll("\u001a+\\s*$", "");
   }
 
-  /** Whether some of it was written in another encoding, which nothing names. */
+  /**
+   * Returns whether the text contains bytes that were not valid UTF-8, and so came from an unknown encoding.
+   */
   static boolean isForeign(String text) {
     return text.chars().anyMatch(c -> c > FOREIGN && c <= FOREIGN + 0xff);
   }
 
-  /** PowerShell writes UTF-16; without a mark every other byte of plain text is 0. */
+  /**
+   * Detects UTF-16, which PowerShell writes, and returns null for anything else. Without a byte order mark, every second byte of ASCII text in UTF-16 is 0.
+   */
   private static @Nullable Charset wide(byte[] bytes) {
     int first = bytes.length > 0 ? bytes[0] & 0xff : 'a';
     int second = bytes.length > 1 ? bytes[1] & 0xff : 'a';

@@ -5,15 +5,16 @@ import java.util.Comparator;
 import java.util.Locale;
 import java.util.Optional;
 
-/** Finds the word that was meant. */
+/**
+ * Matches misspelled or differently styled words against a list of known words.
+ */
 public final class Spelling {
   private static final int MAX_DISTANCE = 3;
 
   private Spelling() {}
 
   /**
-   * The known word that was written in another style: {@code data_dir}, {@code dataDir} and {@code
-   * DATA-DIR} are {@code data-dir}.
+   * Returns the known word that matches when case and separators are ignored: {@code data_dir}, {@code dataDir} and {@code DATA-DIR} all match {@code data-dir}.
    */
   public static Optional<String> find(String word, Collection<String> known) {
     if (known.contains(word)) {
@@ -29,19 +30,25 @@ public final class Spelling {
     return word.toLowerCase(Locale.ROOT).replaceAll("[-_.\\s]", "");
   }
 
-  /** {@code " (did you mean 'x'?)"}, or nothing where no word is near. */
+  /**
+   * Returns {@code " (did you mean 'x'?)"}, or an empty string if no known word is similar.
+   */
   public static String suggestion(String word, Collection<String> known) {
     return nearest(word, known).map(k -> " (did you mean '" + k + "'?)").orElse("");
   }
 
-  /** The known word that takes the fewest slips, if they are few for a word of that length. */
+  /**
+   * Returns the known word with the smallest edit distance, if that distance is small for a word of its length.
+   */
   public static Optional<String> nearest(String word, Collection<String> known) {
     return known.stream()
         .filter(k -> distance(word, k) <= Math.min(MAX_DISTANCE, Math.max(1, k.length() / 2)))
         .min(Comparator.comparingInt((String k) -> distance(word, k)).thenComparing(k -> k));
   }
 
-  /** Levenshtein's, one row at a time. */
+  /**
+   * Computes the Levenshtein distance, one row at a time.
+   */
   private static int distance(String a, String b) {
     int[] row = new int[b.length() + 1];
     for (int j = 0; j <= b.length(); j++) {

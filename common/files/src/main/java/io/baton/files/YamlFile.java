@@ -30,24 +30,30 @@ import org.snakeyaml.engine.v2.nodes.SequenceNode;
 import org.snakeyaml.engine.v2.schema.CoreSchema;
 
 /**
- * A YAML document whose every value knows its line and column. Makes no objects of it. What is
- * written and empty, as templates leave it, counts as left out, except in a {@linkplain #values
- * list of values}.
+ * Reads a YAML document as a tree of nodes, keeping the line and column of every value. No objects are constructed from the document. A value that is present but empty, as templates often leave it, is treated as absent, except in a {@linkplain #values list of values}.
  */
 public final class YamlFile {
   private static final int MAX_DEPTH = 100;
 
-  /** What SpecFiles reads, and a little more. */
+  /**
+   * The size limit, which is slightly above the largest file that {@code SpecFiles} reads.
+   */
   private static final int MOST_CHARACTERS = 17 << 20;
 
-  /** Nothing is copied for an alias. */
+  /**
+   * The alias limit. It can be high because aliased nodes are not copied.
+   */
   private static final int MOST_ALIASES = 10_000;
 
-  /** Neither printable nor a blank. */
+  /**
+   * Matches characters that are neither printable nor whitespace.
+   */
   private static final Pattern CONTROL =
       Pattern.compile("[\\p{Cntrl}\u0080-\u009f&&[^\t\n\r\u0085]]");
 
-  /** As word processors and web pages quote. */
+  /**
+   * Matches text in the typographic quotes that word processors and web pages use.
+   */
   private static final Pattern QUOTED =
       Pattern.compile("[\u201c\u201d\u201e\u00ab\u2018](.*)[\u201c\u201d\u00bb\u2019]");
 
@@ -56,9 +62,9 @@ public final class YamlFile {
   private final Expansion expansion;
 
   /**
-   * A file that is called so in messages.
-   *
-   * @param mistakes gathers what is wrong
+   * Creates a reader for one file.
+   * @param name the file name to use in error messages
+   * @param mistakes collects the errors
    */
   public YamlFile(String name, Mistakes mistakes, Expansion expansion) {
     this.name = name;
@@ -66,16 +72,20 @@ public final class YamlFile {
     this.expansion = expansion;
   }
 
-  /** The document's root; empty for an empty file, or one that is no YAML. */
+  /**
+   * Parses a single document and returns its root, or empty if the file is empty or not valid YAML.
+   */
   public Optional<Node> parse(String text) {
     List<Node> roots = parseAll(text);
     if (roots.size() > 1) {
-      mistakes.add(at(roots.get(1)), "expected one document; this is another");
+      mistakes.add(at(roots.get(1)), "expected one document, but a second one starts here");
     }
     return roots.stream().findFirst();
   }
 
-  /** The roots of its documents but for empty ones; none of a file that is no YAML. */
+  /**
+   * Parses all documents and returns the roots of the non-empty ones. Returns an empty list if the file is not valid YAML.
+   */
   public List<Node> parseAll(String text) {
     LoadSettings settings =
         LoadSettings.builder()
@@ -97,14 +107,16 @@ public final class YamlFile {
     } catch (MarkedYamlEngineException e) {
       mistakes.add(place(e).map(this::at).orElse(name), String.valueOf(e.getProblem()));
     } catch (NumberFormatException e) {
-      mistakes.add(name, "has an escape that is no character: in double quotes, write \\\\ for \\");
+      mistakes.add(name, "contains an invalid escape sequence: in double quotes, write \\\\ for \\");
     } catch (YamlEngineException e) {
       mistakes.add(name, String.valueOf(e.getMessage()));
     }
     return List.of();
   }
 
-  /** Of a word that was not finished, where it begins: its end is sought in later lines. */
+  /**
+   * Returns the position to report. For an unterminated token this is its start, because the scanner searches for its end in later lines.
+   */
   private static Optional<Mark> place(MarkedYamlEngineException wrong) {
     boolean unfinished = String.valueOf(wrong.getContext()).startsWith("while scanning");
     return unfinished && wrong.getContextMark().isPresent()
@@ -122,13 +134,12 @@ public final class YamlFile {
     int column = control.start() - before.lastIndexOf('\n');
     mistakes.add(
         name + ":" + line + ":" + column,
-        "has a control character there (U+%04X)".formatted((int) text.charAt(control.start())));
+        "contains a control character (U+%04X)".formatted((int) text.charAt(control.start())));
     return true;
   }
 
   /**
-   * Events come one by one; to compose their nodes takes a call within a call for each level. What
-   * holds an alias of itself has no last level, and to merge it would never end.
+   * Checks the nesting depth on the event stream, which needs no recursion, before the nodes are composed recursively. Also rejects a collection that contains an alias to itself, because it is infinitely deep and merging it would never terminate.
    */
   private boolean isNestedTooDeeply(String text, LoadSettings settings) {
     int depth = 0;
@@ -137,7 +148,7 @@ public final class YamlFile {
       if (event instanceof AliasEvent alias && openAtDepth.containsKey(alias.getAlias())) {
         mistakes.add(
             event.getStartMark().map(this::at).orElse(name),
-            "*" + alias.getAlias().getValue() + " stands within what it names");
+            "alias *" + alias.getAlias().getValue() + " refers to a node that contains it");
         return true;
       }
       if (event instanceof NodeEvent node) {
@@ -162,19 +173,22 @@ public final class YamlFile {
     return false;
   }
 
-  /** Nothing, or a word for it. A quoted word is a word. */
+  /**
+   * Returns whether the node is empty or a YAML null. A quoted {@code "null"} is an ordinary string.
+   */
   public static boolean isNothing(Node node) {
     return node instanceof ScalarNode scalar
         && scalar.getScalarStyle() == ScalarStyle.PLAIN
         && scalar.getValue().matches("|~|null|Null|NULL");
   }
 
-  /** A mapping's value, and where its key stands. */
+  /**
+   * A value in a mapping, together with the position of its key.
+   */
   public record Entry(String keyOrigin, Node node) {}
 
   /**
-   * A mapping's values by keys that the writer chose; a key that is no text or comes twice is a
-   * mistake.
+   * Returns the entries of a mapping with arbitrary keys. Records an error for each key that is not a scalar or is a duplicate.
    */
   public Map<String, Entry> entries(String path, Node node) {
     Map<String, Entry> values = new LinkedHashMap<>();
@@ -182,17 +196,15 @@ public final class YamlFile {
       if (tuple.getKeyNode() instanceof ScalarNode key) {
         put(values, path, key.getValue(), new Entry(at(key), tuple.getValueNode()));
       } else {
-        mistakes.add(at(tuple.getKeyNode()), path + ": a key must be a word");
+        mistakes.add(at(tuple.getKeyNode()), path + ": a key must be a string");
       }
     }
     return values;
   }
 
   /**
-   * The same of keys that are known, each in whatever style it is written; any other is a mistake.
-   * What is empty is not there.
-   *
-   * @param prefix of the keys in messages: {@code members.m1.}
+   * Returns the entries of a mapping with a fixed set of keys, which are matched ignoring case and separators. Records an error for each unknown key. Entries with empty values are omitted.
+   * @param prefix the prefix for keys in error messages, such as {@code members.m1.}
    */
   public Map<String, Entry> settings(
       String path, Node node, String prefix, Collection<String> known) {
@@ -208,7 +220,9 @@ public final class YamlFile {
     return values;
   }
 
-  /** As {@code ${VAR:-}} does where there is no such variable. */
+  /**
+   * Returns whether the value expands to a blank string, as {@code ${VAR:-}} does if the variable is not set.
+   */
   private boolean expandsToNothing(Node node) {
     return node instanceof ScalarNode scalar
         && !unquoted(scalar).isBlank()
@@ -218,11 +232,7 @@ public final class YamlFile {
   private static String unknown(String prefix, String typed, Collection<String> known) {
     List<String> paths = known.stream().map(key -> prefix + key).toList();
     String meant = Spelling.suggestion(prefix + typed, paths);
-    return "unknown key '"
-        + prefix
-        + typed
-        + "'"
-        + (meant.isEmpty() ? "; there are: " + String.join(", ", paths) : meant);
+    return "unknown key '" + prefix + typed + "'" + (meant.isEmpty() ? "; valid keys: " + String.join(", ", paths) : meant);
   }
 
   private void put(Map<String, Entry> values, String path, String key, Entry entry) {
@@ -242,17 +252,14 @@ public final class YamlFile {
   }
 
   /**
-   * The items of a list of mappings; anything but a list is a mistake. Empty items are skipped,
-   * like empty documents. Read a list of single values with {@link #values}.
+   * Returns the items of a list of mappings, and records an error if the node is not a list. Empty items are skipped, like empty documents. Read a list of single values with {@link #values}.
    */
   public List<Node> list(String path, Node node) {
     return sequence(path, node).stream().filter(item -> !isNothing(item)).toList();
   }
 
   /**
-   * The items of a list of single values, with variables expanded; anything else is a mistake. No
-   * item is dropped, because that would shift the positions of the others: an empty item is the
-   * empty string, and {@code null} and {@code ~} are taken literally.
+   * Returns the items of a list of single values, with variables expanded, and records an error for anything else. No item is dropped, because that would shift the positions of the others: an empty item is the empty string, and {@code null} and {@code ~} are taken literally.
    */
   public List<Located> values(String path, Node node) {
     return sequence(path, node).stream().flatMap(item -> text(path, item).stream()).toList();
@@ -268,19 +275,23 @@ public final class YamlFile {
     return List.of();
   }
 
-  /** A single value with its variables expanded; empty where nothing is left of it. */
+  /**
+   * Returns a single value with its variables expanded, or empty if the value is null or expands to a blank string.
+   */
   public Optional<Located> scalar(String path, Node node) {
     return isNothing(node) || expandsToNothing(node) ? Optional.empty() : text(path, node);
   }
 
-  /** The expanded text of a scalar; empty only if a mistake was recorded. */
+  /**
+   * Returns the expanded text of a scalar. The result is empty only if an error was recorded.
+   */
   private Optional<Located> text(String path, Node node) {
     if (!(node instanceof ScalarNode scalar)) {
       mistakes.add(at(node), path + ": expected a single value");
       return Optional.empty();
     }
     if (SavedText.isForeign(scalar.getValue())) {
-      mistakes.add(at(node), path + ": has a letter that is not UTF-8: save the file as UTF-8");
+      mistakes.add(at(node), path + ": contains a character that is not valid UTF-8: save the file as UTF-8");
       return Optional.empty();
     }
     Located raw = new Located(unquoted(scalar), at(node));
@@ -296,24 +307,32 @@ public final class YamlFile {
         : scalar.getValue();
   }
 
-  /** What a list holds, but for empty items; anything else is one by itself. */
+  /**
+   * Returns the non-empty items of a list. Any other node is returned as a list of one item.
+   */
   public static List<Node> items(Node node) {
     return node instanceof SequenceNode list
         ? list.getValue().stream().filter(item -> !isNothing(item)).toList()
         : List.of(node);
   }
 
-  /** Whether it has keys and values. */
+  /**
+   * Returns whether the node is a mapping.
+   */
   public static boolean isMapping(Node node) {
     return node instanceof MappingNode;
   }
 
-  /** Whether it is one value, and no list or mapping. */
+  /**
+   * Returns whether the node is a single value rather than a list or a mapping.
+   */
   public static boolean isScalar(Node node) {
     return node instanceof ScalarNode;
   }
 
-  /** Where it stands: file, line and column. */
+  /**
+   * Returns the position of the node as {@code file:line:column}.
+   */
   public String at(Node node) {
     return node.getStartMark().map(this::at).orElse(name);
   }

@@ -1,4 +1,6 @@
-/** Settings as people write and save them: files, the environment and flags. Pure. */
+/**
+ * Parses settings from files, environment variables and flags. Performs no I/O.
+ */
 @NullMarked
 package io.baton.files;
 

@@ -10,9 +10,8 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Future;
 
 /**
- * The outlet of a connection.
- *
- * @param kept false: it found no place, has been told so, and takes nothing
+ * A {@link ResponseStream} that writes to a Netty channel.
+ * @param kept false if the stream limit was reached; the client has then received an error response, and all writes fail
  */
 record ChannelResponseStream(Channel connection, HttpConnections connections, boolean kept)
     implements ResponseStream {

@@ -10,13 +10,14 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Bounds a port's connections in number and time. Streams have places of their own, so that they
- * take none from a probe. The port's thread owns it.
+ * Limits the number and the lifetime of a port's connections. Streams have a separate limit, so that they cannot crowd out health probes. Owned by the port's thread.
  */
 final class HttpConnections {
   private final Duration limit;
 
-  /** With what ends each, the oldest first. */
+  /**
+   * The non-streaming connections and their timeout tasks, oldest first.
+   */
   private final Map<Channel, Future<?>> asking = new LinkedHashMap<>();
 
   private final Set<Channel> streams = new HashSet<>();
@@ -42,7 +43,9 @@ final class HttpConnections {
     }
   }
 
-  /** Lets a connection stay for as long as it likes; false where there is no place for it. */
+  /**
+   * Turns a connection into a stream, which has no time limit. Returns false if the stream limit is reached or the connection is already closed.
+   */
   boolean keep(Channel connection) {
     if (streams.size() >= HttpServerPort.STREAMS || !asking.containsKey(connection)) {
       return false;
@@ -51,7 +54,9 @@ final class HttpConnections {
     return streams.add(connection);
   }
 
-  /** Ends the connection after the limit, unless that is cancelled. Any thread. */
+  /**
+   * Schedules the connection to be closed after the timeout, unless the returned future is cancelled. May be called from any thread.
+   */
   Future<?> endInTime(Channel connection) {
     return connection
         .eventLoop()

@@ -21,34 +21,41 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 /**
- * A port for short questions, one a connection. One thread serves all, and none can keep it: a
- * connection ends with its answer, after a time, or as the oldest when there are too many, so that
- * whoever comes next is heard, however many are slow. {@linkplain RouteResponse#stream Streams}
- * stay, and are counted apart.
+ * A small HTTP server that handles one short request per connection. A single thread serves all connections, and no client can tie it up: a connection is closed after its response, after a timeout, or as the oldest one when the connection limit is exceeded. A new client is therefore served no matter how many others are slow. {@linkplain RouteResponse#stream Streams} stay open and have a separate limit.
  */
 public final class HttpServerPort implements AutoCloseable {
-  /** Connections at a time. */
+  /**
+   * The maximum number of concurrent connections, not counting streams.
+   */
   static final int CONNECTIONS = 256;
 
-  /** Answers that go on, beside these. */
+  /**
+   * The maximum number of concurrent streaming responses.
+   */
   static final int STREAMS = 64;
 
   private static final int BACKLOG = 128;
   private static final int LONGEST_LINE = 4 << 10;
   private static final int LARGEST_HEADERS = 16 << 10;
 
-  /** What is answered to whom. Called on the port's thread: must not block. */
+  /**
+   * Handles the requests that match no route. Called on the port's thread, so it must not block.
+   */
   public interface Pages {
-    /** The answer to a request. */
+    /**
+     * Returns the response to a request.
+     */
     Answer answer(String method, URI uri);
   }
 
-  /** A status, and JSON. */
+  /**
+   * An HTTP status and a JSON body.
+   */
   public record Answer(int status, String body) {
     static final Answer BAD_REQUEST = new Answer(400, "{\"status\":\"bad request\"}\n");
     static final Answer NO_TLS =
         new Answer(
-            400, "{\"status\":\"bad request\",\"reason\":\"this port speaks plain HTTP\"}\n");
+            400, "{\"status\":\"bad request\",\"reason\":\"this port serves plain HTTP, not HTTPS\"}\n");
 
     RouteResponse reply() {
       return RouteResponse.json(status, body);
@@ -68,9 +75,8 @@ public final class HttpServerPort implements AutoCloseable {
 
   /**
    * Opens the port.
-   *
-   * @param limit from the connection to its answer
-   * @throws IOException it can't be bound
+   * @param limit the maximum time from accepting a connection to sending its response
+   * @throws IOException if the address cannot be bound
    */
   public HttpServerPort(InetSocketAddress bind, Duration limit, PageAuthorizer guard, Pages pages)
       throws IOException {
@@ -88,7 +94,7 @@ public final class HttpServerPort implements AutoCloseable {
             .awaitUninterruptibly();
     if (!bound.isSuccess()) {
       stop();
-      throw new IOException("can't bind " + bind, bound.cause());
+      throw new IOException("cannot bind " + bind, bound.cause());
     }
     port = bound.channel();
   }
@@ -108,20 +114,23 @@ public final class HttpServerPort implements AutoCloseable {
   }
 
   /**
-   * Has a route answer from now on, in place of the pages, for a path and all below it.
-   *
-   * @param path one segment, as {@code /metrics}
+   * Registers a route that handles a path and everything below it, in place of the default handler.
+   * @param path a single path segment, such as {@code /metrics}
    */
   public void route(String path, Route route) {
     routes.add(path, route);
   }
 
-  /** The port it listens on. */
+  /**
+   * Returns the port number that the server listens on.
+   */
   public int number() {
     return ((InetSocketAddress) port.localAddress()).getPort();
   }
 
-  /** Closes the port and every connection at once. */
+  /**
+   * Closes the port and all connections immediately.
+   */
   @Override
   public void close() {
     var unused = port.close().awaitUninterruptibly();

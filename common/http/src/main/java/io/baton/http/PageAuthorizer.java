@@ -11,25 +11,29 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /**
- * Who is shown what. Where its process speaks TLS, an answer's status is for anybody, since probes
- * and balancers have no certificates, and its body for who proves a name that may read it.
+ * Decides what each client may see. If the process uses TLS, every client receives the HTTP status, because probes and load balancers have no certificates, but only authenticated and authorized clients receive the body.
  */
 public record PageAuthorizer(Credentials credentials, Readers readers, Audit audit) {
-  /** Of a port that speaks plaintext only. */
+  /**
+   * The authorizer for a port without TLS, which allows everything.
+   */
   public static final PageAuthorizer NONE =
       new PageAuthorizer(Credentials.NONE, (name, page) -> true, new Audit(line -> {}));
 
   private static final int FORBIDDEN = 403;
 
-  /** Called on the port's thread: must not block. */
+  /**
+   * Decides which clients may read which pages. Called on the port's thread, so it must not block.
+   */
   public interface Readers {
-    /** Whether who has proven that name may read that page. */
+    /**
+     * Returns whether the client that authenticated with this name may read the page.
+     */
     boolean mayRead(String name, URI page);
   }
 
   /**
-   * The route for readers only. Where this process speaks TLS, others are answered with 403, and
-   * the route is not asked.
+   * Restricts a route to authorized clients. If this process uses TLS, all other clients receive a 403 and the route is not called.
    */
   public Route restrict(Route route) {
     return request ->
@@ -39,21 +43,27 @@ public record PageAuthorizer(Credentials credentials, Readers readers, Audit aud
             .orElseGet(() -> route.answer(request));
   }
 
-  /** What is left of an answer for who has asked. */
+  /**
+   * Returns the full response if the client is authorized, and otherwise its status with the body replaced by the reason.
+   */
   HttpServerPort.Answer shown(RouteRequest request, HttpServerPort.Answer whole) {
     return refusal(request).map(why -> withheld(whole.status(), why)).orElse(whole);
   }
 
-  /** The name that the other end of that connection has proven, if any. */
+  /**
+   * Returns the authenticated name of the connection's client, if it presented a certificate.
+   */
   Optional<String> proven(Channel connection) throws CertificateException {
     SslHandler tls = connection.pipeline().get(SslHandler.class);
     return tls == null ? Optional.empty() : credentials.keys().proven(tls.engine().getSession());
   }
 
-  /** The answer to a certificate that proves nothing. */
+  /**
+   * Audits an invalid client certificate and returns the response for it.
+   */
   HttpServerPort.Answer distrusted(String from, URI page, CertificateException why) {
     audit.refused("", from, "read " + page.getRawPath(), String.valueOf(why.getMessage()));
-    return withheld(FORBIDDEN, "the certificate has expired, or is not trusted");
+    return withheld(FORBIDDEN, "the certificate has expired or is not trusted");
   }
 
   private Optional<String> refusal(RouteRequest request) {
@@ -62,12 +72,12 @@ public record PageAuthorizer(Credentials credentials, Readers readers, Audit aud
       return Optional.empty();
     }
     if (name.isEmpty()) {
-      return Optional.of("more is told to who shows a certificate");
+      return Optional.of("a client certificate is required to see details");
     }
     if (readers.mayRead(name.get(), request.uri())) {
       return Optional.empty();
     }
-    String why = "no role is known here that lets this name read more";
+    String why = "this name has no known role that permits reading details";
     audit.refused(name.get(), request.address(), "read " + request.uri().getRawPath(), why);
     return Optional.of(why);
   }

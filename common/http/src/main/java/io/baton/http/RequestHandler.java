@@ -33,15 +33,19 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** A connection's one request, which is answered once it is there as a whole. */
+/**
+ * Handles the single request of a connection, and responds once the request has been received completely.
+ */
 final class RequestHandler extends SimpleChannelInboundHandler<HttpObject> {
-  /** Of a request to a route, in bytes. Pages ignore bodies. */
+  /**
+   * The maximum body size of a request to a route, in bytes. The default handler ignores bodies.
+   */
   static final int LARGEST_BODY = 16 << 10;
 
   private static final RouteResponse TOO_LARGE =
       RouteResponse.json(413, "{\"status\":\"too large\"}\n");
   private static final RouteResponse CROWDED =
-      RouteResponse.json(503, "{\"reason\":\"too many streams are open here\"}\n");
+      RouteResponse.json(503, "{\"reason\":\"too many open streams\"}\n");
   private static final RouteResponse FAILED = RouteResponse.json(500, "{\"status\":\"failed\"}\n");
 
   private final HttpServerPort.Pages pages;
@@ -174,7 +178,9 @@ final class RequestHandler extends SimpleChannelInboundHandler<HttpObject> {
     return response;
   }
 
-  /** The other side has broken off, or sent what is no HTTP. */
+  /**
+   * Closes the connection if the client has disconnected or sent invalid HTTP.
+   */
   @Override
   public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
     var unused = context.close();

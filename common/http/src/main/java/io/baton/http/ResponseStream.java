@@ -2,19 +2,23 @@ package io.baton.http;
 
 import java.util.concurrent.CompletionStage;
 
-/** The body of an answer that goes on, as server-sent events do. Thread-safe; nothing blocks. */
+/**
+ * The body of a streaming response, such as server-sent events. Thread-safe; no method blocks.
+ */
 public interface ResponseStream {
   /**
-   * Sends more. Who waits for each part before it writes the next queues nothing for a slow reader.
-   * A part that is not taken within the port's limit ends the stream.
-   *
-   * @return whether it was sent; if not, the stream has ended
+   * Sends a chunk. Callers should wait for each write to complete before the next, so that nothing is queued for a slow client. If a chunk cannot be sent within the port's timeout, the stream is closed.
+   * @return a stage that completes with true if the chunk was sent, or with false if the stream is closed
    */
   CompletionStage<Boolean> write(String text);
 
-  /** Has that run once the stream has ended, whoever ends it; also where it has already. */
+  /**
+   * Runs the callback once the stream is closed by either side, even if it is already closed.
+   */
   void whenEnded(Runnable ended);
 
-  /** Ends the stream. */
+  /**
+   * Closes the stream.
+   */
   void end();
 }

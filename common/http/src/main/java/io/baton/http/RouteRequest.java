@@ -7,13 +7,12 @@ import java.util.Optional;
 import javax.net.ssl.SSLSession;
 
 /**
- * What a {@link Route} is asked, and by whom.
- *
- * @param headers by their names in lower case; the values of one name are joined by commas
- * @param address of the other side
- * @param tls whether it came over TLS
- * @param provenName by a certificate that is trusted
- * @param session of TLS, for who judges the certificate by itself
+ * A request to a {@link Route}, together with the identity of the client.
+ * @param headers the headers by lower-case name; multiple values of one header are joined with commas
+ * @param address the client's address
+ * @param tls whether the request arrived over TLS
+ * @param provenName the name in the client's certificate, if it presented a trusted one
+ * @param session the TLS session, for routes that verify the certificate themselves
  */
 public record RouteRequest(
     String method,
@@ -24,7 +23,9 @@ public record RouteRequest(
     boolean tls,
     Optional<String> provenName,
     Optional<SSLSession> session) {
-  /** One that no connection has brought. */
+  /**
+   * Creates a request without a TLS session, for requests that do not come from a connection.
+   */
   public RouteRequest(
       String method,
       URI uri,
@@ -36,12 +37,16 @@ public record RouteRequest(
     this(method, uri, headers, body, address, tls, provenName, Optional.empty());
   }
 
-  /** Empty where it was not sent. */
+  /**
+   * Returns the value of a header, or an empty string if it is absent.
+   */
   public String header(String name) {
     return headers.getOrDefault(name.toLowerCase(Locale.ROOT), "");
   }
 
-  /** Leaves out headers and body, which may hold secrets. */
+  /**
+   * Returns the method and the path. Omits the headers and the body, which may contain secrets.
+   */
   @Override
   public String toString() {
     return method + " " + uri.getRawPath();

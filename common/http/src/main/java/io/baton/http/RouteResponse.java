@@ -8,7 +8,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/** What a {@link Route} answers: a status, headers and bytes. Immutable. */
+/**
+ * The response of a {@link Route}: a status, headers and a body. Immutable.
+ */
 public final class RouteResponse {
   private final int status;
   private final Map<String, String> headers;
@@ -26,44 +28,55 @@ public final class RouteResponse {
     this.stream = stream;
   }
 
-  /** Of these bytes, which nobody may change afterwards. */
+  /**
+   * Creates a response. The array is not copied and must not be modified afterwards.
+   */
   public static RouteResponse of(int status, String contentType, byte[] body) {
     return new RouteResponse(status, Map.of("content-type", contentType), body, Optional.empty());
   }
 
-  /** Of a text that is JSON. */
+  /**
+   * Creates a response with a JSON body.
+   */
   public static RouteResponse json(int status, String json) {
     return of(status, "application/json", json.getBytes(UTF_8));
   }
 
   /**
-   * A 200 whose body goes on until either side ends it; a 503 where the port has too many.
-   *
-   * @param opened called once, on the port's thread; after a 503 with an outlet that takes nothing
+   * Creates a 200 response whose body streams until either side closes it. The client receives a 503 instead if the port has too many open streams.
+   * @param opened called once on the port's thread; after a 503 it receives a stream on which all writes fail
    */
   public static RouteResponse stream(String contentType, Consumer<ResponseStream> opened) {
     return new RouteResponse(
         200, Map.of("content-type", contentType), new byte[0], Optional.of(opened));
   }
 
-  /** The same with that header, which replaces one of its name. */
+  /**
+   * Returns a copy with the given header, replacing any header of the same name.
+   */
   public RouteResponse with(String name, String value) {
     Map<String, String> more = new HashMap<>(headers);
     more.put(name.toLowerCase(Locale.ROOT), value);
     return new RouteResponse(status, Map.copyOf(more), body, stream);
   }
 
-  /** Its HTTP status. */
+  /**
+   * Returns the HTTP status code.
+   */
   public int status() {
     return status;
   }
 
-  /** By their names in lower case. */
+  /**
+   * Returns the headers by lower-case name.
+   */
   public Map<String, String> headers() {
     return headers;
   }
 
-  /** The body, read as UTF-8. */
+  /**
+   * Returns the body, decoded as UTF-8.
+   */
   public String text() {
     return new String(body, UTF_8);
   }

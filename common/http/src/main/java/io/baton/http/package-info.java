@@ -1,4 +1,6 @@
-/** A small HTTP port for probes and people: one question, one answer. */
+/**
+ * A small HTTP server for probes and operators that handles one request per connection.
+ */
 @NullMarked
 package io.baton.http;
 

@@ -2,16 +2,20 @@ package io.baton.metrics;
 
 import io.baton.tls.Credentials;
 
-/** When a process will have no certificate that others trust. */
+/**
+ * Exposes the time at which the certificate of this process expires.
+ */
 public final class CertificateExpiryGauge {
   private CertificateExpiryGauge() {}
 
-  /** Of the one that is in use when it is read; nothing where the process has none. */
+  /**
+   * Registers the gauge, which reports on the certificate in use at the time of each scrape. Does nothing if the process has no certificate.
+   */
   public static void describe(Credentials credentials, MeterGroup meters) {
     if (credentials.canServe()) {
       meters.gauge(
           "baton_certificate_end_timestamp_seconds",
-          "When the certificate of this process ends, or one of its chain.",
+          "Earliest expiry time in the certificate chain of this process.",
           () ->
               credentials.keys().chain().stream()
                   .mapToDouble(one -> one.getNotAfter().toInstant().getEpochSecond())

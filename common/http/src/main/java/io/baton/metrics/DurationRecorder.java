@@ -4,8 +4,7 @@ import java.util.Arrays;
 import java.util.function.LongConsumer;
 
 /**
- * How long something took, each time. A histogram comes into being when somebody first asks for it,
- * so the newest times are kept for it. Thread-safe.
+ * Records durations for histograms. A histogram is created only on the first scrape, so the most recent samples are buffered and replayed into it. Thread-safe.
  */
 public final class DurationRecorder {
   private static final LongConsumer[] NONE = {};
@@ -14,14 +13,15 @@ public final class DurationRecorder {
   private long count;
   private LongConsumer[] histograms = NONE;
 
-  /** Keeps that many for a histogram that comes later. */
+  /**
+   * Creates a recorder that buffers the given number of samples for histograms that are attached later.
+   */
   public DurationRecorder(int kept) {
     this.newest = new long[kept];
   }
 
   /**
-   * Notes a time; one below zero, of two clocks that differ, counts as zero. Never throws: who
-   * measures has more important things to do, and a histogram may be somebody else's code.
+   * Records a duration. A negative value, which clock skew can cause, counts as zero. Never throws, because metrics must not disrupt the caller and a histogram may be third-party code.
    */
   public void record(long nanos) {
     long took = Math.max(0, nanos);
@@ -29,7 +29,7 @@ public final class DurationRecorder {
       try {
         histogram.accept(took);
       } catch (Throwable e) {
-        // That histogram is one short.
+        // This histogram misses one sample.
       }
     }
   }
@@ -39,7 +39,9 @@ public final class DurationRecorder {
     return histograms;
   }
 
-  /** Hands over the times that were kept, and from now on every new one. */
+  /**
+   * Attaches a histogram, which receives the buffered samples and all future ones.
+   */
   public void feed(LongConsumer histogram) {
     long[] kept;
     synchronized (this) {

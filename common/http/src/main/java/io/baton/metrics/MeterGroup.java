@@ -15,10 +15,7 @@ import java.util.function.DoubleSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Meters of a registry that come and go together. They are named as Prometheus shows them, so that
- * a search for a name finds its code; the registry is told Micrometer's form, {@code
- * baton.lease.remaining} in seconds for {@code baton_lease_remaining_seconds}. Labels are names and
- * values in turn. Thread-safe.
+ * A group of meters that are registered and removed together. Meters are named as Prometheus shows them, so that searching for a metric name finds its code. The names are converted to Micrometer's form for the registry: {@code baton_lease_remaining_seconds} becomes {@code baton.lease.remaining} with the base unit seconds. Labels are passed as alternating names and values. Thread-safe.
  */
 public final class MeterGroup {
   private static final List<String> UNITS = List.of("seconds", "bytes");
@@ -28,10 +25,14 @@ public final class MeterGroup {
   private final List<Meter> own = new ArrayList<>();
   private final List<MeterGroup> parts = new ArrayList<>();
 
-  /** Micrometer refers to what it reads weakly. */
+  /**
+   * Strong references to the value suppliers, which Micrometer references only weakly.
+   */
   private final List<DoubleSupplier> sources = new ArrayList<>();
 
-  /** None yet. Whoever makes them keeps them: the registry does not. */
+  /**
+   * Creates an empty group. The caller must keep a reference to it, because the registry does not.
+   */
   public MeterGroup(MeterRegistry registry) {
     this(registry, Tags.empty());
   }
@@ -41,19 +42,25 @@ public final class MeterGroup {
     this.common = common;
   }
 
-  /** Meters that all have these labels, and go with these. */
+  /**
+   * Returns a child group whose meters all have the given labels. It is removed together with this group.
+   */
   public synchronized MeterGroup part(String... labels) {
     MeterGroup part = apart(labels);
     parts.add(part);
     return part;
   }
 
-  /** Meters that all have these labels, and that the caller keeps and removes. */
+  /**
+   * Returns an independent group whose meters all have the given labels. The caller must keep a reference to it and remove it.
+   */
   public MeterGroup apart(String... labels) {
     return new MeterGroup(registry, common.and(labels));
   }
 
-  /** A value that goes up and down. */
+  /**
+   * Registers a gauge.
+   */
   public synchronized void gauge(String name, String help, DoubleSupplier value, String... labels) {
     sources.add(value);
     own.add(
@@ -64,12 +71,16 @@ public final class MeterGroup {
             .register(registry));
   }
 
-  /** A gauge that is 1 or 0. */
+  /**
+   * Registers a gauge whose value is 1 or 0.
+   */
   public void flag(String name, String help, BooleanSupplier value, String... labels) {
     gauge(name, help, () -> value.getAsBoolean() ? 1 : 0, labels);
   }
 
-  /** A count that only grows; its name ends in {@code _total}. */
+  /**
+   * Registers a monotonic counter. The name must end in {@code _total}.
+   */
   public synchronized void counter(
       String name, String help, DoubleSupplier count, String... labels) {
     sources.add(count);
@@ -81,8 +92,7 @@ public final class MeterGroup {
   }
 
   /**
-   * A histogram; its name ends in {@code _seconds}. Several may feed one of the same name and
-   * labels, so it is never removed.
+   * Registers a histogram. The name must end in {@code _seconds}. Histograms are never removed, because several recorders may feed one with the same name and labels.
    */
   public void histogram(
       String name,
@@ -99,7 +109,9 @@ public final class MeterGroup {
     times.feed(nanos -> timer.record(nanos, TimeUnit.NANOSECONDS));
   }
 
-  /** Takes the gauges and counters out of the registry. */
+  /**
+   * Removes the gauges and counters from the registry.
+   */
   public synchronized void remove() {
     parts.forEach(MeterGroup::remove);
     parts.clear();
@@ -108,7 +120,9 @@ public final class MeterGroup {
     sources.clear();
   }
 
-  /** A constant as the value of a label: {@code session_expired}. */
+  /**
+   * Returns an enum constant as a label value, such as {@code session_expired}.
+   */
   public static String word(Enum<?> constant) {
     return constant.name().toLowerCase(Locale.ROOT);
   }

@@ -17,16 +17,12 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * {@code /metrics}: OpenMetrics, or the older text of Prometheus for who asks for plain text or, as
- * a browser does, for HTML.
- *
- * <p>The first request loads Micrometer and starts the page's thread; the port's thread waits for
- * nothing, so probes are answered meanwhile. Every answer is read after its request came. Requests
- * that wait share one reading, and after each the thread rests three times as long, up to a second,
- * so that a flood of them leaves the processor to others.
+ * Serves {@code /metrics}. The format is OpenMetrics, or the older Prometheus text format if the client accepts plain text or, like a browser, HTML. <p>The first request loads Micrometer and starts the metrics thread. The port's thread never waits for it, so probes are served in the meantime. Every response contains values collected after its request arrived. Waiting requests share one collection. After each collection the thread pauses for three times as long as it took, up to one second, so that a flood of requests cannot monopolize the CPU.
  */
 public final class MetricsPage implements Route, AutoCloseable {
-  /** Where it is on every port. */
+  /**
+   * The path of the page, which is the same on every port.
+   */
   public static final String PATH = "/metrics";
 
   private static final String OPEN_METRICS =
@@ -35,19 +31,24 @@ public final class MetricsPage implements Route, AutoCloseable {
   private static final Set<String> METHODS = Set.of("GET", "HEAD", "OPTIONS");
   private static final int RESTS_A_READING = 3;
   private static final long LONGEST_REST_NANOS = TimeUnit.SECONDS.toNanos(1);
-  private static final RouteResponse CLOSED = refusal(503, "the process stops");
+  private static final RouteResponse CLOSED = refusal(503, "the process is shutting down");
   private static final RouteResponse NO_MICROMETER =
       refusal(
           501,
-          "metrics need io.micrometer:micrometer-registry-prometheus, 1.13 or later, beside the"
-              + " agent");
+          "metrics require io.micrometer:micrometer-registry-prometheus 1.13 or later on the agent's class path");
 
-  /** What a page shows beside its process. The page's thread calls it. */
+  /**
+   * Provides the metrics that the page shows in addition to the process metrics. Called on the metrics thread.
+   */
   public interface Source {
-    /** Registers its meters; called once. */
+    /**
+     * Registers the meters. Called once.
+     */
     void describe(MeterGroup meters);
 
-    /** The meters are about to be read. May block for a few seconds. */
+    /**
+     * Updates the values just before the meters are read. May block for a few seconds.
+     */
     default void refresh() {}
   }
 
@@ -60,13 +61,14 @@ public final class MetricsPage implements Route, AutoCloseable {
   private boolean asked;
   private boolean closed;
 
-  /** The page's thread owns it. */
+  /**
+   * Owned by the metrics thread.
+   */
   private @Nullable PrometheusExposition exposition;
 
   /**
-   * A page that has cost nothing yet.
-   *
-   * @param failures told why a request was answered with 500
+   * Creates the page. Nothing is loaded or started before the first request.
+   * @param failures receives the cause of each 500 response
    */
   public MetricsPage(Source source, Consumer<Throwable> failures) {
     this.source = source;
@@ -79,7 +81,7 @@ public final class MetricsPage implements Route, AutoCloseable {
       return completedFuture(refusal(404, "no such page"));
     }
     if (!METHODS.contains(request.method())) {
-      return completedFuture(refusal(405, "only GET, HEAD and OPTIONS"));
+      return completedFuture(refusal(405, "only GET, HEAD and OPTIONS are allowed"));
     }
     return next(typeFor(request.header("accept")));
   }
@@ -104,7 +106,9 @@ public final class MetricsPage implements Route, AutoCloseable {
     var unused = thread.schedule(this::read, restedNanos - System.nanoTime(), TimeUnit.NANOSECONDS);
   }
 
-  /** Nobody, if the request came during a reading whose rest is not over. */
+  /**
+   * Removes and returns the waiting requests. If the pause after the previous collection is not over yet, reschedules the collection and returns none.
+   */
   private synchronized Map<String, CompletableFuture<RouteResponse>> takeWaiting() {
     if (!closed && restedNanos - System.nanoTime() > 0) {
       readWhenRested();
@@ -152,7 +156,9 @@ public final class MetricsPage implements Route, AutoCloseable {
     return loaded;
   }
 
-  /** A module that is there but was not resolved shows as an illegal access. */
+  /**
+   * Returns the error response for a failed collection. Micrometer also counts as missing after an {@code IllegalAccessError}, which occurs if its module is present but was not resolved.
+   */
   private RouteResponse failed(Throwable failure) {
     boolean missing =
         failure instanceof NoClassDefFoundError || failure instanceof IllegalAccessError;
@@ -160,7 +166,7 @@ public final class MetricsPage implements Route, AutoCloseable {
       return NO_MICROMETER;
     }
     failures.accept(failure);
-    return refusal(500, "the metrics can't be read: see the log");
+    return refusal(500, "failed to collect metrics: see the log");
   }
 
   private static RouteResponse refusal(int status, String why) {
@@ -173,7 +179,9 @@ public final class MetricsPage implements Route, AutoCloseable {
     return thread;
   }
 
-  /** Does not wait for a reading that is under way. */
+  /**
+   * Closes the page without waiting for a collection in progress.
+   */
   @Override
   public synchronized void close() {
     if (closed) {

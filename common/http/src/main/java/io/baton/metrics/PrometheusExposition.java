@@ -16,7 +16,7 @@ import java.io.UncheckedIOException;
 import java.util.Properties;
 
 /**
- * The registry behind a page, with what every process says of itself. The page's thread owns it.
+ * The Prometheus registry behind a {@link MetricsPage}, including the JVM and process metrics that every process exposes. Owned by the metrics thread.
  */
 final class PrometheusExposition implements AutoCloseable {
   private final PrometheusMeterRegistry registry =
@@ -25,7 +25,7 @@ final class PrometheusExposition implements AutoCloseable {
   private final MeterGroup meters = new MeterGroup(registry);
 
   PrometheusExposition() {
-    // Counting threads by state stops all of them, once for each state.
+    // Counting threads by state pauses all threads, once per state.
     registry.config().meterFilter(MeterFilter.denyNameStartsWith("jvm.threads.states"));
     collections.bindTo(registry);
     new JvmMemoryMetrics().bindTo(registry);
@@ -35,14 +35,16 @@ final class PrometheusExposition implements AutoCloseable {
     new FileDescriptorMetrics().bindTo(registry);
     meters
         .part("version", version(), "java", Runtime.version().toString())
-        .gauge("baton_build_info", "The versions of Baton and of Java.", () -> 1);
+        .gauge("baton_build_info", "Baton and Java versions, as labels. The value is always 1.", () -> 1);
   }
 
   MeterGroup meters() {
     return meters;
   }
 
-  /** Reads every meter. */
+  /**
+   * Reads all meters and returns them in the given format.
+   */
   byte[] write(String contentType) {
     ByteArrayOutputStream text = new ByteArrayOutputStream();
     try {

@@ -1,7 +1,5 @@
 /**
- * The page {@code /metrics} of coordinators, agents and supervisors. Only {@link
- * io.baton.metrics.MeterGroup} and {@code PrometheusExposition} know Micrometer, and nothing runs
- * them before somebody asks: a process starts as quickly as without it, and a service may lack it.
+ * The {@code /metrics} endpoint of coordinators, agents and supervisors. Only {@link io.baton.metrics.MeterGroup} and {@code PrometheusExposition} depend on Micrometer, and neither is used before the first request. Metrics therefore add no startup time, and Micrometer is optional for a service.
  */
 @NullMarked
 package io.baton.metrics;

@@ -6,8 +6,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes who was refused, and who did what history does not keep. So that nobody fills the disk,
- * lines beyond some a second are counted only. Thread-safe.
+ * Writes the audit log: rejected requests, and actions that the history does not record. Lines about rejected and unauthenticated requests are rate-limited so that a client cannot fill the disk; lines over the limit are only counted. Thread-safe.
  */
 public final class Audit {
   private static final int LONGEST = 400;
@@ -15,27 +14,37 @@ public final class Audit {
   private final LineBudget budget = new LineBudget(System::nanoTime);
   private final Consumer<String> log;
 
-  /** Into that log, which must not block. */
+  /**
+   * Creates an audit log that writes to the given consumer, which must not block.
+   */
   public Audit(Consumer<String> log) {
     this.log = log;
   }
 
-  /** The other side of a connection, as a line names it. */
+  /**
+   * Returns the host of a remote address as it appears in audit lines, or an empty string if it is not an IP socket address.
+   */
   public static String host(@Nullable SocketAddress address) {
     return address instanceof InetSocketAddress remote ? remote.getHostString() : "";
   }
 
-  /** Somebody has done it; never left out. */
+  /**
+   * Logs an action that was allowed. These lines are never dropped.
+   */
   public void allowed(String who, String from, String what) {
     log.accept(line("allowed", who, from, what));
   }
 
-  /** Somebody was refused. */
+  /**
+   * Logs a request that was rejected.
+   */
   public void refused(String who, String from, String what, String why) {
     bounded(line("refused", who, from, what) + " why=" + quoted(why));
   }
 
-  /** Somebody is served who will be refused once TLS is required. */
+  /**
+   * Logs an unauthenticated request that was served, but will be rejected once TLS is required.
+   */
   public void unproven(String from, String what) {
     bounded(line("unproven", "", from, what));
   }

@@ -10,7 +10,9 @@ import java.util.function.Supplier;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLSessionContext;
 
-/** Gives each new connection the present keys, so that no session of older ones is resumed. */
+/**
+ * A client {@link SslContext} that uses the current keys for each new connection, so that no TLS session from older keys is resumed.
+ */
 final class ClientContext extends SslContext {
   private final Supplier<SslContext> present;
 
@@ -23,7 +25,7 @@ final class ClientContext extends SslContext {
               keys.key().ifPresent(key -> builder.keyManager(key, keys.chain()));
               return builder.build();
             });
-    var unused = present.get(); // the first takes long
+    var unused = present.get(); // building the first context is slow, so do it now
   }
 
   @Override
@@ -37,7 +39,7 @@ final class ClientContext extends SslContext {
   }
 
   @Override
-  @SuppressWarnings("deprecation") // gRPC asks for it
+  @SuppressWarnings("deprecation") // gRPC calls this method
   public ApplicationProtocolNegotiator applicationProtocolNegotiator() {
     return present.get().applicationProtocolNegotiator();
   }

@@ -9,8 +9,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * A bounded number of connections. Where the room is full, the address with the most loses its
- * oldest: so whoever comes next is heard, and one address crowds out only itself. Thread-safe.
+ * Limits the number of open connections, per address and in total. At the total limit, the oldest connection of the address with the most connections is evicted. New clients are therefore still served, and a busy address displaces only its own connections. Thread-safe.
  */
 public final class ConnectionLimiter<C> {
   private final int maxPerAddress;
@@ -18,13 +17,17 @@ public final class ConnectionLimiter<C> {
   private final Map<String, Set<C>> byAddress = new LinkedHashMap<>();
   private int size;
 
-  /** With room for {@code maxTotal} in all. */
+  /**
+   * Creates a limiter with a limit for each address and one for all of them.
+   */
   public ConnectionLimiter(int maxPerAddress, int maxTotal) {
     this.maxPerAddress = maxPerAddress;
     this.maxTotal = maxTotal;
   }
 
-  /** Counts a connection; returns the one to close for it: itself, if its address has enough. */
+  /**
+   * Registers a connection and returns the connection that the caller must close, if any. That is the new connection itself if its address is at the limit.
+   */
   public synchronized Optional<C> enter(String address, C connection) {
     if (byAddress.getOrDefault(address, Set.of()).size() >= maxPerAddress) {
       return Optional.of(connection);
@@ -43,7 +46,9 @@ public final class ConnectionLimiter<C> {
     return Optional.of(oldest);
   }
 
-  /** Counts it no more; whether it was counted. */
+  /**
+   * Unregisters a connection and returns whether it was registered.
+   */
   public synchronized boolean leave(String address, C connection) {
     Set<C> own = byAddress.get(address);
     if (own == null || !own.remove(connection)) {

@@ -12,15 +12,17 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Coordinators' API addresses as people write them: one by one or several in one string, with
- * commas and spaces in between; {@code host}, {@code host:port} or {@code http://host:port/}; an
- * IPv6 address in brackets. The agent, the watch and the command all read them here.
+ * Parses the API addresses of coordinators for agents, watches and the CLI. A string may hold one address or several, separated by commas or whitespace. An address has the form {@code host}, {@code host:port} or {@code http://host:port/}, with IPv6 addresses in brackets.
  */
 public final class CoordinatorAddresses {
-  /** Where a coordinator's API listens unless told otherwise. */
+  /**
+   * The default port of a coordinator's API.
+   */
   private static final int DEFAULT_PORT = 7000;
 
-  /** An IPv6 address without brackets is taken where its port follows. */
+  /**
+   * The syntax of one address. An IPv6 address without brackets is accepted only if a port follows.
+   */
   private static final Pattern ADDRESS =
       Pattern.compile(
           "(?:http://)?"
@@ -33,9 +35,8 @@ public final class CoordinatorAddresses {
   private CoordinatorAddresses() {}
 
   /**
-   * Reads them all as host:port, each once.
-   *
-   * @throws IllegalArgumentException there is none, or one is wrong; the message says which
+   * Returns all addresses as host:port, without duplicates.
+   * @throws IllegalArgumentException if there is no address or one is invalid; the message identifies it
    */
   public static List<String> parse(Collection<? extends @Nullable String> texts) {
     Set<String> addresses = new LinkedHashSet<>();
@@ -48,7 +49,9 @@ public final class CoordinatorAddresses {
     return List.copyOf(addresses);
   }
 
-  /** As above, for a builder's endpoints, which the message names. */
+  /**
+   * Parses the endpoints of a builder like {@link #parse(Collection)}, and prefixes error messages with {@code endpoints:}.
+   */
   public static List<String> ofBuilder(Collection<? extends @Nullable String> texts) {
     try {
       return parse(texts);
@@ -60,7 +63,7 @@ public final class CoordinatorAddresses {
   private static List<String> parse(@Nullable String text) {
     if (text == null) {
       throw new IllegalArgumentException(
-          "an address is null: is the variable or property that it comes from set?");
+          "an address is null: check that the variable or property it comes from is set");
     }
     List<String> addresses = new ArrayList<>();
     for (String part : text.split("[,\\s]+", -1)) {
@@ -70,7 +73,7 @@ public final class CoordinatorAddresses {
     }
     if (addresses.isEmpty()) {
       throw new IllegalArgumentException(
-          "'" + text + "' holds no address: write HOST:PORT, for example n1:7000");
+          "'" + text + "' contains no address: write HOST:PORT, for example n1:7000");
     }
     return addresses;
   }
@@ -91,7 +94,9 @@ public final class CoordinatorAddresses {
     return address;
   }
 
-  /** It wants a URI with a host: no underscores, for one, no a..b and no [:::]. */
+  /**
+   * Returns whether gRPC accepts the address. gRPC requires a URI with a valid host, which excludes underscores, {@code a..b} and {@code [:::]}, for example.
+   */
   private static boolean isKnownToGrpc(String address) {
     try {
       return new URI("//" + address).getHost() != null;
@@ -103,8 +108,8 @@ public final class CoordinatorAddresses {
   private static IllegalArgumentException wrong(String text) {
     String why =
         text.startsWith("https://")
-            ? "' asks for TLS, which coordinators do not speak: write HOST:PORT"
-            : "' is not an address: write HOST:PORT, for example n1:7000";
+            ? "' must not start with https:// (TLS is enabled by the credentials): write HOST:PORT"
+            : "' is not a valid address: write HOST:PORT, for example n1:7000";
     return new IllegalArgumentException("'" + text + why);
   }
 }

@@ -23,17 +23,22 @@ import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a process proves itself with, and whom it trusts, as its files say now. New connections use
- * what was read last; files that can't be used change nothing. Thread-safe.
+ * The certificate, key, token and trusted CAs of a process, loaded from files. New connections use the most recently loaded values. If a reload finds invalid files, the previous values stay in effect. Thread-safe.
  */
 public final class Credentials implements AutoCloseable {
-  /** Names the directory of a client's files. */
+  /**
+   * The environment variable that names a client's credentials directory.
+   */
   public static final String VARIABLE = "BATON_CREDENTIALS";
 
-  /** The same as a system property, which counts before the variable. */
+  /**
+   * The system property that names a client's credentials directory. It overrides {@link #VARIABLE}.
+   */
   public static final String PROPERTY = "baton.credentials";
 
-  /** Of a process that speaks plaintext. */
+  /**
+   * The credentials of a process that does not use TLS.
+   */
   public static final Credentials NONE = new Credentials(() -> Texts.NONE, any -> {});
 
   private static final long LOOK_SECONDS = 1;
@@ -52,7 +57,9 @@ public final class Credentials implements AutoCloseable {
     T parse(String text) throws GeneralSecurityException;
   }
 
-  /** A file's content; empty where there is no such file. */
+  /**
+   * A file and its content, which is empty if the file does not exist.
+   */
   private record Text(Path file, String content) {
     static final Text NONE = new Text(Path.of(""), "");
 
@@ -63,7 +70,7 @@ public final class Credentials implements AutoCloseable {
       } catch (NoSuchFileException e) {
         return new Text(file, "");
       } catch (IOException e) {
-        throw new IOException(file + " can't be read: " + e, e);
+        throw new IOException("cannot read " + file + ": " + e, e);
       }
     }
 
@@ -73,7 +80,7 @@ public final class Credentials implements AutoCloseable {
 
     Text required() throws IOException {
       if (!isThere()) {
-        throw new IOException(file + " is missing, or empty");
+        throw new IOException(file + " is missing or empty");
       }
       return this;
     }
@@ -91,9 +98,13 @@ public final class Credentials implements AutoCloseable {
     static final Texts NONE = new Texts(Text.NONE, Text.NONE, Text.NONE, Text.NONE);
   }
 
-  /** What keys have to fulfil, at the start and at each renewal. */
+  /**
+   * A requirement that the keys must meet, checked at startup and on every reload.
+   */
   public interface Demand {
-    /** Throws where they don't. */
+    /**
+     * Throws an exception if the keys do not meet the requirement.
+     */
     void check(Keys keys) throws CertificateException;
   }
 
@@ -102,7 +113,10 @@ public final class Credentials implements AutoCloseable {
     this.source = source;
   }
 
-  /** A coordinator's. The message of a failure names the file. */
+  /**
+   * Loads a coordinator's credentials.
+   * @throws IOException if a file is missing or invalid; the message names the file
+   */
   public static Credentials of(Path ca, Path certificate, Path key, Demand demand)
       throws IOException {
     return read(
@@ -111,10 +125,8 @@ public final class Credentials implements AutoCloseable {
   }
 
   /**
-   * A client's: {@code ca.crt}, and {@code tls.crt} with {@code tls.key}, or {@code token}. A file
-   * {@code insecure} lets it speak plaintext until {@code ca.crt} comes; there is no way back.
-   *
-   * @throws IllegalArgumentException they can't be used; the message names the file
+   * Loads a client's credentials from a directory: {@code ca.crt}, and either {@code tls.crt} with {@code tls.key}, or {@code token}. If a file named {@code insecure} exists, the client uses plaintext until {@code ca.crt} appears. It never falls back to plaintext afterwards.
+   * @throws IllegalArgumentException if a file is missing or invalid; the message names the file
    */
   public static Credentials in(Path directory) {
     try {
@@ -124,12 +136,16 @@ public final class Credentials implements AutoCloseable {
     }
   }
 
-  /** As {@link #in} the directory that this process was told of; {@link #NONE} without one. */
+  /**
+   * Loads the credentials {@linkplain #in from the directory} that {@link #PROPERTY} or {@link #VARIABLE} names. Returns {@link #NONE} if neither is set.
+   */
   public static Credentials ofThisProcess() {
     return named(System.getProperty(PROPERTY, System.getenv(VARIABLE)));
   }
 
-  /** The same for a directory's name, or none. */
+  /**
+   * Loads the credentials {@linkplain #in from the given directory}. Returns {@link #NONE} if the name is null or empty.
+   */
   public static Credentials named(@Nullable String directory) {
     return directory == null || directory.isEmpty() ? NONE : in(Path.of(directory));
   }
@@ -151,14 +167,16 @@ public final class Credentials implements AutoCloseable {
     return credentials;
   }
 
-  /** Reads the files again; whether they have changed. Blocks for the disk. */
+  /**
+   * Reloads the files and returns whether they have changed. Blocks on disk I/O.
+   */
   public synchronized boolean reload() throws IOException {
     Texts next = source.read();
     if (next.equals(texts) || next.equals(Texts.NONE)) {
       return false;
     }
     if (!next.token().content().matches("[!-~]*")) {
-      throw new IOException(next.token().file() + ": holds more than a token");
+      throw new IOException(next.token().file() + ": must contain a single token and nothing else");
     }
     List<X509Certificate> authorities = next.ca().as(Pem::certificates);
     boolean own = next.certificate().isThere() || next.key().isThere() || canServe();
@@ -176,7 +194,12 @@ public final class Credentials implements AutoCloseable {
     return true;
   }
 
-  /** Looks at the files every second until it is closed, on a thread of its own. */
+  /**
+   * Starts a background thread that reloads the files every second until {@link #close} is called.
+   * @param info receives a message after each renewal
+   * @param warning receives a message when a reload fails, once per distinct error
+   * @return this object
+   */
   public Credentials renewing(Consumer<String> info, Consumer<String> warning) {
     if (!equals(NONE)) {
       Thread thread = new Thread(() -> renew(info, warning), "baton-credentials");
@@ -195,7 +218,7 @@ public final class Credentials implements AutoCloseable {
         }
         said = "";
       } catch (IOException | RuntimeException e) {
-        String problem = "keeps the credentials that it has: " + e.getMessage();
+        String problem = "cannot reload the credentials, keeping the current ones: " + e.getMessage();
         if (!problem.equals(said)) {
           warning.accept(problem);
         }
@@ -217,33 +240,47 @@ public final class Credentials implements AutoCloseable {
     return canServe() ? ", valid until " + keys().chain().get(0).getNotAfter().toInstant() : "";
   }
 
-  /** Whether it speaks TLS; once true, it stays so. */
+  /**
+   * Returns whether TLS is enabled. Once true, it stays true.
+   */
   public boolean isSecure() {
     return keys != null;
   }
 
-  /** Whether it has a certificate of its own; once true, it stays so. */
+  /**
+   * Returns whether the process has its own certificate. Once true, it stays true.
+   */
   public boolean canServe() {
     return isSecure() && !keys().chain().isEmpty();
   }
 
-  /** The present ones, where it {@link #isSecure}. */
+  /**
+   * Returns the current keys. May be called only if {@link #isSecure} is true.
+   */
   public Keys keys() {
-    return Objects.requireNonNull(keys, "no TLS");
+    return Objects.requireNonNull(keys, "TLS is not enabled");
   }
 
-  /** Empty where it has none. */
+  /**
+   * Returns the token, or an empty string if there is none.
+   */
   String token() {
     return texts.token().content();
   }
 
-  /** Something that is dear to make of keys. */
+  /**
+   * Builds an object that is expensive to create from keys, such as an SSL context.
+   */
   public interface Making<T> {
-    /** Makes it. */
+    /**
+     * Builds the object for the given keys.
+     */
     T of(Keys keys) throws SSLException;
   }
 
-  /** Makes it when it is first asked for, and again once the keys have changed. */
+  /**
+   * Returns a supplier that builds the object on first use, caches it, and rebuilds it after the keys change.
+   */
   public <T> Supplier<T> following(Making<T> making) {
     Map<Keys, T> made = new HashMap<>();
     return () -> {
@@ -263,7 +300,9 @@ public final class Credentials implements AutoCloseable {
     }
   }
 
-  /** Looks at the files no more. */
+  /**
+   * Stops reloading the files.
+   */
   @Override
   public void close() {
     closed.countDown();

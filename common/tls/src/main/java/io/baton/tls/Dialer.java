@@ -12,28 +12,40 @@ import io.grpc.netty.shaded.io.grpc.netty.NettyChannelBuilder;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
-/** Opens gRPC channels with a process's credentials. Thread-safe. */
+/**
+ * Opens gRPC channels with the credentials of this process. Thread-safe.
+ */
 public final class Dialer {
-  /** Carries a token, behind {@link #BEARER}. */
+  /**
+   * The header that carries a token, prefixed with {@link #BEARER}.
+   */
   public static final Metadata.Key<String> AUTHORIZATION =
       Metadata.Key.of("authorization", Metadata.ASCII_STRING_MARSHALLER);
 
-  /** What stands before a token. */
+  /**
+   * The prefix of a token in the {@link #AUTHORIZATION} header.
+   */
   public static final String BEARER = "Bearer ";
 
-  /** Other members serve it, and could use a token that they were shown. */
+  /**
+   * The service that other members provide. It never receives the token, because those members could reuse it.
+   */
   private static final String OF_MEMBERS = "baton.v1.PeerService";
 
   private final Credentials credentials;
   private @Nullable ClientContext context;
 
-  /** Loads TLS now if the credentials speak it: that takes longer than a first call may. */
+  /**
+   * Creates a dialer. If the credentials use TLS, the TLS context is initialized now, because that can take longer than the timeout of the first call.
+   */
   public Dialer(Credentials credentials) {
     this.credentials = credentials;
     this.context = credentials.isSecure() ? new ClientContext(credentials) : null;
   }
 
-  /** A channel that speaks TLS if the credentials do now; it verifies the server's host name. */
+  /**
+   * Opens a channel that uses TLS if the credentials currently do. With TLS, the server's host name is verified.
+   */
   public synchronized ManagedChannel open(NettyChannelBuilder builder) {
     if (!credentials.isSecure()) {
       return builder.usePlaintext().build();
@@ -48,8 +60,7 @@ public final class Dialer {
   }
 
   /**
-   * Shows the token. A connection keeps its certificate, so the first call with other keys gets a
-   * new one.
+   * Attaches the token to each call. A connection keeps the certificate it was opened with, so the first call after the keys change forces a new connection.
    */
   private final class Proving implements ClientInterceptor {
     private volatile Runnable reconnect = () -> {};

@@ -21,9 +21,13 @@ import javax.net.ssl.TrustManagerFactory;
 import javax.net.ssl.X509TrustManager;
 import org.jspecify.annotations.Nullable;
 
-/** Whom a process trusts, and its own certificate if it has one. Immutable. */
+/**
+ * The trusted CAs of a process, and its own certificate and key if it has them. Immutable.
+ */
 public final class Keys {
-  /** What is spoken, the best first. */
+  /**
+   * The enabled TLS versions, in order of preference.
+   */
   public static final List<String> PROTOCOLS = List.of("TLSv1.3", "TLSv1.2");
 
   private static final Pattern ATTRIBUTE =
@@ -49,26 +53,31 @@ public final class Keys {
     this.key = key;
   }
 
-  /** Takes what one of the authorities has issued. */
+  /**
+   * Returns a trust manager that accepts certificates issued by one of the trusted CAs.
+   */
   public X509TrustManager trust() {
     return trust;
   }
 
-  /** Its own certificate first; empty where it has none. */
+  /**
+   * Returns the certificate chain, starting with the process's own certificate, or an empty list if it has none.
+   */
   public List<X509Certificate> chain() {
     return chain;
   }
 
-  /** Of its own certificate. */
+  /**
+   * Returns the private key of the process's own certificate, if it has one.
+   */
   public Optional<PrivateKey> key() {
     return Optional.ofNullable(key);
   }
 
   /**
-   * The name that a client has proven; empty where it has shown no certificate.
-   *
-   * @param session null: it does not speak TLS
-   * @throws CertificateException its certificate proves nothing; the message says why
+   * Authenticates a client and returns its name, or empty if it presented no certificate.
+   * @param session the TLS session, or null if the client does not use TLS
+   * @throws CertificateException if the certificate is invalid or not trusted; the message gives the reason
    */
   public Optional<String> proven(@Nullable SSLSession session) throws CertificateException {
     X509Certificate[] shown = shown(session);
@@ -79,7 +88,9 @@ public final class Keys {
     return Optional.of(name(shown[0]));
   }
 
-  /** The name that its own certificate proves to others who trust the same authorities. */
+  /**
+   * Verifies the process's own certificate and returns the name under which peers with the same CAs authenticate it.
+   */
   public String ownName() throws CertificateException {
     verify(chain.toArray(X509Certificate[]::new));
     return name(chain.get(0));
@@ -98,15 +109,14 @@ public final class Keys {
           whose + " is not valid before " + own.getNotBefore().toInstant(), e);
     } catch (CertificateException e) {
       throw new CertificateException(
-          whose
-              + ", issued by "
-              + own.getIssuerX500Principal()
-              + ", is no client certificate of an authority that is trusted here",
+          whose + ", issued by " + own.getIssuerX500Principal() + ", is not a client certificate from a trusted CA",
           e);
     }
   }
 
-  /** What the other side has shown, and holds the key of; nothing of it is verified. */
+  /**
+   * Returns the certificate chain that the peer presented. The handshake proves that the peer holds the private key, but the certificates have not been verified.
+   */
   public static X509Certificate[] shown(@Nullable SSLSession session) {
     try {
       return session == null
@@ -119,7 +129,9 @@ public final class Keys {
     }
   }
 
-  /** Its common name; without one, its first alternative name that is a URI or of the DNS. */
+  /**
+   * Returns the certificate's common name or, if it has none, its first subject alternative name of type URI or DNS.
+   */
   public static String name(X509Certificate certificate) throws CertificateException {
     Matcher attribute = ATTRIBUTE.matcher(certificate.getSubjectX500Principal().getName());
     while (attribute.find()) {
@@ -132,6 +144,6 @@ public final class Keys {
         .filter(other -> other.get(0).equals(URI_NAME) || other.get(0).equals(DNS_NAME))
         .map(other -> String.valueOf(other.get(1)))
         .findFirst()
-        .orElseThrow(() -> new CertificateException("the certificate names nobody"));
+        .orElseThrow(() -> new CertificateException("the certificate has no common name and no URI or DNS alternative name"));
   }
 }

@@ -4,7 +4,9 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
-/** Lets some lines a second into a log, so that nobody fills the disk. Thread-safe. */
+/**
+ * Limits the number of log lines per second, so that a client cannot fill the disk. Thread-safe.
+ */
 public final class LineBudget {
   private static final int A_SECOND = 50;
 
@@ -13,13 +15,17 @@ public final class LineBudget {
   private int written;
   private long omitted;
 
-  /** By that monotonic clock. */
+  /**
+   * Creates a rate limiter that uses the given monotonic clock.
+   */
   public LineBudget(LongSupplier nanos) {
     this.nanos = nanos;
     this.secondNanos = nanos.getAsLong();
   }
 
-  /** The line, which says how many were left out before it; empty: it is left out itself. */
+  /**
+   * Returns the line to log, or empty if it must be dropped. If earlier lines were dropped, their number is appended to the line.
+   */
   public synchronized Optional<String> admit(String line) {
     long now = nanos.getAsLong();
     if (now - secondNanos >= TimeUnit.SECONDS.toNanos(1)) {

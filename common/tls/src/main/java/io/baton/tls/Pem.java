@@ -21,7 +21,9 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Certificates and keys as PEM files hold them. Pure. */
+/**
+ * Parses and formats certificates and keys in PEM format. Performs no I/O.
+ */
 public final class Pem {
   private static final Pattern KEY =
       Pattern.compile("-----BEGIN (RSA |EC |)PRIVATE KEY-----([A-Za-z0-9+/=\\s]++)-----END");
@@ -31,12 +33,15 @@ public final class Pem {
 
   private Pem() {}
 
-  /** All certificates of a file, in its order; at least one. */
+  /**
+   * Returns all certificates in the text, in order.
+   * @throws GeneralSecurityException if there is no certificate or one is invalid
+   */
   public static List<X509Certificate> certificates(String text) throws GeneralSecurityException {
     int first = text.indexOf("-----BEGIN CERTIFICATE-----");
     int last = text.lastIndexOf("-----END CERTIFICATE-----");
     if (first < 0 || last < first) {
-      throw new CertificateException("holds no certificate in PEM form");
+      throw new CertificateException("contains no certificate in PEM format");
     }
     byte[] blocks = (text.substring(first, last) + "-----END CERTIFICATE-----\n").getBytes(UTF_8);
     List<X509Certificate> all =
@@ -46,19 +51,21 @@ public final class Pem {
             .map(X509Certificate.class::cast)
             .toList();
     if (all.isEmpty()) {
-      throw new CertificateException("holds no certificate");
+      throw new CertificateException("contains no certificate");
     }
     return all;
   }
 
-  /** The key of that certificate, from PKCS #8, PKCS #1 or SEC 1. */
+  /**
+   * Parses a private key in PKCS #8, PKCS #1 or SEC 1 format, and verifies that it matches the given certificate.
+   */
   public static PrivateKey key(String text, X509Certificate of) throws GeneralSecurityException {
     Matcher block = KEY.matcher(text);
     if (!block.find()) {
       throw new KeyException(
           text.contains("ENCRYPTED")
-              ? "is encrypted: take its password off (openssl pkey)"
-              : "holds no private key in PEM form");
+              ? "is encrypted: remove its password (openssl pkey)"
+              : "contains no private key in PEM format");
     }
     PublicKey known = of.getPublicKey();
     try {
@@ -73,17 +80,21 @@ public final class Pem {
       requirePair(key, known);
       return key;
     } catch (IllegalArgumentException | ArithmeticException | ProviderException e) {
-      throw new KeyException("holds a damaged key", e);
+      throw new KeyException("contains a corrupt key", e);
     }
   }
 
-  /** One block of a file. */
+  /**
+   * Formats DER bytes as one PEM block.
+   */
   public static String block(String label, byte[] der) {
     String lines = Base64.getMimeEncoder(64, new byte[] {'\n'}).encodeToString(der);
     return "-----BEGIN " + label + "-----\n" + lines + "\n-----END " + label + "-----\n";
   }
 
-  /** Two files are never replaced at the same instant. */
+  /**
+   * Verifies that the key matches the certificate. The two files cannot be replaced atomically, so during a rotation one may be newer than the other.
+   */
   private static void requirePair(PrivateKey key, PublicKey known) throws GeneralSecurityException {
     Signature signature =
         Signature.getInstance(
@@ -92,17 +103,19 @@ public final class Pem {
               case "RSA" -> "SHA256withRSA";
               default ->
                   throw new KeyException(
-                      "is of type " + known.getAlgorithm() + "; EC and RSA are taken");
+                      "has the unsupported key type " + known.getAlgorithm() + "; use EC or RSA");
             });
     signature.initSign(key);
     byte[] signed = signature.sign();
     signature.initVerify(known);
     if (!signature.verify(signed)) {
-      throw new KeyException("is not the key of the certificate");
+      throw new KeyException("does not match the certificate");
     }
   }
 
-  /** The older forms of a key leave out what its public half begins with. */
+  /**
+   * Returns the algorithm identifier at the start of the encoded public key. PKCS #8 requires it, but the older private key formats omit it.
+   */
   private static byte[] algorithm(PublicKey key) {
     byte[] der = key.getEncoded();
     int start = 2 + (der[1] < 0 ? der[1] & 0x7f : 0);

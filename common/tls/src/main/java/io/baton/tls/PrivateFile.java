@@ -21,20 +21,23 @@ import java.util.Objects;
 public final class PrivateFile {
   private PrivateFile() {}
 
-  /** What goes into it. */
+  /**
+   * Produces the content of a file.
+   */
   public interface Content {
-    /** Writes all of it, or throws. */
+    /**
+     * Writes the complete content, or throws an exception.
+     */
     void writeTo(OutputStream out) throws IOException;
   }
 
   /**
-   * Replaces the file, or leaves it as it was. One that was there hands its owner and permissions
-   * on.
+   * Replaces the file atomically, so that it is never left partially written. If the file exists, its owner, group and permissions are preserved.
    */
   public static void write(Path file, Content content) throws IOException {
     Path directory = Objects.requireNonNull(file.toAbsolutePath().getParent());
     if (Files.exists(file) && !Files.isRegularFile(file)) {
-      throw new IOException(file + " is no ordinary file");
+      throw new IOException(file + " is not a regular file");
     }
     if (!Files.isDirectory(directory)) {
       Files.createDirectories(directory);
@@ -53,7 +56,9 @@ public final class PrivateFile {
     }
   }
 
-  /** The same for text. */
+  /**
+   * Writes text as UTF-8, with the same guarantees as {@link #write(Path, Content)}.
+   */
   public static void write(Path file, String text) throws IOException {
     write(file, out -> out.write(text.getBytes(UTF_8)));
   }

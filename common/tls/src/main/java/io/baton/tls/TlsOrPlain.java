@@ -22,11 +22,12 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * Lets a gRPC port speak TLS or plaintext, as each client begins. It admits nobody: whoever serves
- * there asks {@link Keys#proven}, and so can tell a client why it is refused.
+ * Lets a gRPC port accept both TLS and plaintext, chosen by the first byte of each connection. It does not authenticate clients. The service must call {@link Keys#proven}, which lets it report to a client why it was rejected.
  */
 public final class TlsOrPlain implements InternalProtocolNegotiator.ProtocolNegotiator {
-  /** The first byte of TLS; no HTTP begins with it. */
+  /**
+   * The first byte of a TLS handshake. No HTTP request starts with it.
+   */
   public static final byte HANDSHAKE = 0x16;
 
   private final Credentials credentials;
@@ -39,24 +40,30 @@ public final class TlsOrPlain implements InternalProtocolNegotiator.ProtocolNego
     this.tls = credentials.following(keys -> GrpcSslContexts.configure(server(keys)).build());
   }
 
-  /** A server at that address, which speaks TLS from when on the credentials have a certificate. */
+  /**
+   * Returns a builder for a server at the given address, which accepts TLS as soon as the credentials include a certificate.
+   */
   public static NettyServerBuilder at(SocketAddress address, Credentials credentials) {
     return credentials.equals(Credentials.NONE)
         ? NettyServerBuilder.forAddress(address)
         : at(address, credentials, any -> {});
   }
 
-  /** The same; {@code accepted} is told of each connection before its first byte, on its loop. */
+  /**
+   * Returns a builder like {@link #at(SocketAddress, Credentials)}. {@code accepted} is called for each new connection on its event loop, before any data is read.
+   */
   public static NettyServerBuilder at(
       SocketAddress address, Credentials credentials, Consumer<Channel> accepted) {
     TlsOrPlain either = new TlsOrPlain(credentials, accepted);
     if (credentials.canServe()) {
-      var unused = either.tls.get(); // the first takes long, and would on an event loop
+      var unused = either.tls.get(); // the first build is slow; keep it off the event loop
     }
     return NettyServerBuilder.forAddress(address).protocolNegotiator(either);
   }
 
-  /** Its handshake shows that a client holds its certificate's key, and no more. */
+  /**
+   * Returns a builder for a server context. Its handshake proves only that a client holds the key of its certificate; the certificate itself is not verified.
+   */
   public static SslContextBuilder server(Keys keys) {
     return SslContextBuilder.forServer(keys.key().orElseThrow(), keys.chain())
         .protocols(Keys.PROTOCOLS)

@@ -1,4 +1,6 @@
-/** Certificates and tokens: read from files, renewed while they are in use, and judged. */
+/**
+ * Loads certificates and tokens from files, reloads them while in use, and verifies them.
+ */
 @NullMarked
 package io.baton.tls;
 

@@ -3,9 +3,8 @@ package io.baton.coordinator.config;
 import java.time.Duration;
 
 /**
- * What hardly anybody needs to set.
- *
- * @param coreQueue clients' work that may wait for the core thread
+ * Settings that rarely need to be changed.
+ * @param coreQueue the maximum number of client tasks that may wait for the core thread
  */
 public record AdvancedConfig(SnapshotRules snapshots, Disk disk, int coreQueue) {
   static final String WATERMARK = "advanced.disk-watermark";
@@ -14,12 +13,11 @@ public record AdvancedConfig(SnapshotRules snapshots, Disk disk, int coreQueue) 
   private static final long LARGEST_SEGMENT = 1L << 30;
 
   /**
-   * When a snapshot is taken, whichever comes first, and what is kept of the log behind it.
-   *
-   * @param entries after so many
-   * @param interval after so long, if anything happened
-   * @param logBytes after so much of the log, which a restart would have to apply again
-   * @param keptEntries kept for coordinators that come back soon
+   * Controls when a snapshot is taken and how much of the log is kept afterwards. A snapshot is taken at whichever threshold is reached first.
+   * @param entries the number of log entries that triggers a snapshot
+   * @param interval the time that triggers a snapshot, if anything has changed
+   * @param logBytes the log growth that triggers a snapshot, which bounds what a restart has to replay
+   * @param keptEntries the number of entries kept for coordinators that return after a short outage
    */
   public record SnapshotRules(
       int entries, Duration interval, long logBytes, int keptEntries, long segmentBytes) {
@@ -31,10 +29,9 @@ public record AdvancedConfig(SnapshotRules snapshots, Disk disk, int coreQueue) 
   }
 
   /**
-   * Free disk space.
-   *
-   * @param watermarkBytes below it no changes are taken
-   * @param floorBytes below it the process stops
+   * Thresholds for free disk space.
+   * @param watermarkBytes the free space below which changes are rejected
+   * @param floorBytes the free space below which the process exits
    */
   public record Disk(long watermarkBytes, long floorBytes) {
     public Disk {

@@ -4,9 +4,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 
 /**
- * Backups that a coordinator writes by itself.
- *
- * @param keep how many of its own it leaves in the directory
+ * Settings for the backups that a coordinator writes automatically.
+ * @param keep the number of its own backups that the coordinator retains in the directory
  */
 public record BackupConfig(Path directory, Duration interval, int keep) {
   public BackupConfig {

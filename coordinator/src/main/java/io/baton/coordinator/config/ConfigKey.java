@@ -11,8 +11,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Every key that holds one value, with its default; each has one name in the environment and one
- * flag. The list of coordinators is the file's alone.
+ * All single-valued configuration keys and their defaults. Each key has one environment variable and one flag. The list of coordinators can be set only in the file.
  */
 enum ConfigKey {
   CLUSTER("cluster", null),
@@ -52,7 +51,9 @@ enum ConfigKey {
   MOST_GROUPS("limits.groups", Integer.toString(ClientLimits.DEFAULT.groups())),
   MOST_MEMBERS("limits.members", Integer.toString(ClientLimits.DEFAULT.members()));
 
-  /** The list of coordinators. */
+  /**
+   * The key of the list of coordinators.
+   */
   static final String COORDINATORS = "coordinators";
 
   private static final String PREFIX = "BATON_";
@@ -73,12 +74,16 @@ enum ConfigKey {
     return Optional.ofNullable(otherwise);
   }
 
-  /** A value as the log may show it. */
+  /**
+   * Returns the value for logging, masked if it may contain a secret.
+   */
   String shown(String value) {
     return (this == HOOK_URL || this == HOOK_AUTHORIZATION) && !value.isEmpty() ? "***" : value;
   }
 
-  /** {@code node.data-dir} is {@code BATON_NODE_DATA_DIR}. */
+  /**
+   * Returns the key's environment variable, such as {@code BATON_NODE_DATA_DIR} for {@code node.data-dir}.
+   */
   String environment() {
     return PREFIX + path.toUpperCase(Locale.ROOT).replace('.', '_').replace('-', '_');
   }
@@ -88,8 +93,7 @@ enum ConfigKey {
   }
 
   /**
-   * The key that somebody has in mind who sets a variable that no key has: {@code BATON_DATA_DIR},
-   * {@code BATON_LEASE_MAXTTL}.
+   * Returns the key that an unknown environment variable was probably meant to set, as with {@code BATON_DATA_DIR} or {@code BATON_LEASE_MAXTTL}.
    */
   static Optional<ConfigKey> meantBy(String variable) {
     if (!variable.startsWith(PREFIX)
@@ -113,7 +117,9 @@ enum ConfigKey {
     return Arrays.stream(values()).map(ConfigKey::path).toList();
   }
 
-  /** What stands before the dots. */
+  /**
+   * Returns the section names, which are the parts of the keys before the dot.
+   */
   static Set<String> sections() {
     return paths().stream()
         .filter(path -> path.indexOf('.') > 0)

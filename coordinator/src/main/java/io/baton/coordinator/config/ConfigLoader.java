@@ -24,9 +24,13 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Reads a configuration from its sources and finds everything that is wrong with it. */
+/**
+ * Loads and validates a coordinator's configuration, and reports all errors at once.
+ */
 public final class ConfigLoader {
-  /** {@code 300ms..600ms}, and what else people write for a range. */
+  /**
+   * Matches a range such as {@code 300ms..600ms}, and other common ways to write one.
+   */
   private static final Pattern RANGE =
       Pattern.compile("(.+?)\\s*(?:\\.\\.+|\\bto\\b|[-\u2013\u2026])\\s*(.+)");
 
@@ -43,14 +47,16 @@ public final class ConfigLoader {
   }
 
   /**
-   * A good configuration.
-   *
-   * @param effective every value with its origin, one line each
-   * @param warnings what is no mistake, and should be looked at
+   * A valid configuration.
+   * @param effective every value with its origin, one per line
+   * @param warnings findings that are not errors but need the operator's attention
    */
   public record LoadedConfig(ServerConfig config, List<String> effective, List<String> warnings) {}
 
-  /** Throws {@link InvalidSettingsException} with every mistake found. */
+  /**
+   * Loads the configuration.
+   * @throws InvalidSettingsException if it is invalid; the exception lists all errors
+   */
   public static LoadedConfig load(ConfigSources sources) throws InvalidSettingsException {
     Mistakes mistakes = new Mistakes();
     return new ConfigLoader(sources, mistakes, ConfigValues.read(sources, mistakes)).load();
@@ -63,7 +69,7 @@ public final class ConfigLoader {
     }
     mistakes.throwIfAny();
     return new LoadedConfig(
-        config.orElseThrow(() -> new IllegalStateException("no mistake and no configuration")),
+        config.orElseThrow(() -> new IllegalStateException("no configuration was built, but no error was recorded")),
         values.effective(),
         values.warnings());
   }
@@ -179,7 +185,9 @@ public final class ConfigLoader {
         : Optional.empty();
   }
 
-  /** Whoever sets one of its keys expects TLS, and must not get plaintext. */
+  /**
+   * Reads the TLS settings. An operator who sets any TLS key expects TLS, so incomplete settings are an error and never result in plaintext.
+   */
   private Optional<TlsConfig> tls() {
     List<ConfigKey> files = List.of(ConfigKey.TLS_CA, ConfigKey.TLS_CERT, ConfigKey.TLS_KEY);
     Optional<ConfigKey> said =
@@ -198,7 +206,7 @@ public final class ConfigLoader {
               () ->
                   mistakes.add(
                       values.located(said.get()).origin(),
-                      file.path() + ": is not set, and TLS needs it"));
+                      file.path() + ": is not set, but is required for TLS"));
     }
     List<String> names =
         List.of(values.located(ConfigKey.TLS_COORDINATOR_NAMES).value().strip().split("\\s*,\\s*"));
@@ -214,7 +222,7 @@ public final class ConfigLoader {
         .findFirst()
         .orElseThrow(
             () ->
-                new IllegalArgumentException("'" + text + "' is none of accept, prefer, require"));
+                new IllegalArgumentException("'" + text + "' is not one of accept, prefer, require"));
   }
 
   private Optional<BackupConfig> backup() {
@@ -257,14 +265,16 @@ public final class ConfigLoader {
     return ifSaid(key, text -> DataPath.of(text, values.isOfFile(key), sources.places()).path());
   }
 
-  /** Any number where it is a mistake, which ends the loading. */
+  /**
+   * Reads a positive integer. If it is invalid, records an error, which fails the load, and returns a placeholder.
+   */
   private int limit(ConfigKey key) {
     return values.value(key, ConfigLoader::positive).orElse(MOST);
   }
 
   private static String name(String text) {
     if (!StateLimits.isName(text)) {
-      throw new IllegalArgumentException("'" + text + "' is not a name: " + StateLimits.NAME_RULE);
+      throw new IllegalArgumentException("'" + text + "' is not a valid name: " + StateLimits.NAME_RULE);
     }
     return text;
   }
@@ -289,7 +299,9 @@ public final class ConfigLoader {
     return (int) number;
   }
 
-  /** Makes a record whose compact constructor checks how its values go together. */
+  /**
+   * Constructs a record whose constructor checks that its values are consistent. If they are not, records an error and returns empty.
+   */
   private <T> Optional<T> related(Supplier<T> record) {
     try {
       return Optional.of(record.get());

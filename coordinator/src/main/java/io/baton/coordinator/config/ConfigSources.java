@@ -3,14 +3,13 @@ package io.baton.coordinator.config;
 import java.util.Map;
 
 /**
- * Where a configuration comes from.
- *
- * @param fileName as it appears in messages
- * @param text the file's content
- * @param environment variables by name
- * @param flags by key, without the dashes
- * @param hostname the node's id where none is set and a coordinator is called that
- * @param places what the file's paths are relative to
+ * The inputs from which a configuration is loaded.
+ * @param fileName the file name to use in messages
+ * @param text the content of the file
+ * @param environment the environment variables by name
+ * @param flags the command-line flags by key, without the leading dashes
+ * @param hostname the host name, which is the default node id if a coordinator has that id
+ * @param places the directories against which paths are resolved
  */
 public record ConfigSources(
     String fileName,

@@ -17,7 +17,9 @@ import java.util.Set;
 import java.util.function.Function;
 import org.snakeyaml.engine.v2.nodes.Node;
 
-/** What the sources say, key by key: the strongest of them counts. */
+/**
+ * The raw value of each configuration key, taken from the source with the highest precedence.
+ */
 final class ConfigValues {
   private final ConfigSources sources;
   private final Mistakes mistakes;
@@ -33,7 +35,10 @@ final class ConfigValues {
     this.mistakes = mistakes;
   }
 
-  /** Reads all; a file that can't be read at all is the one thing that is said of it. */
+  /**
+   * Reads all sources.
+   * @throws InvalidSettingsException if the file cannot be parsed at all; no other errors are reported in that case
+   */
   static ConfigValues read(ConfigSources sources, Mistakes mistakes)
       throws InvalidSettingsException {
     ConfigValues values = new ConfigValues(sources, mistakes);
@@ -53,12 +58,14 @@ final class ConfigValues {
     return origins.containsKey(ConfigKey.COORDINATORS);
   }
 
-  /** What is no mistake, and may be none of the writer's intentions either. */
+  /**
+   * Returns the findings that are not errors, but are probably unintended.
+   */
   List<String> warnings() {
     return warnings;
   }
 
-  // ------------------------------------------------------------------ sources, weakest first
+  // Sources, from lowest to highest precedence
 
   private void readDefaults() {
     for (ConfigKey key : ConfigKey.values()) {
@@ -99,7 +106,7 @@ final class ConfigValues {
   private void value(YamlFile file, ConfigKey key, YamlFile.Entry entry) {
     if (!inFile.add(key)) {
       warnings.add(
-          entry.keyOrigin() + ": " + key.path() + ": is given twice; the later one counts");
+          entry.keyOrigin() + ": " + key.path() + ": is given twice; the last value is used");
     }
     int before = mistakes.count();
     file.scalar(key.path(), entry.node()).ifPresent(value -> values.put(key, value));
@@ -122,11 +129,7 @@ final class ConfigValues {
   }
 
   private static String ignored(String name, ConfigKey key) {
-    return "environment "
-        + name
-        + ": there is no such setting, so it is ignored (did you mean '"
-        + key.environment()
-        + "'?)";
+    return "environment " + name + ": unknown setting, ignored (did you mean '" + key.environment() + "'?)";
   }
 
   private void readFlags() {
@@ -140,7 +143,7 @@ final class ConfigValues {
                         key -> values.put(key, new Located(value, "flag " + key.flag())),
                         () ->
                             mistakes.add(
-                                "flag --" + name, "there is no such flag" + suggestion(name))));
+                                "flag --" + name, "unknown flag" + suggestion(name))));
   }
 
   private static String suggestion(String path) {
@@ -154,16 +157,20 @@ final class ConfigValues {
     return known;
   }
 
-  /** A host that is called like a coordinator is that coordinator. */
+  /**
+   * Uses the host name as the default node id if a coordinator has that id.
+   */
   private void defaultNodeId() {
     if (coordinators.stream().anyMatch(c -> c.id().equals(sources.hostname()))) {
       values.putIfAbsent(ConfigKey.NODE_ID, new Located(sources.hostname(), "hostname"));
     }
   }
 
-  // ------------------------------------------------------------------ one of them
+  // Access to individual values
 
-  /** A key's value; empty, and a mistake, where it is missing or can't be read. */
+  /**
+   * Parses the value of a key. If it is missing or invalid, records an error and returns empty.
+   */
   <T> Optional<T> value(ConfigKey key, Function<String, T> parser) {
     Located value = values.get(key);
     if (value == null && unreadable.contains(key)) {
@@ -172,18 +179,15 @@ final class ConfigValues {
     if (value == null) {
       mistakes.add(
           sources.fileName(),
-          key.path()
-              + ": is not set (in the file, as "
-              + key.environment()
-              + " or "
-              + key.flag()
-              + ")");
+          key.path() + ": is not set (set it in the file, or with " + key.environment() + " or " + key.flag() + ")");
       return Optional.empty();
     }
     return mistakes.parse(key.path(), value, parser);
   }
 
-  /** A value that is there. */
+  /**
+   * Returns the raw value of a key, which must have one.
+   */
   Located located(ConfigKey key) {
     Located value = values.get(key);
     if (value == null) {
@@ -192,24 +196,32 @@ final class ConfigValues {
     return value;
   }
 
-  /** Whether somebody has set it. */
+  /**
+   * Returns whether the key was set explicitly.
+   */
   boolean isSaid(ConfigKey key) {
     return inFile.contains(key) || !located(key).origin().equals("default");
   }
 
-  /** Whether its value is the file's own. */
+  /**
+   * Returns whether the key's effective value comes from the file.
+   */
   boolean isOfFile(ConfigKey key) {
     return located(key).origin().startsWith(sources.fileName() + ":");
   }
 
-  /** Where a key's value stands, or a coordinator's port. */
+  /**
+   * Returns the origin of a key's value or of a coordinator's port.
+   */
   String origin(String key) {
     return ConfigKey.of(key)
         .map(k -> located(k).origin())
         .orElseGet(() -> origins.getOrDefault(key, sources.fileName()));
   }
 
-  /** Every value with its origin, one line each. */
+  /**
+   * Returns every value with its origin, one per line.
+   */
   List<String> effective() {
     List<String> lines = new ArrayList<>();
     values.forEach(

@@ -3,7 +3,7 @@ package io.baton.coordinator.config;
 import java.util.List;
 
 /**
- * Values that are fine one by one and don't go together; names the keys, the first to blame first.
+ * Thrown if settings are valid individually but inconsistent with each other. It lists the keys involved, and the error is reported at the first one.
  */
 final class ConflictingSettingsException extends IllegalArgumentException {
   private final transient List<String> keys;

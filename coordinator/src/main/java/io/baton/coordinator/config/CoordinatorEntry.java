@@ -3,10 +3,8 @@ package io.baton.coordinator.config;
 import java.util.Map;
 
 /**
- * One coordinator of the list that all nodes share.
- *
- * @param peers addresses that this coordinator uses for its peers' Raft ports, by id, where they
- *     are not the advertised ones
+ * One entry in the list of coordinators that all nodes share.
+ * @param peers overrides for the Raft addresses at which this coordinator reaches its peers, by peer id; peers without an override are reached at their advertised addresses
  */
 public record CoordinatorEntry(
     String id,

@@ -13,7 +13,9 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.snakeyaml.engine.v2.nodes.Node;
 
-/** Reads the file's list of coordinators. */
+/**
+ * Reads the list of coordinators from the configuration file.
+ */
 final class CoordinatorListReader {
   private static final List<String> KEYS = List.of("id", "api", "http", "raft", "peers");
   private static final List<String> ENDPOINT_KEYS = List.of("bind", "advertise");
@@ -24,14 +26,18 @@ final class CoordinatorListReader {
   private final Map<String, String> origins;
   private final Map<String, String> claimed = new LinkedHashMap<>();
 
-  /** {@code origins} takes up where each coordinator's ports stand. */
+  /**
+   * Creates a reader that records the file position of each coordinator's ports in {@code origins}.
+   */
   CoordinatorListReader(YamlFile file, Mistakes mistakes, Map<String, String> origins) {
     this.file = file;
     this.mistakes = mistakes;
     this.origins = origins;
   }
 
-  /** The key under which the origin of a coordinator's port is kept. */
+  /**
+   * Returns the key under which the origin of a coordinator's port is recorded.
+   */
   static String originKey(String id, String port) {
     return ConfigKey.COORDINATORS + "." + id + "." + port;
   }
@@ -42,7 +48,7 @@ final class CoordinatorListReader {
       entry(item).ifPresent(entries::add);
     }
     if (entries.isEmpty() && mistakes.none()) {
-      mistakes.add(file.at(node), "coordinators: none is listed");
+      mistakes.add(file.at(node), "coordinators: the list is empty");
     }
     for (CoordinatorEntry entry : entries) {
       checkPeers(entry, entries.stream().map(CoordinatorEntry::id).toList());
@@ -76,7 +82,7 @@ final class CoordinatorListReader {
 
   private static String name(String id) {
     if (!StateLimits.isName(id)) {
-      throw new IllegalArgumentException("'" + id + "' is not a name: " + StateLimits.NAME_RULE);
+      throw new IllegalArgumentException("'" + id + "' is not a valid name: " + StateLimits.NAME_RULE);
     }
     return id;
   }
@@ -84,7 +90,7 @@ final class CoordinatorListReader {
   private boolean claim(String what, String message, String origin) {
     String before = claimed.putIfAbsent(what, origin);
     if (before != null) {
-      mistakes.add(origin, message + " is taken already (" + before + ")");
+      mistakes.add(origin, message + " is already in use (" + before + ")");
     }
     return before == null;
   }
@@ -124,10 +130,7 @@ final class CoordinatorListReader {
     if (WILDCARDS.contains(endpoint.advertise().host())) {
       mistakes.add(
           origin,
-          path
-              + ": nobody can reach "
-              + endpoint.advertise()
-              + "; write {bind: …, advertise: host:port}");
+          path + ": other nodes cannot connect to the wildcard address " + endpoint.advertise() + "; write {bind: …, advertise: host:port}");
       return false;
     }
     String address = endpoint.advertise().toString();
@@ -142,7 +145,7 @@ final class CoordinatorListReader {
   private static HostPort fixedPort(String text) {
     HostPort address = HostPort.parse(text);
     if (address.port() == 0) {
-      throw new IllegalArgumentException("'" + text + "' needs a port that others can know");
+      throw new IllegalArgumentException("'" + text + "' needs a fixed port, so that other nodes can connect to it");
     }
     return address;
   }
@@ -165,10 +168,7 @@ final class CoordinatorListReader {
       if (!ids.contains(peer)) {
         mistakes.add(
             origins.getOrDefault(originKey(entry.id(), "peers"), ""),
-            "coordinators.peers: no coordinator is called '"
-                + peer
-                + "'"
-                + Spelling.suggestion(peer, ids));
+            "coordinators.peers: unknown coordinator '" + peer + "'" + Spelling.suggestion(peer, ids));
       }
     }
   }

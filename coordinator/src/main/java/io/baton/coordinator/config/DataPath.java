@@ -5,26 +5,26 @@ import java.nio.file.Path;
 import java.util.function.Predicate;
 
 /**
- * Where a node's data is, as its file says it: {@code ~} is the user's home, and a relative path
- * counts from the file, wherever the process was started. Earlier versions took both from the
- * working directory: data that is there already is found there.
- *
- * @param path absolute
- * @param warning empty: all is well
+ * A resolved path from the configuration. {@code ~} is the user's home directory, and a relative path in the file is resolved against the file's directory, regardless of where the process was started. Earlier versions resolved both against the working directory, so that location is still used if only it contains data.
+ * @param path the absolute path
+ * @param warning a warning for the operator, or an empty string
  */
 public record DataPath(Path path, String warning) {
-  /** Every coordinator's data directory has it. */
+  /**
+   * The file that marks a coordinator's data directory.
+   */
   private static final String MARKER = "baton.marker";
 
   /**
-   * What paths are relative to.
-   *
-   * @param file the directory of the file
+   * The directories against which paths are resolved.
+   * @param file the directory of the configuration file
    * @param working the working directory
-   * @param hasData whether a coordinator's data are in that directory
+   * @param hasData tests whether a directory contains a coordinator's data
    */
   public record Places(Path home, Path file, Path working, Predicate<Path> hasData) {
-    /** Those of this process, with a file there. */
+    /**
+     * Returns the directories of this process, for the given configuration file.
+     */
     public static Places ofThisProcess(Path file) {
       Path working = Path.of("").toAbsolutePath();
       Path parent = working.resolve(file).normalize().getParent();
@@ -47,13 +47,7 @@ public record DataPath(Path path, String warning) {
     }
     return new DataPath(
         before,
-        "node.data-dir: '"
-            + text
-            + "' would be "
-            + now
-            + ", and the data is in "
-            + before
-            + ": write that in full");
+        "node.data-dir: '" + text + "' resolves to " + now + ", but the existing data is in " + before + ", which is used instead: configure that absolute path");
   }
 
   private static Path fromHome(String text, Places places) {

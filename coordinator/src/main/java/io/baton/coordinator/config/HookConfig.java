@@ -6,11 +6,10 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * What the leader calls after a failover. A URL may hold a secret, so no message repeats it.
- *
- * @param command a line for the shell
- * @param authorization the header for the URL; empty: none
- * @param planned also after a switchover, a drain, and any other handover
+ * The hooks that the leader calls after a failover. The URL may contain a secret, so it never appears in messages.
+ * @param command a shell command line
+ * @param authorization the value of the {@code Authorization} header for the URL, or an empty string for none
+ * @param planned whether to call the hooks after switchovers, drains and all other planned handovers too
  */
 public record HookConfig(
     Optional<String> command,
@@ -18,10 +17,14 @@ public record HookConfig(
     String authorization,
     Duration timeout,
     boolean planned) {
-  /** The key of the command. */
+  /**
+   * The configuration key of the command.
+   */
   public static final String COMMAND = "on-failover.command";
 
-  /** The key of the URL. */
+  /**
+   * The configuration key of the URL.
+   */
   public static final String URL = "on-failover.url";
 
   static final String AUTHORIZATION = "on-failover.authorization";
@@ -36,23 +39,26 @@ public record HookConfig(
           AUTHORIZATION + " must be one line of ASCII", AUTHORIZATION);
     }
     if (!authorization.isEmpty() && url.isEmpty()) {
-      throw new ConflictingSettingsException(AUTHORIZATION + " needs " + URL, AUTHORIZATION);
+      throw new ConflictingSettingsException(AUTHORIZATION + " requires " + URL, AUTHORIZATION);
     }
   }
 
-  /** Throws IllegalArgumentException for what can't be posted to. */
+  /**
+   * Parses a webhook URL.
+   * @throws IllegalArgumentException if it is not an HTTP or HTTPS URL with a host, or contains user information
+   */
   static URI url(String text) {
     URI url;
     try {
       url = new URI(text.strip());
     } catch (URISyntaxException e) {
-      throw new IllegalArgumentException("is no URL: " + e.getReason(), e);
+      throw new IllegalArgumentException("is not a valid URL: " + e.getReason(), e);
     }
     if (!String.valueOf(url.getScheme()).matches("(?i)https?") || url.getHost() == null) {
       throw new IllegalArgumentException("must begin with http://HOST or https://HOST");
     }
     if (url.getUserInfo() != null) {
-      throw new IllegalArgumentException("takes no user: set " + AUTHORIZATION);
+      throw new IllegalArgumentException("must not contain a user name or password: set " + AUTHORIZATION + " instead");
     }
     return url;
   }

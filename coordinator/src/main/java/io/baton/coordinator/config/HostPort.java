@@ -6,13 +6,17 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** A host, by name or literal address, and a port; 0: any free one. */
+/**
+ * A host name or IP address, and a port. Port 0 means any free port.
+ */
 public record HostPort(String host, int port) {
   private static final Pattern FORM =
       Pattern.compile("(\\[[0-9a-fA-F:.]+]|[A-Za-z0-9.-]+):([0-9]{1,5})");
   private static final Set<String> LOOPBACK_NAMES = Set.of("localhost", "::1");
 
-  /** Reads {@code host:port} or {@code [v6]:port}. */
+  /**
+   * Parses {@code host:port} or {@code [v6]:port}.
+   */
   static HostPort parse(String text) {
     Matcher form = FORM.matcher(text);
     if (!form.matches() || Integer.parseInt(form.group(2)) > 65_535) {
@@ -25,23 +29,26 @@ public record HostPort(String host, int port) {
   }
 
   /**
-   * Whether only this machine can reach it. Names other than localhost count as reachable from
-   * outside, whatever they resolve to today.
+   * Returns whether the address is reachable only from this machine. Host names other than localhost count as externally reachable, regardless of what they currently resolve to.
    */
   public boolean isLoopback() {
     return LOOPBACK_NAMES.contains(host) || host.matches("127(\\.[0-9]{1,3}){3}");
   }
 
-  /** Where to listen. */
+  /**
+   * Resolves the host to a socket address that can be bound.
+   */
   public InetSocketAddress resolve() throws UnknownHostException {
     InetSocketAddress address = new InetSocketAddress(host, port);
     if (address.isUnresolved()) {
-      throw new UnknownHostException("no address is known for the host " + host);
+      throw new UnknownHostException("cannot resolve host " + host);
     }
     return address;
   }
 
-  /** {@code host:port}, as clients take it. */
+  /**
+   * Returns {@code host:port} in the form that clients accept.
+   */
   @Override
   public String toString() {
     return (host.indexOf(':') >= 0 ? "[" + host + "]" : host) + ":" + port;

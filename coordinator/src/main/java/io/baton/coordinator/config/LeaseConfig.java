@@ -4,9 +4,8 @@ import io.baton.files.Quantities;
 import java.time.Duration;
 
 /**
- * The cluster's bounds of TTLs, fixed when it is founded.
- *
- * @param defaultTtl by which a session without memberships lives
+ * The cluster's TTL settings, which are fixed when the cluster is bootstrapped.
+ * @param defaultTtl the TTL of a session that has no memberships
  */
 public record LeaseConfig(Duration maxTtl, Duration defaultTtl) {
   static final String MAX = "lease.max-ttl";

@@ -1,4 +1,6 @@
 package io.baton.coordinator.config;
 
-/** Where a port is opened, and where others find it. */
+/**
+ * The address that a port binds to, and the address that it advertises to other nodes.
+ */
 public record ListenerAddress(HostPort bind, HostPort advertise) {}

@@ -2,5 +2,7 @@ package io.baton.coordinator.config;
 
 import java.nio.file.Path;
 
-/** What is this node's own. */
+/**
+ * The settings that are specific to this node.
+ */
 public record NodeConfig(String id, Path dataDir) {}

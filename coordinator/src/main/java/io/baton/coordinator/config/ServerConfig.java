@@ -9,11 +9,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The whole configuration of one coordinator.
- *
- * @param insecure accepts ports that others can reach although nothing protects them
- * @param coordinators all of them, this one included; on the first start only, later the replicated
- *     membership counts
+ * The complete configuration of one coordinator.
+ * @param insecure whether ports may be externally reachable without TLS being required
+ * @param coordinators all coordinators, including this one. The list defines the membership only at the first start; afterwards the replicated membership applies.
  */
 public record ServerConfig(
     String cluster,
@@ -38,7 +36,9 @@ public record ServerConfig(
     }
   }
 
-  /** This node's entry of the list. */
+  /**
+   * Returns this node's entry in the list of coordinators.
+   */
   public CoordinatorEntry own() {
     return entry(coordinators, node.id());
   }
@@ -47,12 +47,16 @@ public record ServerConfig(
     return tls.filter(set -> set.mode() == TlsMode.REQUIRE).isPresent();
   }
 
-  /** Whom it believes; reads the files of TLS, if it has any. */
+  /**
+   * Returns the trust settings, reading the TLS files if any are configured.
+   */
   public TrustSettings readTrust() throws IOException {
     return tls.isPresent() ? tls.get().read() : TrustSettings.NONE;
   }
 
-  /** Whether others than this machine are served without a proof of who they are. */
+  /**
+   * Returns whether clients on other machines can be served without authentication.
+   */
   public boolean exposed() {
     if (requiresTls(tls)) {
       return false;
@@ -70,23 +74,17 @@ public record ServerConfig(
         .orElseThrow(
             () ->
                 new ConflictingSettingsException(
-                    "node.id: '"
-                        + id
-                        + "' is none of the coordinators "
-                        + coordinators.stream().map(CoordinatorEntry::id).toList(),
+                    "node.id: '" + id + "' is not one of the coordinators " + coordinators.stream().map(CoordinatorEntry::id).toList(),
                     ConfigKey.NODE_ID.path()));
   }
 
-  /** No TLS means no exposure. */
+  /**
+   * Rejects a non-loopback address, because a port without TLS must not be exposed by accident.
+   */
   private static void requireLoopback(CoordinatorEntry own, String port, HostPort bind) {
     if (!bind.isLoopback()) {
       throw new ConflictingSettingsException(
-          "coordinators."
-              + port
-              + ": "
-              + bind
-              + " is not a loopback address, and nothing protects the port yet: whoever reaches it"
-              + " controls the cluster; require TLS, or set 'insecure: true' to accept that",
+          "coordinators." + port + ": " + bind + " is not a loopback address and TLS is not required, so anyone who can reach the port controls the cluster; require TLS, or set 'insecure: true' to accept the risk",
           CoordinatorListReader.originKey(own.id(), port));
     }
   }

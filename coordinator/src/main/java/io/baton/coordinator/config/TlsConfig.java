@@ -11,9 +11,8 @@ import java.security.cert.CertificateException;
 import java.util.List;
 
 /**
- * A coordinator's files of TLS.
- *
- * @param coordinatorNames patterns of the names in coordinators' certificates
+ * A coordinator's TLS settings.
+ * @param coordinatorNames the patterns that the names in coordinator certificates must match
  */
 public record TlsConfig(Path ca, Path cert, Path key, TlsMode mode, List<String> coordinatorNames) {
   public TlsConfig {
@@ -21,9 +20,8 @@ public record TlsConfig(Path ca, Path cert, Path key, TlsMode mode, List<String>
   }
 
   /**
-   * Reads the files.
-   *
-   * @throws IOException they can't be used, or other coordinators would refuse them
+   * Reads the TLS files.
+   * @throws IOException if they are invalid, or if other coordinators would reject the certificate
    */
   public TrustSettings read() throws IOException {
     return new TrustSettings(
@@ -34,7 +32,7 @@ public record TlsConfig(Path ca, Path cert, Path key, TlsMode mode, List<String>
     String name = keys.ownName();
     if (!NamePattern.anyMatches(coordinatorNames, name)) {
       throw new CertificateException(
-          "is of '" + name + "', which is none of tls.coordinator-names " + coordinatorNames);
+          "is issued to '" + name + "', which does not match tls.coordinator-names " + coordinatorNames);
     }
   }
 }

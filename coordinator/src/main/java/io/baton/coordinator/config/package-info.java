@@ -1,6 +1,5 @@
 /**
- * What an operator sets, parsed and validated once: flag before environment before file before
- * default.
+ * The coordinator's configuration, parsed and validated once at startup. Flags override environment variables, which override the file, which overrides the defaults.
  */
 @NullMarked
 package io.baton.coordinator.config;

@@ -9,7 +9,9 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/** A line for the shell, with the notice in its variables and on its standard input. */
+/**
+ * A hook that runs a shell command, passing the notification in environment variables and on standard input.
+ */
 record CommandHook(String line, Duration timeout) implements HookTarget {
   private static final int LAST_CHARS = 300;
   private static final long LOOK_MILLIS = 10;
@@ -32,16 +34,20 @@ record CommandHook(String line, Duration timeout) implements HookTarget {
     }
   }
 
-  /** A pipe holds a notice whole, so this does not wait for the reader. */
+  /**
+   * Writes the notification to standard input. It fits in the pipe buffer, so this does not block if the command never reads it.
+   */
   private static void feed(Process process, String json) {
     try (OutputStream in = process.getOutputStream()) {
       in.write(json.getBytes(StandardCharsets.UTF_8));
     } catch (IOException doesNotRead) {
-      // Its exit code says whether it had to.
+      // The command need not read its input. Its exit code decides whether it succeeded.
     }
   }
 
-  /** Its last words. Never waits for the end of its output, which a child may hold open. */
+  /**
+   * Waits for the process to exit and returns the tail of its output, formatted as a suffix for error messages. Does not wait for the end of the output, because a child process may keep the stream open.
+   */
   private String await(Process process) throws IOException, InterruptedException {
     long deadline = System.nanoTime() + timeout.toNanos();
     InputStream out = process.getInputStream();

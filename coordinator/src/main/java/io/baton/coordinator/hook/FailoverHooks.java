@@ -9,7 +9,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 
 /**
- * Picks failovers from what happens, for the hooks that are configured. Starts no thread before.
+ * Detects failovers in the stream of events and passes them to the configured hooks. No thread is started before the first failover.
  */
 public final class FailoverHooks implements AutoCloseable {
   private final String cluster;
@@ -18,9 +18,9 @@ public final class FailoverHooks implements AutoCloseable {
   private final List<HookDispatcher> couriers = new ArrayList<>();
 
   /**
-   * Hooks that are called while {@code leads} says so, on any thread.
-   *
-   * @param sentence an event's words for people
+   * Creates the configured hooks.
+   * @param leads returns whether this coordinator is the leader, which alone calls the hooks; may be called from any thread
+   * @param sentence formats an event as a human-readable sentence
    */
   public FailoverHooks(
       String cluster,
@@ -40,7 +40,9 @@ public final class FailoverHooks implements AutoCloseable {
         .ifPresent(http -> couriers.add(new HookDispatcher(HookConfig.URL, http, leads)));
   }
 
-  /** A change is news. Never blocks. */
+  /**
+   * Handles a new event. Never blocks.
+   */
   public void changed(HistoryEvent event) {
     HandoverRecord handover = event.handover();
     if (handover != null && !couriers.isEmpty() && (planned || handover.isFailover())) {

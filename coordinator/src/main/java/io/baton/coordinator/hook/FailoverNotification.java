@@ -7,14 +7,15 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * What a hook is told of a failover that has ended. Every coordinator makes the same of it.
- *
- * @param started the event by which the next holder is active
- * @param text a sentence for people
+ * The information that a hook receives about a completed failover. Every coordinator builds the same notification.
+ * @param started the event that records that the new holder is active
+ * @param text a human-readable summary
  */
 record FailoverNotification(
     String cluster, HistoryEvent started, HandoverRecord handover, String text) {
-  /** The slots that a member loses at one moment are one failover. */
+  /**
+   * Identifies a failover. All slots that a member loses at the same time belong to one failover.
+   */
   record Incident(String group, long session, long detectedMillis) {}
 
   Incident incident() {
@@ -25,12 +26,16 @@ record FailoverNotification(
     return started.group();
   }
 
-  /** For the log. */
+  /**
+   * Returns a short identifier for log lines.
+   */
   String name() {
     return "group=" + group() + " epoch=" + started.epoch();
   }
 
-  /** On one line. */
+  /**
+   * Returns the notification as one line of JSON.
+   */
   String json() {
     JsonObject json = new JsonObject();
     json.addProperty("cluster", cluster);
@@ -48,7 +53,9 @@ record FailoverNotification(
     return json + "\n";
   }
 
-  /** Names and numbers only: no free text of a member's gets into a shell's variables. */
+  /**
+   * Returns the environment variables for a command hook. They contain only names and numbers, so that free text from a member never reaches a shell variable.
+   */
   Map<String, String> variables() {
     Map<String, String> variables = new LinkedHashMap<>();
     variables.put("BATON_CLUSTER", cluster);

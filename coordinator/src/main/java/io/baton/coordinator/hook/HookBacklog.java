@@ -11,11 +11,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
- * Decides which failovers a hook is called for, and when. Pure.
- *
- * <p>Only the leader calls. A follower can't know how far the leader has got, so it keeps each
- * notice for a minute, and calls for all of these when it comes to lead: a hook may hear of a
- * failover twice, and the leader's death does not hide one. A group's notices go in their order.
+ * Decides when a hook is called, and for which failovers. Performs no I/O. <p>Only the leader calls hooks. A follower cannot know which calls the leader has made, so it keeps each notification for one minute and delivers all that it still has if it becomes the leader. A hook may therefore be called twice for one failover, but a leader crash does not lose the call. The notifications of one group are delivered in order.
  */
 final class HookBacklog {
   static final long PATIENCE_NANOS = TimeUnit.MINUTES.toNanos(1);
@@ -38,10 +34,14 @@ final class HookBacklog {
     }
   }
 
-  /** The oldest first. */
+  /**
+   * The pending calls, oldest first.
+   */
   private final Map<FailoverNotification.Incident, PendingCall> waiting = new LinkedHashMap<>();
 
-  /** The newest that were added, since a failover's further slots may follow its call. */
+  /**
+   * The most recently added failovers. They are remembered for deduplication, because more slots of a failover may be reported after its call has completed.
+   */
   private final Map<FailoverNotification.Incident, Boolean> known =
       new LinkedHashMap<>() {
         @Override
@@ -63,7 +63,7 @@ final class HookBacklog {
       return;
     }
     if (waiting.size() >= MOST) {
-      warnings.accept("is not called for " + notice.name() + ": " + MOST + " others wait");
+      warnings.accept("skipped for " + notice.name() + ": the backlog is full (" + MOST + " pending calls)");
     } else {
       waiting.putIfAbsent(notice.incident(), new PendingCall(notice, nowNanos));
     }
@@ -73,7 +73,9 @@ final class HookBacklog {
     return waiting.isEmpty();
   }
 
-  /** The calls that begin now; each is to end in {@link #succeeded} or {@link #failed}. */
+  /**
+   * Returns the calls to start now. The caller must report the result of each to {@link #succeeded} or {@link #failed}.
+   */
   List<FailoverNotification> begin(boolean leads, long nowNanos) {
     if (!leads) {
       waiting.values().removeIf(one -> !one.calling && nowNanos - one.sinceNanos > PATIENCE_NANOS);
@@ -100,7 +102,9 @@ final class HookBacklog {
     waiting.remove(notice.incident());
   }
 
-  /** The pause doubles each time, until a minute has passed since the first attempt. */
+  /**
+   * Records a failed call. It is retried with exponential backoff, until one minute has passed since the first attempt.
+   */
   void failed(FailoverNotification notice, String why, long nowNanos) {
     calling--;
     PendingCall one = Objects.requireNonNull(waiting.get(notice.incident()));
@@ -111,6 +115,6 @@ final class HookBacklog {
       waiting.remove(notice.incident());
     }
     warnings.accept(
-        "failed for " + notice.name() + (givesUp ? ", for the last time: " : ": ") + why);
+        "failed for " + notice.name() + (givesUp ? ", giving up: " : ": ") + why);
   }
 }

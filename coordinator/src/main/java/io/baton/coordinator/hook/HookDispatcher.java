@@ -12,8 +12,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Brings notices to one receiver, as its {@link HookBacklog} says. A thread of its own owns the
- * backlog, and sleeps while that is empty; others make the calls.
+ * Delivers notifications to one hook, as scheduled by a {@link HookBacklog}. A dedicated thread owns the backlog and is idle while it is empty. The calls run on other threads.
  */
 final class HookDispatcher implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger("hook");
@@ -34,7 +33,9 @@ final class HookDispatcher implements AutoCloseable {
   private final ExecutorService callers = Executors.newCachedThreadPool(THREADS);
   private boolean willLook;
 
-  /** Its lines in the log begin with {@code key}. */
+  /**
+   * Creates a dispatcher whose log lines start with {@code key}.
+   */
   HookDispatcher(String key, HookTarget receiver, BooleanSupplier leads) {
     this.key = key;
     this.receiver = receiver;
@@ -42,7 +43,9 @@ final class HookDispatcher implements AutoCloseable {
     this.backlog = new HookBacklog(warning -> LOG.warn("{} {}", key, warning));
   }
 
-  /** Any thread; never blocks. */
+  /**
+   * Queues a notification. May be called from any thread, and never blocks.
+   */
   void take(FailoverNotification notice) {
     change(() -> backlog.add(notice, System.nanoTime()));
   }
@@ -55,7 +58,7 @@ final class HookDispatcher implements AutoCloseable {
             look();
           });
     } catch (RejectedExecutionException closed) {
-      // The next leader calls.
+      // This coordinator is shutting down. The next leader makes the call.
     }
   }
 
@@ -74,7 +77,9 @@ final class HookDispatcher implements AutoCloseable {
     look();
   }
 
-  /** Nothing that goes wrong here may end the coordinator, as an uncaught exception would. */
+  /**
+   * Calls the hook. Failures are caught here, because an uncaught exception would stop the coordinator.
+   */
   private void call(FailoverNotification notice) {
     try {
       receiver.tell(notice);
@@ -87,7 +92,9 @@ final class HookDispatcher implements AutoCloseable {
     }
   }
 
-  /** Ends the calls that are under way, so that no command outlives its coordinator. */
+  /**
+   * Interrupts the calls in progress, so that no command outlives the coordinator.
+   */
   @Override
   public void close() {
     owner.shutdownNow();

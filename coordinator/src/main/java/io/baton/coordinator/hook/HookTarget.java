@@ -2,12 +2,13 @@ package io.baton.coordinator.hook;
 
 import java.io.IOException;
 
-/** Who is told of failovers. Several threads may call it at once. */
+/**
+ * A recipient of failover notifications. May be called from several threads concurrently.
+ */
 interface HookTarget {
   /**
-   * Blocks until it has taken the notice, for the hook's timeout at most.
-   *
-   * @throws IOException it has not; the message says why, and holds no secret
+   * Delivers a notification, blocking for at most the hook's timeout.
+   * @throws IOException if the delivery failed; the message gives the reason and contains no secrets
    */
   void tell(FailoverNotification notice) throws IOException, InterruptedException;
 }

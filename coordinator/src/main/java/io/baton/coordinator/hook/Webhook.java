@@ -13,14 +13,18 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
-/** A URL that the notice is posted to. Redirects are not followed: they would get the secret. */
+/**
+ * A hook that posts the notification to a URL. Redirects are not followed, because that would leak the secret to their target.
+ */
 final class Webhook implements HookTarget {
   private final URI url;
   private final String authorization;
   private final Duration timeout;
   private @Nullable HttpClient client;
 
-  /** Without the header where {@code authorization} is empty. */
+  /**
+   * Creates a webhook. No {@code Authorization} header is sent if {@code authorization} is empty.
+   */
   Webhook(URI url, String authorization, Duration timeout) {
     this.url = url;
     this.authorization = authorization;
@@ -42,18 +46,20 @@ final class Webhook implements HookTarget {
     try {
       int status = answer.get(timeout.toMillis(), TimeUnit.MILLISECONDS).statusCode();
       if (status / 100 != 2) {
-        throw new IOException(url.getHost() + " answered " + status);
+        throw new IOException(url.getHost() + " responded with status " + status);
       }
     } catch (ExecutionException e) {
       throw new IOException(url.getHost() + ": " + e.getCause(), e);
     } catch (TimeoutException e) {
-      throw new IOException(url.getHost() + " did not answer in " + Quantities.text(timeout), e);
+      throw new IOException(url.getHost() + " did not respond within " + Quantities.text(timeout), e);
     } finally {
       answer.cancel(true);
     }
   }
 
-  /** Made late, since it takes longer than a start can spare. */
+  /**
+   * Returns the HTTP client. It is created lazily, because creating it would slow down startup.
+   */
   private synchronized HttpClient client() {
     if (client == null) {
       client = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();

@@ -1,4 +1,6 @@
-/** The operator's own command or HTTP call, made after each failover. */
+/**
+ * Runs an operator-defined command or webhook after each failover.
+ */
 @NullMarked
 package io.baton.coordinator.hook;
 

@@ -12,8 +12,7 @@ import org.slf4j.ILoggerFactory;
 import org.slf4j.LoggerFactory;
 
 /**
- * Leads what gRPC logs through java.util.logging into the coordinator's log. Whoever reaches a port
- * can cause any amount of it, so only some lines a second pass, and no stack traces.
+ * Forwards gRPC's {@code java.util.logging} output to the coordinator's log. Any client that can reach a port can trigger unlimited output, so lines are rate-limited and stack traces are omitted.
  */
 public final class GrpcLogBridge extends Handler {
   private final Formatter words = new SimpleFormatter();
@@ -25,7 +24,9 @@ public final class GrpcLogBridge extends Handler {
     this.budget = new LineBudget(nanos);
   }
 
-  /** Takes the place of the JDK's handlers. Before anything is logged. */
+  /**
+   * Replaces the JDK's log handlers with this bridge. Must be called before anything is logged.
+   */
   public static void install() {
     Logger root = Logger.getLogger("");
     for (Handler handler : root.getHandlers()) {

@@ -8,7 +8,9 @@ import com.google.gson.GsonBuilder;
 import com.google.gson.JsonObject;
 import java.nio.charset.StandardCharsets;
 
-/** One JSON object a line, with the names that collectors of logs look for. */
+/**
+ * Encodes each log event as one line of JSON, using the field names that log collectors expect.
+ */
 final class JsonLogEncoder extends EncoderBase<ILoggingEvent> {
   private final Gson gson = new GsonBuilder().disableHtmlEscaping().create();
 

@@ -2,7 +2,9 @@ package io.baton.coordinator.logs;
 
 import java.util.Locale;
 
-/** A part of a coordinator that has a log level of its own. */
+/**
+ * A component of the coordinator that has its own log level.
+ */
 public enum LogComponent {
   BATON(org.slf4j.Logger.ROOT_LOGGER_NAME),
   RAFT("org.apache.ratis"),
@@ -18,7 +20,9 @@ public enum LogComponent {
     return logger;
   }
 
-  /** As people write it. */
+  /**
+   * Returns the component's name as it is written in the configuration.
+   */
   String word() {
     return name().toLowerCase(Locale.ROOT);
   }

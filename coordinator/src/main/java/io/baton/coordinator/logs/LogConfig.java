@@ -1,9 +1,8 @@
 package io.baton.coordinator.logs;
 
 /**
- * How a coordinator logs from its start on.
- *
- * @param levels of the parts that are not to be as logback's own file has them
- * @param json one object a line, in the place of text
+ * A coordinator's log settings at startup.
+ * @param levels overrides of the levels in logback's configuration file
+ * @param json whether to write one JSON object per line instead of text
  */
 public record LogConfig(LogLevels levels, boolean json) {}

@@ -10,7 +10,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.function.LongSupplier;
 
-/** Changes the levels of a process that runs, and changes them back. Guarded by its own monitor. */
+/**
+ * Changes log levels at run time, and restores them when a change expires. Guarded by its own monitor.
+ */
 public final class LogLevelController {
   private final LoggerContext logback;
   private final LongSupplier nanos;
@@ -20,10 +22,14 @@ public final class LogLevelController {
   private boolean ends;
   private long endNanos;
 
-  /** What counts, and for how long; zero: for good. */
+  /**
+   * The effective levels and the time until they expire, which is zero if they do not expire.
+   */
   public record InForce(LogLevels levels, Duration left) {}
 
-  /** Sets the levels of the start. */
+  /**
+   * Creates a controller and applies the configured levels.
+   */
   LogLevelController(LoggerContext logback, LogLevels configured) {
     this(
         logback,
@@ -46,16 +52,17 @@ public final class LogLevelController {
     write(configured);
   }
 
-  /** What counts now. */
+  /**
+   * Returns the effective levels.
+   */
   public synchronized InForce inForce() {
     long leftMillis = TimeUnit.NANOSECONDS.toMillis(endNanos - nanos.getAsLong());
     return new InForce(read(), Duration.ofMillis(ends ? Math.max(1, leftMillis) : 0));
   }
 
   /**
-   * Sets these levels, and those of the start for the other parts.
-   *
-   * @param lasting zero: until the next change
+   * Sets the given levels, and resets all other components to their startup levels.
+   * @param lasting how long the change lasts, or zero to keep it until the next change
    */
   public synchronized InForce set(LogLevels levels, Duration lasting) {
     long change = ++changes;

@@ -10,9 +10,13 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The levels of some parts, as in {@code debug} or {@code warn,raft=info}. Pure. */
+/**
+ * The log levels of some components, written like {@code debug} or {@code warn,raft=info}. Immutable.
+ */
 public record LogLevels(Map<LogComponent, Level> byPart) {
-  /** Names no part. */
+  /**
+   * Sets no level for any component.
+   */
   public static final LogLevels NONE = new LogLevels(Map.of());
 
   public LogLevels {
@@ -22,9 +26,8 @@ public record LogLevels(Map<LogComponent, Level> byPart) {
   }
 
   /**
-   * A level without a part is Baton's own.
-   *
-   * @throws IllegalArgumentException it says which word is unknown
+   * Parses a list of levels. A level without a component applies to Baton itself.
+   * @throws IllegalArgumentException if a component or level is unknown; the message names it
    */
   public static LogLevels parse(String text) {
     Map<LogComponent, Level> byPart = new EnumMap<>(LogComponent.class);
@@ -56,20 +59,26 @@ public record LogLevels(Map<LogComponent, Level> byPart) {
     return level.toString().toLowerCase(Locale.ROOT);
   }
 
-  /** The level of that part as people write it; empty where it is not named. */
+  /**
+   * Returns the name of a component's level, or an empty string if it is not set.
+   */
   public String of(LogComponent part) {
     Level level = byPart.get(part);
     return level == null ? "" : word(level);
   }
 
-  /** These, and for the parts that they don't name the others. */
+  /**
+   * Returns these levels, using the given defaults for the components that are not set here.
+   */
   LogLevels over(LogLevels others) {
     Map<LogComponent, Level> both = new LinkedHashMap<>(others.byPart);
     both.putAll(byPart);
     return new LogLevels(both);
   }
 
-  /** As {@link #parse} reads it. */
+  /**
+   * Formats the levels so that {@link #parse} can read them.
+   */
   public String text() {
     return byPart.keySet().stream()
         .map(part -> part.word() + "=" + of(part))

@@ -10,15 +10,21 @@ import ch.qos.logback.core.OutputStreamAppender;
 import ch.qos.logback.core.spi.AppenderAttachable;
 import java.util.List;
 
-/** Brings logback, as its own file has set it up, in line with a coordinator's configuration. */
+/**
+ * Applies a coordinator's log settings on top of logback's own configuration file.
+ */
 public final class LogSetup {
-  /** Below INFO these write every frame that passes, with callers' tokens. */
+  /**
+   * The loggers that, below INFO, log every network frame, including clients' tokens.
+   */
   private static final List<String> WIRES =
       List.of("io.grpc.netty", "org.apache.ratis.thirdparty.io.grpc.netty");
 
   private LogSetup() {}
 
-  /** Before the first line is logged. */
+  /**
+   * Applies the settings. Must be called before the first line is logged.
+   */
   public static LogLevelController apply(LoggerContext logback, LogConfig config) {
     pin(logback, "audit", Level.INFO);
     WIRES.forEach(name -> pin(logback, name, Level.WARN));
@@ -32,7 +38,9 @@ public final class LogSetup {
     return new LogLevelController(logback, config.levels());
   }
 
-  /** No part's level reaches it; a file of the user's own may still name it. */
+  /**
+   * Fixes a logger's level, so that it does not inherit a component's level. A level set in a custom logback file takes precedence.
+   */
   private static void pin(LoggerContext logback, String name, Level level) {
     Logger logger = logback.getLogger(name);
     if (logger.getLevel() == null) {
@@ -40,7 +48,7 @@ public final class LogSetup {
     }
   }
 
-  @SuppressWarnings("unchecked") // an appender hands on the records that it gets
+  @SuppressWarnings("unchecked") // a wrapping appender passes on the event type that it receives
   private static void writeJson(AppenderAttachable<ILoggingEvent> appenders) {
     for (var each = appenders.iteratorForAppenders(); each.hasNext(); ) {
       Appender<ILoggingEvent> appender = each.next();

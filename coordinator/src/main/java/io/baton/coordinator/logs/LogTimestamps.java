@@ -4,14 +4,18 @@ import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 
-/** A time as the log writes it: in UTC, and always with its milliseconds. */
+/**
+ * Formats timestamps for the log: in UTC, and always with milliseconds.
+ */
 public final class LogTimestamps {
   private static final DateTimeFormatter FORM =
       DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HH:mm:ss.SSS'Z'").withZone(ZoneOffset.UTC);
 
   private LogTimestamps() {}
 
-  /** Of milliseconds since 1970. */
+  /**
+   * Formats a time given in milliseconds since the Unix epoch.
+   */
   public static String of(long millis) {
     return FORM.format(Instant.ofEpochMilli(millis));
   }

@@ -1,4 +1,6 @@
-/** What a coordinator writes to standard error: how much, and in which form. */
+/**
+ * Controls the levels and the format of the log that a coordinator writes to standard error.
+ */
 @NullMarked
 package io.baton.coordinator.logs;
 

@@ -10,16 +10,14 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /**
- * What a coordinator shows at {@code /metrics}. Only the leader speaks of groups, so that each has
- * one set of series. The page's thread owns it.
+ * The metrics that a coordinator exposes at {@code /metrics}. Only the leader reports group metrics, so that each group has exactly one set of time series. Owned by the metrics thread.
  */
 public final class CoordinatorMeters implements MetricsPage.Source {
   /**
-   * Where the figures come from.
-   *
-   * @param status asked on any thread
-   * @param store asked on the core thread
-   * @param surroundings registers what is known of the process's files: disk, backups, certificate
+   * The sources of the metrics.
+   * @param status the Raft status; may be called on any thread
+   * @param store the storage statistics; called on the core thread
+   * @param surroundings registers the metrics for the disk, the backups and the certificate
    */
   public record Sources(
       RaftLogCounters log,
@@ -33,7 +31,9 @@ public final class CoordinatorMeters implements MetricsPage.Source {
   private final Sources sources;
   private Runnable refresh = () -> {};
 
-  /** Reads nothing before it is asked. */
+  /**
+   * Creates the meters. Nothing is read before the first scrape.
+   */
   public CoordinatorMeters(Sources sources) {
     this.sources = sources;
   }
@@ -65,7 +65,9 @@ public final class CoordinatorMeters implements MetricsPage.Source {
     groups.show(census, sources.wallMillis().getAsLong());
   }
 
-  /** Empty where a page did not come: sums of a part would be wrong. */
+  /**
+   * Collects the statistics of all groups. Returns empty if any page could not be read, because partial totals would be wrong.
+   */
   private Optional<GroupStatsCollector> census() {
     GroupStatsCollector census = new GroupStatsCollector(sources.handovers());
     Optional<Boolean> last;

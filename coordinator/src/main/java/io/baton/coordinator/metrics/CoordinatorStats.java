@@ -4,9 +4,8 @@ import io.baton.coordinator.service.StateView;
 import io.baton.coordinator.service.StoreStats;
 
 /**
- * One coordinator at a moment, as only its core thread can tell it.
- *
- * @param leading it leads, and has applied all of earlier terms
+ * A snapshot of the coordinator statistics that can be read only on the core thread.
+ * @param leading whether this coordinator is the leader and has applied all entries of earlier terms
  */
 record CoordinatorStats(
     boolean leading,

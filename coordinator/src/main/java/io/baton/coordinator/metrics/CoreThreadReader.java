@@ -13,8 +13,7 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 
 /**
- * Local reads for the page's thread, which waits for each. They queue as a client's work does, so
- * rounds go on between two of them.
+ * Runs local reads on the core thread for the metrics thread, which waits for each result. The reads are queued like client requests, so rounds continue between them.
  */
 public final class CoreThreadReader {
   private final CoordinatorApi node;
@@ -22,10 +21,9 @@ public final class CoreThreadReader {
   private final Duration patience;
 
   /**
-   * Looks at a node.
-   *
-   * @param core queues work for the core thread, or says that too much waits
-   * @param patience with one read
+   * Creates a reader.
+   * @param core queues a task for the core thread, and returns false if the queue is full
+   * @param patience the timeout of one read
    */
   public CoreThreadReader(CoordinatorApi node, Predicate<Runnable> core, Duration patience) {
     this.node = node;
@@ -33,7 +31,9 @@ public final class CoreThreadReader {
     this.patience = patience;
   }
 
-  /** Empty: the core thread has too much to do, or is stuck. The query may still run later. */
+  /**
+   * Runs a query and returns its result, or empty if the core thread is overloaded or stalled. The query may still run later.
+   */
   <T> Optional<T> read(Function<StateView, T> query) {
     CompletableFuture<T> answer = new CompletableFuture<>();
     if (!core.test(() -> node.read(false, query, ResponseHandler.into(answer)))) {

@@ -7,9 +7,7 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
- * What the leader says of groups. The sums are of all of them. A series costs memory here and in
- * Prometheus, and a cluster may have ten thousand groups: only so many have series of their own,
- * the most urgent first. The page's thread owns it.
+ * The group metrics that the leader reports. The totals cover all groups. A cluster may have ten thousand groups, and each time series costs memory here and in Prometheus, so only a limited number of groups get their own series, the most urgent first. Owned by the metrics thread.
  */
 final class GroupMeters {
   static final int MOST = 500;
@@ -25,7 +23,9 @@ final class GroupMeters {
     this.groups = KeyedMeters.by("group", meters, GroupMeters::describeGroup);
   }
 
-  /** Empty: this coordinator does not lead, and says nothing of groups. */
+  /**
+   * Updates the metrics. An empty value removes them, as on a coordinator that is not the leader.
+   */
   void show(Optional<GroupStatsCollector> census, long nowMillis) {
     sums.show(census);
     groups.show(
@@ -34,14 +34,14 @@ final class GroupMeters {
   }
 
   private static void describeSums(MeterGroup meters, Supplier<GroupStatsCollector> all) {
-    meters.gauge("baton_groups", "Groups.", () -> all.get().size());
+    meters.gauge("baton_groups", "Groups in the cluster.", () -> all.get().size());
     meters.gauge(
         "baton_groups_without_active",
-        "Groups in which nobody is active.",
+        "Groups that have no active member.",
         () -> all.get().count(group -> group.active() == 0));
     meters.gauge(
         "baton_groups_without_standby",
-        "Groups with an active, and nobody who could take over.",
+        "Groups that have an active member, but no standby that could take over.",
         () -> all.get().count(group -> group.active() > 0 && group.standbys() == 0));
     meters.gauge(
         "baton_groups_paused",
@@ -49,49 +49,49 @@ final class GroupMeters {
         () -> all.get().count(GroupStats::paused));
     meters.gauge(
         "baton_groups_flapping",
-        "Groups that have used up their flap budget.",
+        "Groups that have exhausted their flap budget.",
         () -> all.get().count(GroupStats::flapping));
     meters.gauge(
         "baton_groups_omitted",
-        "Groups without series of their own, since there are too many.",
+        "Groups that have no per-group series because there are too many groups.",
         () -> Math.max(0, all.get().size() - MOST));
     meters.gauge(
         "baton_members", "Members that are present.", () -> all.get().sum(GroupStats::members));
     meters.gauge(
         "baton_active_slots",
-        "Slots that have an active.",
+        "Slots that have an active member.",
         () -> all.get().sum(GroupStats::active));
     meters.gauge("baton_handovers_waiting", WAITING, () -> all.get().sum(GroupStats::waiting));
   }
 
   private static void describeGroup(MeterGroup meters, Supplier<GroupStats> group) {
     meters.gauge(
-        "baton_group_slots", "Slots that ought to have an active.", () -> group.get().slots());
+        "baton_group_slots", "Slots that should have an active member.", () -> group.get().slots());
     meters.gauge(
-        "baton_group_active_slots", "Slots that have an active.", () -> group.get().active());
+        "baton_group_active_slots", "Slots that have an active member.", () -> group.get().active());
     meters.gauge("baton_group_handovers_waiting", WAITING, () -> group.get().waiting());
     meters.gauge(
-        "baton_group_epoch", "The highest epoch that is held; 0: none.", () -> group.get().epoch());
+        "baton_group_epoch", "Highest epoch of the group's current leases, or 0 if there is no lease.", () -> group.get().epoch());
     String members = "baton_group_members";
-    String present = "Members that are present.";
+    String present = "Members that are present, by readiness.";
     meters.gauge(members, present, () -> group.get().ready(), "readiness", "ready");
     meters.gauge(members, present, () -> group.get().syncing(), "readiness", "syncing");
     meters.gauge(members, present, () -> group.get().unhealthy(), "readiness", "unhealthy");
     meters.gauge(
         "baton_group_standbys", "Members that could take over.", () -> group.get().standbys());
     meters.flag(
-        "baton_group_paused", "Whether it is paused, or the cluster.", () -> group.get().paused());
+        "baton_group_paused", "Whether the group or the whole cluster is paused.", () -> group.get().paused());
     meters.flag(
         "baton_group_flapping",
-        "Whether it has used up its flap budget, and waits for an operator.",
+        "Whether the group has exhausted its flap budget and is waiting for an operator.",
         () -> group.get().flapping());
     meters.counter(
         "baton_group_failovers_total",
-        "Failovers that have ended while this coordinator led, one a slot.",
+        "Failovers completed while this coordinator was the leader, counted per slot.",
         () -> group.get().failovers().counted());
     meters.gauge(
         "baton_group_last_failover_timestamp_seconds",
-        "When its last failover ended; 0: none since this coordinator started.",
+        "Time at which the group's last failover completed, or 0 if there was none since this coordinator started.",
         () -> group.get().failovers().lastMillis() / 1000.0);
   }
 }

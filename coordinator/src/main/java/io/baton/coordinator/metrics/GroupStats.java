@@ -16,14 +16,13 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * One group at a moment, in numbers.
- *
- * @param slots that ought to have an active; where they come and go with leases, at least one
- * @param active slots whose holder has said that it is active
- * @param waiting handovers that are waiting for a holder to finish its work
- * @param epoch the highest that is held; 0: none is
- * @param standbys members that could take over if one active were lost
- * @param paused by itself, or with the cluster
+ * A snapshot of one group's statistics.
+ * @param slots the number of slots that should have an active member; at least 1, even in modes where slots exist only while they are leased
+ * @param active the number of slots whose holder has reported that it is active
+ * @param waiting the number of handovers that are waiting for a holder to finish its work
+ * @param epoch the highest epoch of the current leases, or 0 if there is no lease
+ * @param standbys the number of members that could take over if one active member were lost
+ * @param paused whether the group or the whole cluster is paused
  */
 record GroupStats(
     String name,
@@ -39,7 +38,9 @@ record GroupStats(
     boolean flapping,
     GroupFailovers failovers) {
 
-  /** Takes as long as the group has members and slots. */
+  /**
+   * Computes the statistics of a group, in time proportional to its number of members and slots.
+   */
   static GroupStats of(ClusterState state, Group group, GroupFailovers failovers) {
     int held = 0;
     int active = 0;
@@ -78,7 +79,9 @@ record GroupStats(
         failovers);
   }
 
-  /** Where every member is active, or has its share, the others stand by for one. */
+  /**
+   * Returns the number of standbys. In all-active and sharded groups, every other member counts as a standby for the one that fails.
+   */
   private static int standbys(GroupInfo info, int held, int candidates) {
     return switch (info.spec().mode()) {
       case SHARDED -> Math.max(0, candidates - 1);

@@ -10,14 +10,17 @@ import java.util.function.Predicate;
 import java.util.function.ToIntFunction;
 
 /**
- * The figures of all groups, but for those that are being deleted. They are read a page at a time,
- * so they are not all of one revision. Pure; one thread at a time.
+ * Collects the statistics of all groups, except those being deleted. Groups are read one page at a time, so the results may span several revisions. Performs no I/O and is not thread-safe.
  */
 final class GroupStatsCollector {
-  /** Groups, members and slots that one page looks at: about a millisecond's worth. */
+  /**
+   * The number of groups, members and slots per page, which is about one millisecond of work.
+   */
   static final int PAGE = 2_000;
 
-  /** For as long as this a failover is a reason to show a group; the alert for it is shorter. */
+  /**
+   * How long a failover raises a group's priority for having its own series. The failover alert covers a shorter period.
+   */
   private static final long RECENT_MILLIS = TimeUnit.MINUTES.toMillis(15);
 
   private final HandoverCounters handovers;
@@ -28,7 +31,9 @@ final class GroupStatsCollector {
     this.handovers = handovers;
   }
 
-  /** Reads the next page, of one group at least; whether that was the last. Core thread. */
+  /**
+   * Reads the next page, which contains at least one group, and returns whether it was the last. Must be called on the core thread.
+   */
   boolean readPage(ClusterState state) {
     int looked = 0;
     for (Group group : state.groups().tailMap(after + '\0').values()) {
@@ -56,7 +61,9 @@ final class GroupStatsCollector {
     return groups.stream().mapToLong(figure::applyAsInt).sum();
   }
 
-  /** So many at most: those that need an operator most, and among equals the first by name. */
+  /**
+   * Returns at most {@code limit} groups, starting with those that most need an operator's attention. Ties are ordered by name.
+   */
   List<GroupStats> mostUrgent(int most, long nowMillis) {
     return groups.stream()
         .sorted(Comparator.comparing(group -> urgency(group, nowMillis)))

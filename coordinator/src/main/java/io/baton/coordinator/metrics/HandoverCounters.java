@@ -15,16 +15,13 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Counts the handovers that have ended, by the news of the journal. The coordinator that leads at
- * that moment counts it, so a sum over all has each once. Every coordinator notes when a group had
- * its last failover, so the next leader can tell. The core thread writes.
+ * Counts completed handovers from the journal's new events. Only the coordinator that is the leader at the time counts a handover, so the sum over all coordinators includes each one once. Every coordinator records the time of each group's last failover, so that a new leader can report it. Updated by the core thread.
  */
 public final class HandoverCounters {
   private static final int KEPT = 256;
 
   /**
-   * What else ends a lease. All are shown from the start: a series that begins at 1 has no
-   * increase.
+   * The causes of planned handovers. Their series all exist from startup, because Prometheus sees no increase in a series that first appears with the value 1.
    */
   private static final Set<Cause> PLANNED =
       EnumSet.of(
@@ -40,10 +37,9 @@ public final class HandoverCounters {
           Cause.STOPPED);
 
   /**
-   * Of one group.
-   *
-   * @param counted by this coordinator, as the leader
-   * @param lastMillis by the leader's wall clock; 0: this process knows of none
+   * The failover statistics of one group.
+   * @param counted the number of failovers that this coordinator counted as the leader
+   * @param lastMillis the time of the last failover by the leader's wall clock, or 0 if this process has seen none
    */
   record GroupFailovers(long counted, long lastMillis) {
     static final GroupFailovers NONE = new GroupFailovers(0, 0);
@@ -56,7 +52,9 @@ public final class HandoverCounters {
   private final Map<HandoverPhase, DurationRecorder> planned = phases();
   private final Map<String, GroupFailovers> byGroup = new HashMap<>();
 
-  /** None was counted yet; {@code log} says whether this coordinator leads. */
+  /**
+   * Creates the counters. {@code log} reports whether this coordinator is the leader.
+   */
   public HandoverCounters(RaftLogCounters log) {
     this.log = log;
   }
@@ -69,7 +67,9 @@ public final class HandoverCounters {
     return phases;
   }
 
-  /** Takes an event that is news. */
+  /**
+   * Counts a new event.
+   */
   public void count(HistoryEvent event) {
     if (event.type() == HistoryEvent.Type.GROUP_REMOVED) {
       byGroup.remove(event.group());
@@ -101,7 +101,9 @@ public final class HandoverCounters {
         });
   }
 
-  /** Core thread. */
+  /**
+   * Returns the failover statistics of a group. Must be called on the core thread.
+   */
   GroupFailovers of(String group) {
     return byGroup.getOrDefault(group, GroupFailovers.NONE);
   }
@@ -110,13 +112,13 @@ public final class HandoverCounters {
     stops.describe(meters);
     for (Cause cause : Cause.values()) {
       if (cause.isFailure() || cause == Cause.FAILOVER) {
-        count(meters, "baton_failovers_total", "Failovers that have ended, one a slot.", cause);
+        count(meters, "baton_failovers_total", "Completed failovers, counted per slot.", cause);
       } else if (PLANNED.contains(cause)) {
-        count(meters, "baton_planned_handovers_total", "All other handovers, one a slot.", cause);
+        count(meters, "baton_planned_handovers_total", "Completed planned handovers, counted per slot.", cause);
       }
     }
-    time(meters, "baton_failover_seconds", "The phases of failovers.", failovers);
-    time(meters, "baton_planned_handover_seconds", "The phases of all other handovers.", planned);
+    time(meters, "baton_failover_seconds", "Duration of failovers, by phase.", failovers);
+    time(meters, "baton_planned_handover_seconds", "Duration of planned handovers, by phase.", planned);
   }
 
   private void count(MeterGroup meters, String name, String help, Cause cause) {

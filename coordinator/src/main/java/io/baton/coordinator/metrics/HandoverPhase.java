@@ -3,8 +3,7 @@ package io.baton.coordinator.metrics;
 import io.baton.coordinator.state.model.HandoverRecord;
 
 /**
- * The times of a handover, as {@code baton history --handovers} shows them: how long the holder had
- * been silent, and four moments that count from when the cluster learnt of it.
+ * The phases of a handover, as {@code baton history --handovers} shows them: how long the holder had been silent, and four milestones measured from the time at which the cluster detected the need for the handover.
  */
 enum HandoverPhase {
   SILENT,
@@ -12,15 +11,21 @@ enum HandoverPhase {
   FREED,
   GRANTED,
   ACTIVE,
-  /** From the holder's last word, or else from the detection, until the next one is active. */
+  /**
+   * The time from the last contact with the holder, or otherwise from detection, until the new holder is active.
+   */
   TOTAL;
 
-  /** Whether that handover had it: not every holder falls silent. */
+  /**
+   * Returns whether the handover had this phase. Not every handover starts with a silent holder.
+   */
   boolean isIn(HandoverRecord record) {
     return this != SILENT || record.silentMillis() > 0;
   }
 
-  /** Below 0 where another leader's clock was behind. */
+  /**
+   * Returns the duration of this phase. It can be negative if the leader changed and the new leader's clock was behind.
+   */
   long millisOf(HandoverRecord record) {
     return switch (this) {
       case SILENT -> record.silentMillis();
@@ -28,7 +33,7 @@ enum HandoverPhase {
       case FREED -> record.freedMillis() - record.detectedMillis();
       case GRANTED -> record.grantedMillis() - record.detectedMillis();
       case ACTIVE -> record.activeMillis() - record.detectedMillis();
-      // Silence is measured up to the end of the lease, and may have begun after the detection.
+      // The silent period is measured up to the end of the lease, and may start after detection.
       case TOTAL ->
           Math.max(record.silentMillis(), FREED.millisOf(record))
               + record.activeMillis()

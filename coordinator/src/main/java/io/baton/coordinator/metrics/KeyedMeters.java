@@ -9,11 +9,12 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
- * Meters for each of some things that come and go, such as groups. The meters of a thing stay while
- * it does, and read its newest figures. The page's thread owns it.
+ * Maintains a set of meters for each item of a changing collection, such as the groups. An item's meters stay registered as long as the item exists, and report its latest values. Owned by the metrics thread.
  */
 final class KeyedMeters<T> {
-  /** Registers the meters of one thing. */
+  /**
+   * Registers the meters of one item.
+   */
   interface Describer<T> {
     void describe(MeterGroup meters, Supplier<T> newest);
   }
@@ -37,17 +38,23 @@ final class KeyedMeters<T> {
     this.describer = describer;
   }
 
-  /** Of things whose names are the values of that label. */
+  /**
+   * Creates meters for items that are distinguished by the given label, whose value is the item's name.
+   */
   static <T> KeyedMeters<T> by(String label, MeterGroup meters, Describer<T> describer) {
     return new KeyedMeters<>(name -> meters.apart(label, name), describer);
   }
 
-  /** Of one thing that is there or is not. */
+  /**
+   * Creates meters for a single item that may be absent.
+   */
   static <T> KeyedMeters<T> ofOne(MeterGroup meters, Describer<T> describer) {
     return new KeyedMeters<>(name -> meters.apart(), describer);
   }
 
-  /** From now on shows these, by their names, and no others. */
+  /**
+   * Replaces the reported items with the given ones, which are keyed by name.
+   */
   void show(Map<String, T> things) {
     for (Iterator<Map.Entry<String, Row<T>>> all = rows.entrySet().iterator(); all.hasNext(); ) {
       Map.Entry<String, Row<T>> row = all.next();
@@ -60,7 +67,9 @@ final class KeyedMeters<T> {
         (name, figures) -> rows.computeIfAbsent(name, any -> add(name, figures)).figures = figures);
   }
 
-  /** From now on shows the one thing, or nothing. */
+  /**
+   * Reports the given single item, or nothing if it is empty.
+   */
   void show(Optional<T> thing) {
     show(thing.map(figures -> Map.of("", figures)).orElse(Map.of()));
   }

@@ -16,8 +16,7 @@ import java.util.OptionalLong;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Counts and times what passes between a node and its log. Only the rounds that this process has
- * proposed count, so what a start replays does not. The core thread writes, any thread reads.
+ * Counts and times the traffic between the coordinator core and its Raft log. Only rounds that this process proposed are counted, which excludes those replayed at startup. Updated by the core thread; any thread may read.
  */
 public final class RaftLogCounters {
   private static final int KEPT = 1_024;
@@ -35,27 +34,37 @@ public final class RaftLogCounters {
   private long ledTerm;
   private boolean leading;
 
-  /** Nothing has passed yet. */
+  /**
+   * Creates the counters, all at zero.
+   */
   public RaftLogCounters(Ticker ticker) {
     this.ticker = ticker;
   }
 
-  /** The log for the node to propose to. */
+  /**
+   * Wraps the log to which the core proposes rounds.
+   */
   public ReplicatedLog counting(ReplicatedLog log) {
     return new Proposals(log);
   }
 
-  /** The listener for the log to tell. */
+  /**
+   * Wraps the listener that the log notifies.
+   */
   public LogListener counting(LogListener node) {
     return new Outcomes(node);
   }
 
-  /** The log has waited that long for its disk. Any thread. */
+  /**
+   * Records the duration of an fsync of the log. May be called from any thread.
+   */
   public void synced(long nanos) {
     syncs.record(nanos);
   }
 
-  /** Whether this coordinator leads, and has applied all of earlier terms. Core thread. */
+  /**
+   * Returns whether this coordinator is the leader and has applied all entries of earlier terms. Must be called on the core thread.
+   */
   boolean leading() {
     return leading;
   }
@@ -63,28 +72,28 @@ public final class RaftLogCounters {
   void describe(MeterGroup meters) {
     meters.counter(
         "baton_raft_elections_total",
-        "Leaders that this coordinator has seen elected, after the first that it knew.",
+        "Leader elections that this coordinator has observed, not counting the first leader it saw.",
         elections::get);
     meters.histogram(
         "baton_raft_fsync_seconds",
-        "How long the log waited for its disk.",
+        "Latency of Raft log fsync calls.",
         HistogramBuckets.QUICK,
         syncs);
-    String ofRounds = "Rounds that this coordinator has proposed, by what came of them.";
+    String ofRounds = "Rounds proposed by this coordinator, by result.";
     meters.counter("baton_rounds_total", ofRounds, applied::get, "result", "applied");
     meters.counter("baton_rounds_total", ofRounds, failed::get, "result", "failed");
     meters.histogram(
         "baton_round_commit_seconds",
-        "From the proposal of a round until it is committed, and its turn has come.",
+        "Time from proposing a round until it is committed and about to be applied.",
         HistogramBuckets.QUICK,
         rounds);
     meters.histogram(
         "baton_round_apply_seconds",
-        "How long the leader's core thread took to apply a round and to answer.",
+        "Time that the leader's core thread took to apply a round and send the responses.",
         HistogramBuckets.QUICK,
         applications);
-    meters.counter("baton_renewals_total", "Renewals in this coordinator's rounds.", renewals::get);
-    meters.counter("baton_commands_total", "Commands in this coordinator's rounds.", commands::get);
+    meters.counter("baton_renewals_total", "Renewals in the rounds proposed by this coordinator.", renewals::get);
+    meters.counter("baton_commands_total", "Commands in the rounds proposed by this coordinator.", commands::get);
   }
 
   private final class Proposals implements ReplicatedLog {

@@ -7,7 +7,9 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
-/** What a coordinator says of itself, its log and its store. The page's thread owns it. */
+/**
+ * The metrics that a coordinator reports about itself, its Raft log and its store. Owned by the metrics thread.
+ */
 final class ReplicaMeters {
   private final KeyedMeters<LogStatus> log;
   private final KeyedMeters<Follower> followers;
@@ -22,11 +24,13 @@ final class ReplicaMeters {
     this.node = KeyedMeters.ofOne(meters, ReplicaMeters::describeNode);
     meters.flag(
         "baton_core_responsive",
-        "Whether the core thread has answered for this page in time.",
+        "Whether the core thread responded in time during this scrape.",
         () -> answers);
   }
 
-  /** No figures: the core thread has not answered, and old ones would pass for new. */
+  /**
+   * Updates the metrics. If the statistics are empty because the core thread did not respond, their series are removed, so that stale values are not mistaken for current ones.
+   */
   void show(LogStatus status, Optional<CoordinatorStats> figures) {
     answers = figures.isPresent();
     log.show(Optional.of(status));
@@ -45,42 +49,42 @@ final class ReplicaMeters {
   private static void describeLog(MeterGroup meters, Supplier<LogStatus> log) {
     meters.flag(
         "baton_raft_has_leader",
-        "Whether this coordinator knows a leader.",
+        "Whether this coordinator knows of a leader.",
         () -> !log.get().leaderId().isEmpty());
     meters.flag(
         "baton_raft_is_leader",
-        "Whether this coordinator leads.",
+        "Whether this coordinator is the leader.",
         () -> log.get().role() == LogStatus.RaftRole.LEADER);
-    meters.gauge("baton_raft_term", "Raft's term.", () -> log.get().term());
+    meters.gauge("baton_raft_term", "Current Raft term.", () -> log.get().term());
     meters.gauge(
         "baton_raft_committed_index",
-        "The last entry of the log that is known to be committed.",
+        "Index of the last log entry known to be committed.",
         () -> log.get().committedIndex());
     meters.gauge(
         "baton_raft_applied_index",
-        "The last entry of the log that was applied here.",
+        "Index of the last log entry applied by this coordinator.",
         () -> log.get().appliedIndex());
   }
 
   private static void describeFollower(MeterGroup meters, Supplier<Follower> follower) {
     meters.gauge(
         "baton_raft_peer_lag_entries",
-        "Committed entries that a follower lacks.",
+        "Committed log entries that the follower is missing.",
         () -> follower.get().lagEntries());
     meters.gauge(
         "baton_raft_peer_silent_seconds",
-        "Since a follower last answered the leader.",
+        "Time since the follower last responded to the leader.",
         () -> follower.get().silentMillis() / 1000.0);
   }
 
   private static void describeNode(MeterGroup meters, Supplier<CoordinatorStats> node) {
-    meters.gauge("baton_revision", "The revision that was applied.", () -> node.get().revision());
+    meters.gauge("baton_revision", "Latest revision applied by this coordinator.", () -> node.get().revision());
     meters.gauge(
         "baton_feature_level", "The cluster's feature level.", () -> node.get().featureLevel());
-    meters.gauge("baton_sessions", "Sessions of the cluster.", () -> node.get().sessions());
+    meters.gauge("baton_sessions", "Sessions in the cluster.", () -> node.get().sessions());
     meters.gauge(
         "baton_lock_claims",
-        "Claims of locks: held, waiting and resting.",
+        "Lock claims that are held, waiting, or kept for their minimum hold time.",
         () -> node.get().lockClaims());
     meters.gauge(
         "baton_session_streams",
@@ -98,23 +102,23 @@ final class ReplicaMeters {
   private static void describeStore(MeterGroup meters, Supplier<StoreStats> store) {
     meters.gauge(
         "baton_snapshot_index",
-        "The last entry of the log that is in a snapshot; -1: there is none.",
+        "Index of the last log entry included in a snapshot, or -1 if there is no snapshot.",
         () -> store.get().snapshotIndex());
-    meters.gauge("baton_rocksdb_files_bytes", "RocksDB's tables.", () -> store.get().fileBytes());
+    meters.gauge("baton_rocksdb_files_bytes", "Size of RocksDB's SST files.", () -> store.get().fileBytes());
     meters.gauge(
         "baton_rocksdb_memtables_bytes",
-        "What RocksDB has not written to tables yet.",
+        "Size of RocksDB's memtables, which have not been flushed yet.",
         () -> store.get().memoryBytes());
     meters.gauge(
-        "baton_rocksdb_block_cache_bytes", "RocksDB's cache.", () -> store.get().cacheBytes());
+        "baton_rocksdb_block_cache_bytes", "Size of RocksDB's block cache.", () -> store.get().cacheBytes());
     meters.gauge(
         "baton_rocksdb_pending_compaction_bytes",
-        "What RocksDB estimates that it has to merge.",
+        "RocksDB's estimate of the data waiting for compaction.",
         () -> store.get().unmergedBytes());
-    meters.gauge("baton_rocksdb_keys", "Keys, by RocksDB's estimate.", () -> store.get().keys());
+    meters.gauge("baton_rocksdb_keys", "RocksDB's estimate of the number of keys.", () -> store.get().keys());
     meters.flag(
         "baton_rocksdb_write_stalled",
-        "Whether RocksDB delays or stops writes.",
+        "Whether RocksDB is delaying or stopping writes.",
         () -> store.get().stalled());
   }
 }

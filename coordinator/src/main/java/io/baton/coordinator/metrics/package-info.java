@@ -1,5 +1,5 @@
 /**
- * The adapter for {@code /metrics}: counts what passes the ports of the service. Decides nothing.
+ * The coordinator's {@code /metrics} adapter. It observes the traffic through the service layer's interfaces and makes no decisions.
  */
 @NullMarked
 package io.baton.coordinator.metrics;

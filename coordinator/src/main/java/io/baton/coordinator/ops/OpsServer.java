@@ -12,8 +12,7 @@ import java.util.Set;
 import java.util.function.Supplier;
 
 /**
- * The HTTP port: {@code /health} (the process lives; alias {@code /livez}) and {@code /ready} (send
- * it work; alias {@code /readyz}), and the routes that it is handed. Thread-safe.
+ * The coordinator's HTTP server. It serves {@code /health} (liveness; alias {@code /livez}), {@code /ready} (readiness; alias {@code /readyz}) and any additional routes that are registered. Thread-safe.
  */
 public final class OpsServer implements AutoCloseable {
   private static final Duration LIMIT = Duration.ofSeconds(10);
@@ -24,11 +23,9 @@ public final class OpsServer implements AutoCloseable {
   private final HttpServerPort port;
 
   /**
-   * Opens the port.
-   *
-   * @param cluster, id, version no character that JSON would escape
-   * @param obstacle why this coordinator is not ready, empty where it is; must not block
-   * @throws IOException the port can't be bound
+   * Opens the port. {@code cluster}, {@code id} and {@code version} must not contain characters that need escaping in JSON.
+   * @param obstacle returns the reason why this coordinator is not ready, or empty if it is ready; must not block
+   * @throws IOException if the port cannot be bound
    */
   public OpsServer(
       InetSocketAddress bind,
@@ -44,12 +41,16 @@ public final class OpsServer implements AutoCloseable {
     this.port = new HttpServerPort(bind, LIMIT, guard, this::answer);
   }
 
-  /** Has a route answer from now on for a path of one segment, and for all below it. */
+  /**
+   * Registers a route that handles a single-segment path and everything below it.
+   */
   public void route(String path, Route route) {
     port.route(path, route);
   }
 
-  /** The port it listens on. */
+  /**
+   * Returns the port that the server listens on.
+   */
   public int port() {
     return port.number();
   }
@@ -77,7 +78,9 @@ public final class OpsServer implements AutoCloseable {
     return "{\"status\":\"" + status + "\"," + identity + more + "}\n";
   }
 
-  /** Closes the port at once. */
+  /**
+   * Closes the port immediately.
+   */
   @Override
   public void close() {
     port.close();

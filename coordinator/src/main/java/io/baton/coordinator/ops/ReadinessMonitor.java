@@ -11,13 +11,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Whether this coordinator can be sent work, as it was a moment ago: looked at several times a
- * second, so that whoever asks, however often, waits for nothing. Thread-safe.
+ * Caches whether this coordinator is ready to serve requests. Readiness is checked several times per second in the background, so callers never wait, however often they poll. Thread-safe.
  */
 public final class ReadinessMonitor implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(ReadinessMonitor.class);
   private static final long PAUSE_MILLIS = 200;
-  private static final Optional<String> NOT_SERVING = Optional.of("is starting or stopping");
+  private static final Optional<String> NOT_SERVING = Optional.of("the coordinator is starting or stopping");
 
   private final ReadinessProbe readiness;
   private final ScheduledExecutorService looking =
@@ -27,9 +26,8 @@ public final class ReadinessMonitor implements AutoCloseable {
   private volatile Optional<String> obstacle = NOT_SERVING;
 
   /**
-   * Not ready until {@link #serving}.
-   *
-   * @param core runs what asks {@code api}
+   * Creates a monitor that reports not ready until {@link #serving} is called.
+   * @param core the executor on which calls to {@code api} run
    */
   public ReadinessMonitor(CoordinatorApi api, Executor core) {
     this.readiness = new ReadinessProbe(api, core);
@@ -41,15 +39,16 @@ public final class ReadinessMonitor implements AutoCloseable {
     return thread;
   }
 
-  /** Why it is not ready; empty: it is. */
+  /**
+   * Returns the reason why the coordinator is not ready, or empty if it is ready.
+   */
   public Optional<String> obstacle() {
     return obstacle;
   }
 
   /**
-   * Looks from now on.
-   *
-   * @param told that it is ready, and later whenever that changes
+   * Starts the periodic checks.
+   * @param told notified when the coordinator first becomes ready, and on every later change
    */
   public synchronized void serving(Consumer<Boolean> told) {
     listener = told;
@@ -62,9 +61,9 @@ public final class ReadinessMonitor implements AutoCloseable {
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     } catch (RuntimeException | Error e) {
-      // The schedule would end with it, and the last answer stay.
-      LOG.warn("the core thread can't be asked", e);
-      found(Optional.of("the core thread can't be asked"));
+      // An uncaught exception would cancel the schedule and freeze the last result.
+      LOG.warn("readiness check failed: cannot query the core thread", e);
+      found(Optional.of("cannot query the core thread"));
     }
   }
 
@@ -79,7 +78,9 @@ public final class ReadinessMonitor implements AutoCloseable {
     }
   }
 
-  /** Not ready from now on. */
+  /**
+   * Stops the checks. The monitor reports not ready from then on.
+   */
   @Override
   public synchronized void close() {
     found(NOT_SERVING);

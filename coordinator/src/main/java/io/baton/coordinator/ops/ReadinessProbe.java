@@ -12,10 +12,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /**
- * Whether this coordinator can be sent work: it knows a leader, and what was committed when it was
- * asked is applied within a second.
- *
- * <p>Any thread; blocks for up to {@link #PATIENCE_NANOS}.
+ * Checks whether this coordinator is ready to serve requests. It is ready if it knows a leader, and applies within one second everything that was committed when the check started. <p>May be called from any thread, and blocks for up to {@link #PATIENCE_NANOS}.
  */
 final class ReadinessProbe {
   static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(1);
@@ -31,7 +28,9 @@ final class ReadinessProbe {
 
   private record Indices(String leader, long applied, long committed) {}
 
-  /** Why it is not ready; empty: it is. */
+  /**
+   * Returns the reason why the coordinator is not ready, or empty if it is ready.
+   */
   Optional<String> obstacle() throws InterruptedException {
     long deadline = System.nanoTime() + PATIENCE_NANOS;
     Optional<Indices> first = progress(deadline);
@@ -49,7 +48,7 @@ final class ReadinessProbe {
     return now.applied >= first.get().committed
         ? Optional.empty()
         : Optional.of(
-            "is behind: applied " + now.applied + " of " + first.get().committed + " entries");
+            "the coordinator is behind: applied " + now.applied + " of " + first.get().committed + " entries");
   }
 
   private Optional<Indices> progress(long deadlineNanos) throws InterruptedException {

@@ -1,4 +1,6 @@
-/** The HTTP adapter: what probes ask. Decides nothing. */
+/**
+ * The HTTP adapter for liveness and readiness probes. It makes no decisions.
+ */
 @NullMarked
 package io.baton.coordinator.ops;
 

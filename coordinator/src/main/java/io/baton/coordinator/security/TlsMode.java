@@ -1,11 +1,19 @@
 package io.baton.coordinator.security;
 
-/** How far a coordinator has come on the way to TLS. Neighbouring modes work together. */
+/**
+ * The stages of migrating a coordinator to TLS. Coordinators in adjacent modes can work together.
+ */
 public enum TlsMode {
-  /** Takes TLS and plaintext, and speaks plaintext to other coordinators. */
+  /**
+   * Accepts TLS and plaintext, and connects to other coordinators in plaintext.
+   */
   ACCEPT,
-  /** Takes both, and speaks TLS. */
+  /**
+   * Accepts TLS and plaintext, and connects to other coordinators with TLS.
+   */
   PREFER,
-  /** Serves only who speaks TLS and proves a name. */
+  /**
+   * Serves only clients that use TLS and authenticate.
+   */
   REQUIRE
 }

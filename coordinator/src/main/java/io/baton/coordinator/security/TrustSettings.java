@@ -5,12 +5,13 @@ import io.baton.tls.Credentials;
 import java.util.List;
 
 /**
- * Whom a coordinator believes.
- *
- * @param coordinatorNames patterns of the names in coordinators' certificates
+ * Defines how a coordinator authenticates clients and other coordinators.
+ * @param coordinatorNames the patterns that the names in coordinator certificates must match
  */
 public record TrustSettings(Credentials credentials, TlsMode mode, List<String> coordinatorNames) {
-  /** Everybody, in plaintext. */
+  /**
+   * The settings without TLS, which trust every client.
+   */
   public static final TrustSettings NONE =
       new TrustSettings(Credentials.NONE, TlsMode.ACCEPT, List.of());
 
@@ -18,17 +19,23 @@ public record TrustSettings(Credentials credentials, TlsMode mode, List<String> 
     coordinatorNames = List.copyOf(coordinatorNames);
   }
 
-  /** Whether who proves no name is refused. */
+  /**
+   * Returns whether unauthenticated clients are rejected.
+   */
   public boolean requiresProof() {
     return mode == TlsMode.REQUIRE;
   }
 
-  /** Whether a certificate of that name is a coordinator's. */
+  /**
+   * Returns whether a certificate with this name belongs to a coordinator.
+   */
   public boolean isCoordinator(String name) {
     return NamePattern.anyMatches(coordinatorNames, name);
   }
 
-  /** With which it connects to other coordinators. */
+  /**
+   * Returns the credentials for connecting to other coordinators.
+   */
   public Credentials outward() {
     return mode == TlsMode.ACCEPT ? Credentials.NONE : credentials;
   }

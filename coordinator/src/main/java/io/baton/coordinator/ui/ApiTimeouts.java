@@ -7,16 +7,17 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/** Waits for the API, on the page's own threads, and for less than the HTTP port does. */
+/**
+ * Waits for API calls on the status page's own threads, with a timeout that is shorter than that of the HTTP port.
+ */
 final class ApiTimeouts {
   static final long MILLIS = 5_000;
 
   private ApiTimeouts() {}
 
   /**
-   * The answer.
-   *
-   * @throws StatusRuntimeException the call failed, or took too long
+   * Waits for a call and returns its response.
+   * @throws StatusRuntimeException if the call failed or timed out
    */
   static <T> T await(CompletableFuture<T> answer) {
     try {
@@ -24,22 +25,26 @@ final class ApiTimeouts {
     } catch (ExecutionException e) {
       throw Status.fromThrowable(e).asRuntimeException();
     } catch (TimeoutException e) {
-      throw Status.DEADLINE_EXCEEDED.withDescription("no answer in time").asRuntimeException();
+      throw Status.DEADLINE_EXCEEDED.withDescription("the request timed out").asRuntimeException();
     } catch (InterruptedException e) {
       throw stopping();
     }
   }
 
-  /** Throws for a request that arrived so long ago that its visitor may have given it up. */
+  /**
+   * Rejects a request that arrived so long ago that its client may have given up on it.
+   */
   static void requireFresh(long arrivedNanos) {
     if (System.nanoTime() - arrivedNanos > TimeUnit.MILLISECONDS.toNanos(MILLIS)) {
       throw Status.UNAVAILABLE
-          .withDescription("it had to wait too long; nothing was done: try again")
+          .withDescription("the request waited too long; nothing was done: try again")
           .asRuntimeException();
     }
   }
 
-  /** Lets a moment pass. */
+  /**
+   * Sleeps for the given time, and cancels the request if the thread is interrupted.
+   */
   static void pause(long millis) {
     try {
       TimeUnit.MILLISECONDS.sleep(millis);
@@ -50,6 +55,6 @@ final class ApiTimeouts {
 
   private static StatusRuntimeException stopping() {
     Thread.currentThread().interrupt();
-    return Status.CANCELLED.withDescription("this coordinator stops").asRuntimeException();
+    return Status.CANCELLED.withDescription("this coordinator is shutting down").asRuntimeException();
   }
 }

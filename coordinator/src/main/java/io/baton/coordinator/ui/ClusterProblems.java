@@ -7,20 +7,21 @@ import io.baton.proto.v1.Noted;
 import java.util.ArrayList;
 import java.util.List;
 
-/** What is wrong with the cluster as a whole, the worst first. Pure. */
+/**
+ * Finds the cluster-wide problems, most severe first. Performs no I/O.
+ */
 final class ClusterProblems {
   private ClusterProblems() {}
 
   static List<Problem> of(GetStatusResponse status, ListCoordinatorsResponse coordinators) {
     List<Problem> found = new ArrayList<>();
     if (coordinators.getLeaderId().isEmpty()) {
-      String text = status.getAnsweredBy() + " hears no leader: who is active now is not known";
+      String text = status.getAnsweredBy() + " has no contact with a leader, so the current active members are unknown";
       found.add(new Problem(true, text, "baton status"));
     }
     if (status.getGroupsOfOldCopy() > 0) {
       String text =
-          "the coordinators run on an older copy of their data, and grant nothing in %d of the groups"
-              .formatted(status.getGroupsOfOldCopy());
+          "the coordinators are running on a rolled-back data directory and grant no leases in %d of the groups".formatted(status.getGroupsOfOldCopy());
       found.add(new Problem(true, text, "baton recover --help"));
     }
     found.addAll(ofSilent(coordinators.getCoordinatorsList()));
@@ -31,7 +32,7 @@ final class ClusterProblems {
       found.add(Problem.warning("paused" + by(status.getPaused()), "baton resume --cluster"));
     }
     for (String host : status.getDrainedHostsList()) {
-      // A member names its own host, and what is shown here may be pasted into a shell.
+      // Members report their own host names, and the command may be pasted into a shell.
       String word = host.matches("\\w[\\w.:-]*") ? host : "HOST";
       found.add(Problem.warning("host " + host + " is drained", "baton undrain --host " + word));
     }
@@ -43,9 +44,9 @@ final class ClusterProblems {
         all.stream().filter(one -> one.getRaftRole().equals("UNREACHABLE")).toList();
     long voters = all.stream().filter(Coordinator::getVoter).count();
     long up = voters - silent.stream().filter(Coordinator::getVoter).count();
-    String more = up == voters / 2 + 1 ? "; the loss of one more stops all decisions" : "";
+    String more = up == voters / 2 + 1 ? "; losing one more would lose the quorum" : "";
     return silent.stream()
-        .map(one -> "coordinator " + one.getId() + " does not answer its leader" + more)
+        .map(one -> "coordinator " + one.getId() + " is not responding to the leader" + more)
         .map(text -> Problem.warning(text, "baton coordinator list"))
         .toList();
   }

@@ -9,15 +9,16 @@ import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
- * Keeps other sites from using a visitor's browser. It shows its certificate to whoever makes it
- * ask, and it reaches ports that others don't. Pure.
+ * Protects the status page against cross-site requests. A browser presents its client certificate no matter which site triggered the request, and it can reach ports that an attacker cannot. Performs no I/O.
  */
 final class CrossSiteProtection {
   private static final Pattern ADDRESS =
       Pattern.compile("[0-9]{1,3}(\\.[0-9]{1,3}){3}|\\[[0-9a-f:.]+]|localhost");
   private static final Pattern PORT = Pattern.compile(":[0-9]+$");
 
-  /** Of {@code Sec-Fetch-Site}, which only browsers send. */
+  /**
+   * The values of {@code Sec-Fetch-Site} that indicate that no other site is involved. Only browsers send this header.
+   */
   private static final Set<String> NO_OTHER_SITE = Set.of("", "none", "same-origin");
 
   private static final String POLICY =
@@ -32,33 +33,32 @@ final class CrossSiteProtection {
   }
 
   /**
-   * Why it is not served; empty: it is.
-   *
-   * @param data whether it asks for more than a file, to which other sites may link
+   * Returns the error response if the request must be rejected, or empty if it may be served.
+   * @param data whether the request is an API call rather than a request for a static file, to which other sites may link
    */
   Optional<RouteResponse> refusal(RouteRequest request, boolean data) {
     if (!request.tls() && !isOwn(request.header("host"))) {
       return Optional.of(
           HttpErrors.of(
               421,
-              "without TLS the page is served only under an IP address, localhost, or the host of"
-                  + " this coordinator's http address"));
+              "without TLS, the page is served only at an IP address, localhost, or the host name in this coordinator's http address"));
     }
     return data && isOfAnotherSite(request)
-        ? Optional.of(HttpErrors.of(403, "only the page itself may ask, no other site"))
+        ? Optional.of(HttpErrors.of(403, "cross-site requests are not allowed"))
         : Optional.empty();
   }
 
   /**
-   * Whoever owns a name can point it at this port, and is then the page's own site (DNS rebinding).
-   * Under TLS the browser finds that the certificate is for another name.
+   * Returns whether the {@code Host} header names this coordinator. This prevents DNS rebinding, in which an attacker points a domain at this port and so becomes same-origin with the page. With TLS the check is unnecessary, because the browser detects that the certificate is for another name.
    */
   private boolean isOwn(String header) {
     String host = PORT.matcher(header.toLowerCase(Locale.ROOT)).replaceFirst("");
     return ADDRESS.matcher(host).matches() || hostNames.stream().anyMatch(host::equalsIgnoreCase);
   }
 
-  /** Behind a proxy origin and host differ, and only the browser can tell. */
+  /**
+   * Returns whether the request comes from another site. Behind a proxy, {@code Origin} and {@code Host} differ even for the page's own requests, so the browser's {@code Sec-Fetch-Site} takes precedence.
+   */
   private static boolean isOfAnotherSite(RouteRequest request) {
     String site = request.header("sec-fetch-site");
     String origin = request.header("origin");
@@ -70,7 +70,9 @@ final class CrossSiteProtection {
     return !own || !NO_OTHER_SITE.contains(site);
   }
 
-  /** With the headers by which a browser runs the page's own files only, and in no frame. */
+  /**
+   * Adds the security headers that restrict the page to its own resources and forbid framing.
+   */
   static RouteResponse confine(RouteResponse reply) {
     return reply
         .with("content-security-policy", POLICY)

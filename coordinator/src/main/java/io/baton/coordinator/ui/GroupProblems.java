@@ -10,8 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * What is wrong with a group, the worst first. It comes to the health that {@code baton status}
- * tells; a test of the command compares the two. Pure.
+ * Finds the problems of a group, most severe first. The resulting health must match what {@code baton status} reports, and a CLI test compares the two. Performs no I/O.
  */
 public final class GroupProblems {
   private final Group group;
@@ -23,7 +22,9 @@ public final class GroupProblems {
     this.members = members;
   }
 
-  /** Of a group with these members, at that time of the wall clock. */
+  /**
+   * Returns the problems of a group with the given members, at the given wall-clock time.
+   */
   public static List<Problem> of(Group group, List<Member> members, long atMillis) {
     GroupProblems concerns = new GroupProblems(group, members);
     if (!group.getDeleting()) {
@@ -35,7 +36,9 @@ public final class GroupProblems {
     return List.copyOf(concerns.found);
   }
 
-  /** How many slots should be held. */
+  /**
+   * Returns the number of slots that should be held.
+   */
   static int wanted(Group group) {
     return switch (group.getSpec().getMode()) {
       case MODE_N_ACTIVE, MODE_SHARDED -> Math.max(1, group.getSpec().getSlots());
@@ -44,7 +47,9 @@ public final class GroupProblems {
     };
   }
 
-  /** How many slots have a holder that has started. */
+  /**
+   * Returns the number of slots whose holder has started.
+   */
   static int started(Group group) {
     return (int) group.getLeasesList().stream().filter(Lease::getStarted).count();
   }
@@ -52,14 +57,14 @@ public final class GroupProblems {
   private void ofSlots(long atMillis) {
     int held = started(group);
     if (held == 0) {
-      found.add(new Problem(true, "no active: " + whyNone(), command("explain")));
+      found.add(new Problem(true, "no active member: " + whyNone(), command("explain")));
       return;
     }
     if (held < wanted(group)) {
-      warn("only " + held + " of " + wanted(group) + " slots have an active", "status");
+      warn("only " + held + " of " + wanted(group) + " slots have an active member", "status");
     }
     if (standBys() < 1) {
-      warn("no stand-by could take over", "explain");
+      warn("no standby could take over", "explain");
     }
     some(
         group.getLeasesList().stream()
@@ -81,7 +86,9 @@ public final class GroupProblems {
         "history");
   }
 
-  /** Where all are active, or have a share, the others stand by for one. */
+  /**
+   * Returns the number of standbys. In all-active and sharded groups, every other member counts as a standby for the one that fails.
+   */
   private int standBys() {
     return switch (group.getSpec().getMode()) {
       case MODE_SHARDED -> group.getCandidates() - 1;
@@ -98,25 +105,25 @@ public final class GroupProblems {
       Lease lease = group.getLeases(0);
       return lease.getRevokedAtRevision() == 0
           ? lease.getMember() + " is still starting"
-          : "a handover is under way";
+          : "a handover is in progress";
     }
     if (group.getHeldBackCount() > 0) {
       return "held back by " + group.getHeldBack(0).getRule();
     }
-    return group.getCandidates() == 0 ? "no member is a candidate" : "a handover is under way";
+    return group.getCandidates() == 0 ? "no member is a candidate" : "a handover is in progress";
   }
 
   private void ofOperators() {
     if (group.getHeldBackList().stream()
         .map(HeldBack::getRule)
         .anyMatch(List.of("MANUAL", "OBSERVE")::contains)) {
-      warn("waits for an operator to fail it over", "failover");
+      warn("is waiting for an operator to fail it over", "failover");
     }
     if (group.getFlappingSinceRevision() != 0) {
-      warn("has used up its flap budget", "ack");
+      warn("has exhausted its flap budget", "ack");
     }
     if (group.getAgreement().getOpen()) {
-      warn(group.getAgreement().getHolder() + " may be active still, by its peers' word", "status");
+      warn(group.getAgreement().getHolder() + " may still be active by agreement of its peers", "status");
     }
     if (group.hasPaused()) {
       warn("paused" + ClusterProblems.by(group.getPaused()), "resume");

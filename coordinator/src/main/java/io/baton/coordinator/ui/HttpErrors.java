@@ -5,7 +5,9 @@ import io.baton.http.RouteResponse;
 import io.grpc.Status;
 import java.util.Objects;
 
-/** What went wrong, as an HTTP status with a reason for people. Pure. */
+/**
+ * Builds HTTP error responses with a human-readable reason. Performs no I/O.
+ */
 final class HttpErrors {
   private HttpErrors() {}
 
@@ -19,7 +21,7 @@ final class HttpErrors {
   }
 
   static RouteResponse only(String methods) {
-    return of(405, "this takes " + methods).with("allow", methods);
+    return of(405, "method not allowed; use " + methods).with("allow", methods);
   }
 
   static JsonObject json(Status status) {
@@ -37,7 +39,9 @@ final class HttpErrors {
     return Objects.requireNonNullElse(status.getDescription(), status.getCode().name());
   }
 
-  /** From 500 on, a change may have been made. */
+  /**
+   * Maps a gRPC status to an HTTP status. With a status of 500 or above, a change may have been applied nevertheless.
+   */
   private static int code(Status status) {
     return switch (status.getCode()) {
       case INVALID_ARGUMENT, OUT_OF_RANGE -> 400;

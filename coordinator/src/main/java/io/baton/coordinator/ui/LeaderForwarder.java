@@ -23,7 +23,9 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
 
-/** Takes to the leader what only it can do or know, wherever the page is. Thread-safe; blocks. */
+/**
+ * Forwards the requests that only the leader can serve, so that the status page works on any coordinator. Thread-safe; all methods block.
+ */
 final class LeaderForwarder {
   private static final long CATCH_UP_MILLIS = 2_000;
   private static final long PAUSE_MILLIS = 20;
@@ -41,8 +43,7 @@ final class LeaderForwarder {
   }
 
   /**
-   * A visitor's change. A token goes along, and the leader judges it. A certificate can't: then
-   * this coordinator judges, by accounts as new as the leader's, and orders in its own name.
+   * Executes a change on behalf of a user. A token is forwarded and the leader authorizes it. A client certificate cannot be forwarded, so in that case this coordinator first catches up with the leader's accounts, authorizes the request itself, and sends it under its own identity.
    */
   <Q, A> A change(Visitor visitor, MethodDescriptor<Q, A> method, Q request, long arrivedNanos) {
     Optional<Channel> other = otherLeader(hello());
@@ -74,7 +75,7 @@ final class LeaderForwarder {
     while (hello().getRevision() < revision) {
       if (System.nanoTime() - deadline > 0) {
         throw Status.UNAVAILABLE
-            .withDescription("this coordinator is behind; nothing was done: try another one")
+            .withDescription("this coordinator is behind the leader; nothing was done: try another coordinator")
             .asRuntimeException();
       }
       ApiTimeouts.pause(PAUSE_MILLIS);
@@ -82,7 +83,7 @@ final class LeaderForwarder {
   }
 
   /**
-   * As the leader sees them, since only it hears all; where it does not answer, as this one does.
+   * Lists the coordinators as the leader sees them, because only the leader is in contact with all of them. Falls back to the local view if the leader does not respond.
    */
   ListCoordinatorsResponse coordinators(HelloResponse own) {
     var method = AdminServiceGrpc.getListCoordinatorsMethod();

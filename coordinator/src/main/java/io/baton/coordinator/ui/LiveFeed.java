@@ -16,22 +16,25 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps all open pages up to date. It reads for them together, the more seldom the longer that
- * takes, and not at all while nobody looks. Thread-safe.
+ * Pushes updates to all open status pages. The state is read once for all subscribers, less often the longer a read takes, and not at all while there are no subscribers. Thread-safe.
  */
 final class LiveFeed implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(LiveFeed.class);
   private static final long SHORTEST_PAUSE_MILLIS = 400;
   private static final long LONGEST_PAUSE_MILLIS = 3_000;
 
-  /** Between two frames, in durations of the last. */
+  /**
+   * The pause between two updates, as a multiple of the time that the last one took.
+   */
   private static final int REST = 10;
 
   private final Supplier<PageStateReader> readers;
   private final TrustSettings trust;
   private final Set<SseSubscriber> onlookers = ConcurrentHashMap.newKeySet();
 
-  /** One reads while the other writes. */
+  /**
+   * Two threads, so that one can read the state while the other writes to subscribers.
+   */
   private final ScheduledThreadPoolExecutor threads =
       new ScheduledThreadPoolExecutor(2, StatusPage.threads("baton-ui-feed"));
 
@@ -45,7 +48,9 @@ final class LiveFeed implements AutoCloseable {
     threads.setRejectedExecutionHandler(new ThreadPoolExecutor.DiscardPolicy());
   }
 
-  /** The stream for the holder of that pass, which it closes at its end. */
+  /**
+   * Returns the event stream for an authorized user. The pass is closed when the stream ends.
+   */
   RouteResponse stream(Pass pass) {
     return RouteResponse.stream("text/event-stream", outlet -> join(pass, outlet))
         .with("x-accel-buffering", "no");
@@ -81,7 +86,9 @@ final class LiveFeed implements AutoCloseable {
     var unused = threads.schedule(() -> tick(reader), pause, TimeUnit.MILLISECONDS);
   }
 
-  /** Returns the reader of the next frame. Pages say by themselves that frames have stopped. */
+  /**
+   * Reads the state, publishes it, and returns the reader to use for the next update. Failures are not sent to the pages, which detect on their own that updates have stopped.
+   */
   private @Nullable PageStateReader show(@Nullable PageStateReader earlier) {
     try {
       PageStateReader reader = earlier == null ? readers.get() : earlier;
@@ -91,8 +98,8 @@ final class LiveFeed implements AutoCloseable {
     } catch (StatusRuntimeException startingOrBusy) {
       return earlier;
     } catch (RuntimeException e) {
-      // The schedule would end with it, and no page be served again.
-      LOG.warn("the status page can't be made", e);
+      // An uncaught exception would stop the updates for all pages permanently.
+      LOG.warn("failed to read the state for the status page", e);
       return null;
     }
   }

@@ -19,8 +19,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
- * Reads what this coordinator has applied, so also without a quorum. Pages are small and asked for
- * one after another: a round waits for one of them at most. Blocks.
+ * Reads the state that this coordinator has applied, which also works without a quorum. Lists are read in small pages, one after another, so a round is delayed by at most one page. All methods block.
  */
 final class LocalStateReader {
   static final int PAGE = 200;
@@ -31,7 +30,9 @@ final class LocalStateReader {
     this.api = api;
   }
 
-  /** Of the cluster itself only. */
+  /**
+   * Returns the status of the cluster, without its groups.
+   */
   GetStatusResponse status() {
     GetStatusRequest request =
         GetStatusRequest.newBuilder().setLocal(true).setWithoutGroups(true).build();
@@ -53,7 +54,9 @@ final class LocalStateReader {
         });
   }
 
-  /** Of one group, or with "" of all. */
+  /**
+   * Visits the members of one group, or of all groups if {@code group} is empty.
+   */
   void members(String group, Consumer<Member> each) {
     ListMembersRequest.Builder request =
         ListMembersRequest.newBuilder().setLocal(true).setGroup(group);
@@ -75,7 +78,9 @@ final class LocalStateReader {
         });
   }
 
-  /** One page. The API looks at as many events however few it is asked for. */
+  /**
+   * Returns one page of events. No limit is set, because the API scans the same number of events regardless of the limit.
+   */
   ListEventsResponse events(long fromRevision, boolean newestFirst) {
     return ask(
         AdminServiceGrpc.getListEventsMethod(),
@@ -86,7 +91,9 @@ final class LocalStateReader {
             .build());
   }
 
-  /** Until a page names no next one. */
+  /**
+   * Reads pages until one has no continuation token.
+   */
   private static void pages(Function<Page, String> read) {
     String token = "";
     do {

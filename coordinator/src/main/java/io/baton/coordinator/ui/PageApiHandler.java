@@ -17,9 +17,7 @@ import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
 /**
- * The calls of the API that the page makes, each a POST of proto3's JSON. Thread-safe; blocks.
- *
- * <p>No form of another site can send that type, and no script without leave, which is never given.
+ * Serves the API calls that the status page makes. Each is a POST with a proto3 JSON body. Thread-safe; calls block. <p>Requiring JSON prevents cross-site request forgery: a form cannot send that content type, and a script on another site would need CORS permission, which is never granted.
  */
 final class PageApiHandler {
   private final InProcessApi api;
@@ -35,7 +33,7 @@ final class PageApiHandler {
       return HttpErrors.only("POST");
     }
     if (!request.header("content-type").matches("application/json *(;.*)?")) {
-      return HttpErrors.of(415, "this takes application/json");
+      return HttpErrors.of(415, "the content type must be application/json");
     }
     return switch (name) {
       case "ListMembers" ->
@@ -52,7 +50,7 @@ final class PageApiHandler {
       case "Switchover" ->
           change(AdminServiceGrpc.getSwitchoverMethod(), request, visitor, arrivedNanos);
       case "Drain" -> change(AdminServiceGrpc.getDrainMethod(), request, visitor, arrivedNanos);
-      default -> HttpErrors.of(404, "the page makes no such call");
+      default -> HttpErrors.of(404, "unknown API call");
     };
   }
 
@@ -74,24 +72,28 @@ final class PageApiHandler {
     return asked.toBuilder().setLimit(few(asked.getLimit())).build();
   }
 
-  /** Rounds wait while a list is read. An answer that is cut short says where the rest begins. */
+  /**
+   * Caps a page size, because rounds wait while a list is read. A truncated response indicates where to continue.
+   */
   private static int few(int unsignedLimit) {
     return unsignedLimit > 0
         ? Math.min(unsignedLimit, LocalStateReader.PAGE)
         : LocalStateReader.PAGE;
   }
 
-  /** The API's port may serve who proves no name; the page changes nothing for these. */
+  /**
+   * Executes a change. The gRPC port may serve unauthenticated clients, but the status page never makes changes for them.
+   */
   private <Q extends Message, A extends Message> RouteResponse change(
       MethodDescriptor<Q, A> method, RouteRequest request, Visitor visitor, long arrivedNanos) {
     if (!request.tls() || (request.provenName().isEmpty() && visitor.authorization().isEmpty())) {
       return HttpErrors.of(
-          403, "the page is read-only but for who signs in over TLS, by a token or a certificate");
+          403, "the page is read-only unless you sign in over TLS with a token or a certificate");
     }
     return inJson(method, request, asked -> leader.change(visitor, method, asked, arrivedNanos));
   }
 
-  @SuppressWarnings("unchecked") // a message's builder builds its own type
+  @SuppressWarnings("unchecked") // a message's builder builds the same message type
   private static <Q extends Message, A extends Message> RouteResponse inJson(
       MethodDescriptor<Q, A> method, RouteRequest request, Function<Q, A> call) {
     Q empty =

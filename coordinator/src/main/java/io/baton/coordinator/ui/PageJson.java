@@ -21,9 +21,13 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** What the stream says of the cluster, of a group and of a handover; each a line. Pure. */
+/**
+ * Serializes the cluster, groups and handovers for the event stream, each as one line of JSON. Performs no I/O.
+ */
 final class PageJson {
-  /** Members that a group's row names; the page asks for the others when it shows the group. */
+  /**
+   * The maximum number of members listed in a group's row. The page loads the others when the user opens the group.
+   */
   private static final int NAMED = 8;
 
   private static final Gson GSON = new Gson();
@@ -35,7 +39,9 @@ final class PageJson {
 
   private PageJson() {}
 
-  /** Without times that run, so that it stays the same while nothing happens. */
+  /**
+   * Serializes a group's row. It contains no elapsed times, so that it stays identical while nothing changes.
+   */
   static String row(Group group, List<Member> members, long atMillis) {
     Map<String, List<Lease>> leases =
         group.getLeasesList().stream().collect(Collectors.groupingBy(Lease::getMember));
@@ -88,7 +94,9 @@ final class PageJson {
     return member.getDrained() ? "drained" : word(member.getReadiness());
   }
 
-  /** Of an event that ends a handover. */
+  /**
+   * Serializes the handover that the given event completes.
+   */
   static String handover(Event event) {
     Handover handover = event.getHandover();
     return GSON.toJson(
@@ -105,7 +113,9 @@ final class PageJson {
             "atMillis", event.getAtMillis()));
   }
 
-  /** Silence is measured up to the end of the lease, and may have begun after the detection. */
+  /**
+   * Returns the time at which the handover began. The silent period is measured up to the end of the lease, and may start after detection.
+   */
   private static long beganMillis(Event event) {
     Handover handover = event.getHandover();
     long detected = handover.getDetectedAtMillis();
@@ -145,7 +155,9 @@ final class PageJson {
     return GSON.toJson(plain);
   }
 
-  /** {@code CAUSE_SESSION_EXPIRED} is "session expired". */
+  /**
+   * Converts an enum constant to display text, such as {@code CAUSE_SESSION_EXPIRED} to "session expired".
+   */
   private static String word(Enum<?> value) {
     String name = value.name();
     return name.substring(name.indexOf('_') + 1).replace('_', ' ').toLowerCase(Locale.ROOT);

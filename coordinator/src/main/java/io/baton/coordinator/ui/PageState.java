@@ -8,13 +8,11 @@ import java.util.Map;
 import java.util.SortedMap;
 
 /**
- * All that the page shows at one moment, as JSON. Every stream shares it, so none of it changes.
- *
- * @param rows by the names of their groups
- * @param handovers by their revisions
- * @param silentMillis an array in the order of the rows: since the oldest renewal of each group's
- *     leases; -1 where it has none
- * @param historyRead whether no older handovers are to come
+ * Everything that the status page shows at one point in time, as JSON. All streams share one instance, so it must not be modified.
+ * @param rows the group rows by group name
+ * @param handovers the handovers by revision
+ * @param silentMillis a JSON array, in row order, of the time since each group's least recently renewed lease was renewed, or -1 if the group has no lease
+ * @param historyRead whether loading older handovers has finished
  */
 record PageState(
     String cluster,
@@ -22,16 +20,19 @@ record PageState(
     SortedMap<Long, String> handovers,
     String silentMillis,
     boolean historyRead) {
-  /** What a page knows that has just come. */
+  /**
+   * The initial state of a page that has just connected.
+   */
   static final PageState NONE =
       new PageState("{}", Collections.emptySortedMap(), Collections.emptySortedMap(), "[]", false);
 
-  /** Items of one event: few enough for a browser to take between two pictures. */
+  /**
+   * The maximum number of items per event, small enough for a browser to process between two animation frames.
+   */
   static final int PART = 200;
 
   /**
-   * The server-sent events that bring a page from another frame to this one, each made when it is
-   * taken. The last is a tick, at which the page shows what it has.
+   * Returns the server-sent events that update a page from the {@code known} state to this one. The batches are serialized lazily. The last event is a tick, which makes the page render.
    */
   Iterator<String> since(PageState known, String visitor) {
     String tick =

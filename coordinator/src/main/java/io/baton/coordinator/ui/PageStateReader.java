@@ -20,14 +20,17 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 
 /**
- * Makes frames, once for all who look. History tells which groups have changed, and only these are
- * read again; all are now and then, for what changes without an event. One thread; blocks.
+ * Builds successive {@link PageState}s, which all subscribers share. It follows the history to find the groups that have changed and reads only those again. It also rereads all groups periodically, to pick up changes that have no event. Not thread-safe; calls block.
  */
 final class PageStateReader {
-  /** Beyond so many, it is cheaper to read all. */
+  /**
+   * The number of changed groups above which it is cheaper to read all groups.
+   */
   private static final int MOST_SINGLE_GROUPS = 200;
 
-  /** Between two readings of all that nothing calls for, in durations of the last. */
+  /**
+   * The interval between periodic full reads, as a multiple of the time that the last one took.
+   */
   private static final int REST = 50;
 
   private static final long LONGEST_REST_NANOS = TimeUnit.MINUTES.toNanos(1);
@@ -48,7 +51,9 @@ final class PageStateReader {
     this.handovers = new RecentHandovers(followed);
   }
 
-  /** How it is now. After a failure the next frame makes up for it. */
+  /**
+   * Returns the current state. If a call fails, the next one catches up.
+   */
   PageState next() {
     HelloResponse own = leader.hello();
     follow(own.getRevision());

@@ -1,10 +1,9 @@
 package io.baton.coordinator.ui;
 
 /**
- * Something that an operator should look at.
- *
- * @param down whether work is not done because of it
- * @param command what to try; empty: none helps
+ * A condition that needs an operator's attention.
+ * @param down whether the problem prevents work from being done
+ * @param command a command to try, or an empty string if none would help
  */
 public record Problem(boolean down, String text, String command) {
   static Problem warning(String text, String command) {

@@ -5,11 +5,15 @@ import io.baton.proto.v1.ListEventsResponse;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** The newest handovers: those that happen, and older ones a few pages a frame. One thread. */
+/**
+ * Holds the most recent handovers. New ones are added as they happen, and older ones are loaded from the history, a few pages per update. Not thread-safe.
+ */
 final class RecentHandovers {
   static final int KEPT = 2_000;
 
-  /** Of history, a thousand events each. */
+  /**
+   * The maximum number of history pages to load, at a thousand events each.
+   */
   private static final int MOST_PAGES = 100;
 
   private static final int PAGES_A_FRAME = 8;
@@ -18,7 +22,9 @@ final class RecentHandovers {
   private long nextOlder;
   private int pages;
 
-  /** Of which none is known yet, up to that revision. */
+  /**
+   * Creates an empty list that loads older handovers backwards from the given revision.
+   */
   RecentHandovers(long revision) {
     nextOlder = revision;
   }

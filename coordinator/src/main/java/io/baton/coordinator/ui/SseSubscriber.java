@@ -9,8 +9,7 @@ import java.util.Optional;
 import java.util.concurrent.Executor;
 
 /**
- * One open page. It is sent one event at a time; a slow one skips frames, and nothing is queued for
- * it. Thread-safe.
+ * The event stream of one open status page. Events are sent one at a time. A slow client skips updates, so nothing is queued for it. Thread-safe.
  */
 final class SseSubscriber {
   private final Pass pass;
@@ -26,9 +25,8 @@ final class SseSubscriber {
   }
 
   /**
-   * Brings the page to that frame, unless it is on its way to an earlier one.
-   *
-   * @param tls whether the cluster has it, so that one could sign in
+   * Sends the changes up to the given state, unless an earlier update is still being sent.
+   * @param tls whether the cluster uses TLS, which makes signing in possible
    */
   synchronized void show(PageState frame, boolean tls) {
     if (busy) {

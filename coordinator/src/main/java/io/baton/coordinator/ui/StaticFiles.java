@@ -8,7 +8,9 @@ import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** The page's files, from the jar. They tell nothing of the cluster, and are for anybody. */
+/**
+ * Serves the status page's static files from the jar. They contain no cluster data and require no authentication.
+ */
 final class StaticFiles {
   private static final Pattern FILE = Pattern.compile("/ui/([a-z-]+\\.([a-z]+))");
   private static final Map<String, String> TYPES =
@@ -20,13 +22,16 @@ final class StaticFiles {
 
   private StaticFiles() {}
 
-  /** Blocks for the disk. */
+  /**
+   * Returns the response for a file. Blocks on disk I/O.
+   */
   static RouteResponse answer(String method, String path) {
     if (!method.equals("GET") && !method.equals("HEAD")) {
       return HttpErrors.only("GET, HEAD");
     }
     if (path.equals("/ui")) {
-      // Relative, as all of the page's links are: a proxy may have put it below a path of its own.
+      // The redirect is relative, like all of the page's links, because a proxy may serve the page
+      // under a path prefix.
       return RouteResponse.of(302, "text/plain", new byte[0]).with("location", "ui/");
     }
     Matcher file = FILE.matcher(path.equals("/ui/") ? "/ui/index.html" : path);

@@ -21,8 +21,7 @@ import java.util.function.BiFunction;
 import java.util.function.Supplier;
 
 /**
- * All below {@code /ui}. Requests are served by a few threads of its own, which are there only
- * while somebody looks. Thread-safe.
+ * Serves everything under {@code /ui}. Requests run on a small dedicated thread pool, whose threads exist only while the page is in use. Thread-safe.
  */
 public final class StatusPage implements Route, AutoCloseable {
   private static final String API = "/ui/api/";
@@ -43,10 +42,9 @@ public final class StatusPage implements Route, AutoCloseable {
           threads("baton-ui"));
 
   /**
-   * Reads nothing until it is asked.
-   *
-   * @param peers the channel to another coordinator, by its id and its API's address
-   * @param hostNames under which browsers may ask in plain HTTP, beside addresses and localhost
+   * Creates the status page. Nothing is read before the first request.
+   * @param peers returns the channel to another coordinator, given its id and API address
+   * @param hostNames the host names that browsers may use over plain HTTP, in addition to IP addresses and localhost
    */
   public StatusPage(
       InProcessApi api,
@@ -77,7 +75,7 @@ public final class StatusPage implements Route, AutoCloseable {
           () -> CrossSiteProtection.confine(serve(request, arrivedNanos)), workers);
     } catch (RejectedExecutionException full) {
       return CompletableFuture.completedFuture(
-          HttpErrors.of(503, "too much is waiting; nothing was done: try again"));
+          HttpErrors.of(503, "too many requests are waiting; nothing was done: try again"));
     }
   }
 

@@ -1,6 +1,5 @@
 /**
- * The status page: its files, the stream that keeps it live, and its way to the API. It is a client
- * of the API in the coordinator's own process, and sees nothing that the command could not.
+ * The status page: its static files, its live event stream and its access to the API. The page is an in-process client of the coordinator's API and can see nothing that the CLI cannot.
  */
 @NullMarked
 package io.baton.coordinator.ui;

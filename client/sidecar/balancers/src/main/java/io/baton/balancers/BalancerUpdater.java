@@ -10,19 +10,18 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Has somebody outside told who is active in a group, from the moment when that changes. All of it
- * is said again every few seconds, since whoever was told may have forgotten it, or others have
- * changed it. One thread of its own tells.
+ * Pushes a group's active members to an external system, such as a load balancer, whenever they change. The full state is also pushed every few seconds, because the external system may have lost it or another party may have changed it. All updates run on one dedicated thread.
  */
 public final class BalancerUpdater implements AutoCloseable {
   private static final long AGAIN_SECONDS = 5;
 
-  /** Tells it. */
+  /**
+   * Applies a group's state to the external system.
+   */
   public interface Teller {
     /**
-     * Says who is active in a group that exists.
-     *
-     * @return what is wrong all the same; empty if nothing is
+     * Applies the active members of an existing group.
+     * @return a description of any problem that remains after the update, or an empty string
      */
     String tell(GroupSnapshot group) throws IOException;
   }
@@ -34,9 +33,8 @@ public final class BalancerUpdater implements AutoCloseable {
   private volatile String problem = "";
 
   /**
-   * Begins at once.
-   *
-   * @param told who is told, for people
+   * Starts watching the group and pushing updates.
+   * @param told the name of the external system, for error messages
    */
   public BalancerUpdater(List<String> endpoints, String group, String told, Teller teller) {
     this.told = told;
@@ -59,7 +57,9 @@ public final class BalancerUpdater implements AutoCloseable {
     return thread;
   }
 
-  /** Only what is sure to be the latest: others may have a newer picture. */
+  /**
+   * Pushes the current view again, but only while the watch is connected. Otherwise the view may be stale and could overwrite a newer one that another updater has pushed.
+   */
   private void tellAgain() {
     if (watch.isConnected()) {
       tell(watch.latest());
@@ -68,22 +68,26 @@ public final class BalancerUpdater implements AutoCloseable {
 
   private void tell(GroupSnapshot group) {
     if (!group.exists()) {
-      problem = group.revision() == 0 ? "" : "there is no group " + group.group();
+      problem = group.revision() == 0 ? "" : "group " + group.group() + " does not exist";
       return;
     }
     try {
       problem = teller.tell(group);
     } catch (IOException | RuntimeException e) {
-      problem = told + " can't be told: " + e.getMessage();
+      problem = "cannot update " + told + ": " + e.getMessage();
     }
   }
 
-  /** What is wrong; empty if nothing is known. */
+  /**
+   * Returns the current problem with the updates or the watch, or empty if none is known.
+   */
   public Optional<String> problem() {
     return problem.isEmpty() ? watch.problem() : Optional.of(problem);
   }
 
-  /** Whoever was told stays as it is. */
+  /**
+   * Stops updating. The external system keeps its current state.
+   */
   @Override
   public void close() {
     watch.close();

@@ -5,7 +5,9 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 
-/** Keeps a backend of HAProxy's on whoever is active. */
+/**
+ * Keeps an HAProxy backend pointed at the active members of a group.
+ */
 public final class HaproxyBalancer implements AutoCloseable {
   private final String backend;
   private final HaproxySocket socket;
@@ -13,10 +15,9 @@ public final class HaproxyBalancer implements AutoCloseable {
   private final BalancerUpdater following;
 
   /**
-   * Begins at once.
-   *
-   * @param where HAProxy's runtime API: a path, or host:port; of level admin
-   * @param backend whose servers are named like the members
+   * Starts watching the group and updating HAProxy.
+   * @param where the address of HAProxy's runtime API, as a socket path or host:port; the socket must have level admin
+   * @param backend the backend to update; its servers must have the same names as the members
    */
   public HaproxyBalancer(List<String> endpoints, String group, String where, String backend) {
     this.backend = backend;
@@ -29,12 +30,16 @@ public final class HaproxyBalancer implements AutoCloseable {
     return String.join("; ", socket.tell(commands.of(group, socket.servers(backend))));
   }
 
-  /** What is wrong; empty if nothing is known. */
+  /**
+   * Returns the current problem with the updates or the watch, or empty if none is known.
+   */
   public Optional<String> problem() {
     return following.problem();
   }
 
-  /** HAProxy stays as it is. */
+  /**
+   * Stops updating. HAProxy keeps its current state.
+   */
   @Override
   public void close() {
     following.close();

@@ -10,8 +10,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * What HAProxy has to be told so that a backend leads to whoever is active; its servers are named
- * like the members. Pure.
+ * Builds the runtime API commands that route an HAProxy backend to the active members. The backend's servers must have the same names as the members. Performs no I/O.
  */
 final class HaproxyCommands {
   private final String backend;
@@ -21,11 +20,8 @@ final class HaproxyCommands {
   }
 
   /**
-   * Marks inactive members down before it marks active ones up. An inactive member's connections
-   * are closed once another member is active, unless it is still finishing its work for a planned
-   * handover. HAProxy's own health checks keep running, in case this updater stops.
-   *
-   * @param servers those that the backend has
+   * Returns the commands for the given view of the group. Inactive members are marked down before active ones are marked up. An inactive member's connections are closed once another member is active, unless it is still finishing its work for a planned handover. HAProxy's own health checks keep running, in case this updater stops.
+   * @param servers the names of the backend's servers
    */
   List<String> of(GroupSnapshot group, Set<String> servers) {
     Map<String, ActiveMember> active =
@@ -57,7 +53,9 @@ final class HaproxyCommands {
     return backend + "/" + server;
   }
 
-  /** HAProxy takes addresses only; a name stays what its configuration says. */
+  /**
+   * Returns the command that sets the server's address, or empty if the member advertises no IP address. HAProxy accepts only IP addresses here, so for a host name the configured address stays in effect.
+   */
   private Optional<String> address(ActiveMember member) {
     return member
         .socketAddress()

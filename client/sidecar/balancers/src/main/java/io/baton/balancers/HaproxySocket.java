@@ -15,9 +15,13 @@ import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
-/** HAProxy's runtime API: a connection for each question, which ends with the answer. */
+/**
+ * A client for HAProxy's runtime API. Each request uses its own connection, which HAProxy closes after the response.
+ */
 final class HaproxySocket {
-  /** As HAProxy's own lines have it. */
+  /**
+   * The column that holds the server name in the output of {@code show servers state}.
+   */
   private static final int NAME_IN_STATE = 3;
 
   private static final int LIMIT_SECONDS = 5;
@@ -25,9 +29,8 @@ final class HaproxySocket {
   private final SocketAddress address;
 
   /**
-   * Nothing is asked yet.
-   *
-   * @param where a path, or host:port
+   * Creates a client without connecting.
+   * @param where a Unix socket path, or host:port
    */
   HaproxySocket(String where) {
     int colon = where.lastIndexOf(':');
@@ -38,7 +41,9 @@ final class HaproxySocket {
             : UnixDomainSocketAddress.of(where);
   }
 
-  /** The servers of a backend, by name. */
+  /**
+   * Returns the names of a backend's servers.
+   */
   Set<String> servers(String backend) throws IOException {
     Set<String> names = new TreeSet<>();
     for (String line : ask("show servers state " + backend).lines().toList()) {
@@ -48,24 +53,30 @@ final class HaproxySocket {
       }
     }
     if (names.isEmpty()) {
-      throw new IOException("HAProxy has no backend " + backend + " with servers");
+      throw new IOException("HAProxy backend " + backend + " does not exist or has no servers");
     }
     return names;
   }
 
-  /** Does all of it, in one go; returns what was said against it. */
+  /**
+   * Sends all commands in one request and returns HAProxy's error messages, if any.
+   */
   List<String> tell(List<String> commands) throws IOException {
     return ask(String.join("; ", commands)).lines().filter(HaproxySocket::isComplaint).toList();
   }
 
-  /** An address that was the same, or is another now, is none. */
+  /**
+   * Returns whether a response line is an error. The lines that confirm an unchanged or a changed address are not.
+   */
   private static boolean isComplaint(String line) {
     return !line.isBlank()
         && !line.startsWith("no need to change")
         && !line.contains(" changed from ");
   }
 
-  /** Nobody waits for an answer that does not come: its end is the connection's. */
+  /**
+   * Sends one line and reads the response until the connection closes. A timer closes the connection after the timeout, so the call cannot block forever.
+   */
   private String ask(String line) throws IOException {
     try (SocketChannel channel =
         address instanceof UnixDomainSocketAddress
@@ -76,7 +87,7 @@ final class HaproxySocket {
               () -> end(channel),
               CompletableFuture.delayedExecutor(LIMIT_SECONDS, TimeUnit.SECONDS));
       if (!channel.connect(address)) {
-        throw new IOException("no connection to " + address);
+        throw new IOException("cannot connect to " + address);
       }
       ByteBuffer question = ByteBuffer.wrap((line + "\n").getBytes(StandardCharsets.US_ASCII));
       while (question.hasRemaining()) {

@@ -1,4 +1,6 @@
-/** Tells load balancers who is active, so that they need not ask. */
+/**
+ * Pushes a group's active members to load balancers, so that they do not have to poll.
+ */
 @NullMarked
 package io.baton.balancers;
 

@@ -3,18 +3,19 @@ package io.baton.kubernetes;
 import io.baton.agent.ActiveMember;
 import java.util.Optional;
 
-/** What of Kubernetes leads to whoever is active. */
+/**
+ * A Kubernetes resource that routes traffic to the active member.
+ */
 interface ActiveRoute {
-  /** The annotation that says by which picture of the group an object was written. */
+  /**
+   * The annotation that records the revision of the group view from which an object was written.
+   */
   String REVISION = "baton.io/revision";
 
   /**
-   * Has it lead there, or nowhere. May be asked again and again, and by several processes at once:
-   * what a newer picture has changed stays.
-   *
-   * @param revision of the group's picture
-   * @throws io.fabric8.kubernetes.client.KubernetesClientException the API has refused it, or is
-   *     not reached
+   * Routes traffic to the given member, or nowhere if it is empty. The call is idempotent, and several processes may make it concurrently: changes made from a newer revision are not overwritten.
+   * @param revision the revision of the group view
+   * @throws io.fabric8.kubernetes.client.KubernetesClientException if the Kubernetes API rejects a request or is unreachable
    */
   void leadTo(Optional<ActiveMember> active, long revision);
 }

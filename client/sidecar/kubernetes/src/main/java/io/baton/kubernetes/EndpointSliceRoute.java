@@ -21,8 +21,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The EndpointSlices of a Service without a selector, one for each kind of address: one of them
- * holds what the active member advertises, and none anything while nobody is active.
+ * Manages the EndpointSlices of a Service that has no selector, with one slice per address type. One slice holds the address that the active member advertises. All slices are empty while no member is active.
  */
 final class EndpointSliceRoute implements ActiveRoute {
   private static final String SERVICE = "kubernetes.io/service-name";
@@ -46,7 +45,7 @@ final class EndpointSliceRoute implements ActiveRoute {
         write(active, revision);
         return;
       } catch (KubernetesClientException e) {
-        // Somebody else has written it between our look and our word: look again.
+        // Another writer changed the slice between our read and our write, so read it again.
         boolean overtaken =
             e.getCode() == HttpURLConnection.HTTP_CONFLICT
                 || e.getCode() == HttpURLConnection.HTTP_NOT_FOUND;
@@ -112,7 +111,9 @@ final class EndpointSliceRoute implements ActiveRoute {
     return notes == null ? 0 : Long.parseLong(notes.getOrDefault(REVISION, "0"));
   }
 
-  /** A slice takes addresses only, no names. */
+  /**
+   * Returns the member's advertised address. An EndpointSlice accepts only IP addresses, not host names.
+   */
   private static InetSocketAddress addressOf(ActiveMember active) {
     return active
         .socketAddress()
@@ -120,10 +121,7 @@ final class EndpointSliceRoute implements ActiveRoute {
         .orElseThrow(
             () ->
                 new IllegalStateException(
-                    active.member()
-                        + " is active and advertises '"
-                        + active.address()
-                        + "': it has to be its pod's address and a port"));
+                    "active member " + active.member() + " advertises '" + active.address() + "', but must advertise its pod's IP address and a port"));
   }
 
   private static String typeOf(InetSocketAddress address) {
@@ -150,12 +148,12 @@ final class EndpointSliceRoute implements ActiveRoute {
   private Service service() {
     Service found = client.services().inNamespace(namespace).withName(service).get();
     if (found == null) {
-      throw new IllegalStateException("there is no Service " + namespace + "/" + service);
+      throw new IllegalStateException("Service " + namespace + "/" + service + " does not exist");
     }
     Map<String, String> selector = found.getSpec().getSelector();
     if (selector != null && !selector.isEmpty()) {
       throw new IllegalStateException(
-          "Service " + service + " has a selector, so Kubernetes leads it to all pods: remove it");
+          "Service " + service + " has a selector, so Kubernetes routes it to all matching pods: remove the selector");
     }
     return found;
   }
@@ -169,7 +167,9 @@ final class EndpointSliceRoute implements ActiveRoute {
         .build();
   }
 
-  /** The first port is where the member says that it listens, others where the Service says so. */
+  /**
+   * Returns the ports of the slice. The first is the port that the member advertises; the others come from the Service.
+   */
   private static List<EndpointPort> ports(Service target, InetSocketAddress address) {
     List<EndpointPort> ports = new ArrayList<>();
     for (ServicePort port : target.getSpec().getPorts()) {

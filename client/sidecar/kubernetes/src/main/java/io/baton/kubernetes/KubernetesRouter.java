@@ -8,8 +8,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Keeps a Service, or a label on pods, on whoever is active in a group. Two of them may run, so
- * that one is always there.
+ * Keeps a Kubernetes Service or a pod label pointed at the active member of a group. Two instances may run at the same time for high availability.
  */
 public final class KubernetesRouter implements AutoCloseable {
   private final KubernetesClient client;
@@ -30,10 +29,9 @@ public final class KubernetesRouter implements AutoCloseable {
   }
 
   /**
-   * Keeps the EndpointSlice of a Service that has no selector.
-   *
-   * @param namespace empty: the one that this pod, or the configuration of kubectl, is in
-   * @param slot 0 in an active-passive group
+   * Starts a router that manages the EndpointSlices of a Service without a selector.
+   * @param namespace the namespace, or an empty string for that of this pod or of the kubectl configuration
+   * @param slot the slot to route to; 0 in an active-passive group
    */
   public static KubernetesRouter service(
       List<String> endpoints, String group, int slot, String namespace, String service) {
@@ -47,9 +45,8 @@ public final class KubernetesRouter implements AutoCloseable {
   }
 
   /**
-   * Keeps a label on the active member's pod, which is named like the member.
-   *
-   * @param label key=value
+   * Starts a router that keeps a label on the active member's pod. The pod must have the same name as the member.
+   * @param label the label, as key=value
    */
   public static KubernetesRouter label(
       List<String> endpoints, String group, int slot, String namespace, String label) {
@@ -77,12 +74,16 @@ public final class KubernetesRouter implements AutoCloseable {
     return "";
   }
 
-  /** What is wrong; empty if nothing is known. */
+  /**
+   * Returns the current problem with the updates or the watch, or empty if none is known.
+   */
   public Optional<String> problem() {
     return following.problem();
   }
 
-  /** Kubernetes stays as it is. */
+  /**
+   * Stops updating. The Kubernetes objects keep their current state.
+   */
   @Override
   public void close() {
     following.close();

@@ -12,9 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * A label on the active member's pod, for a Service that selects by it. Members are named like
- * their pods. A pod keeps its label when its machine is cut off; so that goes to {@code passive}
- * before the next one gets it.
+ * Keeps a label on the active member's pod, for a Service that selects by that label. Members must have the same names as their pods. A pod keeps its label when its node is partitioned away, so the old pod's label is set to {@code passive} before the new pod is labelled.
  */
 final class PodLabelRoute implements ActiveRoute {
   private static final String PASSIVE = "passive";
@@ -28,7 +26,7 @@ final class PodLabelRoute implements ActiveRoute {
     if (!key.matches("[A-Za-z0-9][A-Za-z0-9._/-]*")
         || !value.matches("[A-Za-z0-9][A-Za-z0-9._-]*")
         || value.equals(PASSIVE)) {
-      throw new IllegalArgumentException("'" + key + "=" + value + "' is no label for the active");
+      throw new IllegalArgumentException("'" + key + "=" + value + "' is not a valid label for the active member");
     }
     this.client = client;
     this.namespace = namespace;
@@ -68,14 +66,16 @@ final class PodLabelRoute implements ActiveRoute {
     try {
       label(pod.getMetadata().getName(), PASSIVE, revision);
     } catch (KubernetesClientException e) {
-      // A pod that has gone meanwhile leads nobody anywhere.
+      // A pod that has been deleted in the meantime receives no traffic anyway.
       if (e.getCode() != HttpURLConnection.HTTP_NOT_FOUND) {
         throw e;
       }
     }
   }
 
-  /** A merge changes nothing else, so nobody else's change is in its way. */
+  /**
+   * Sets the label with a merge patch, which touches no other field and so cannot conflict with concurrent changes.
+   */
   private void label(String pod, String to, long revision) {
     String change =
         "{\"metadata\":{\"labels\":{\"%s\":\"%s\"},\"annotations\":{\"%s\":\"%d\"}}}"

@@ -1,4 +1,6 @@
-/** Tells Kubernetes who is active. */
+/**
+ * Routes Kubernetes Services to a group's active member.
+ */
 @NullMarked
 package io.baton.kubernetes;
 

@@ -3,8 +3,7 @@ package io.baton.proxy;
 import java.net.InetSocketAddress;
 
 /**
- * Whoever is active.
- *
- * @param epoch since when; the same address under another epoch is another process, or was away
+ * The active member, as a target for connections.
+ * @param epoch the epoch of the member's lease. The same address with a different epoch is a different process, or one that was inactive in between.
  */
 record ActiveBackend(InetSocketAddress address, long epoch) {}

@@ -11,17 +11,21 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where all connections of a port go. While nobody is active those that come wait, and those that
- * are there go on: whoever stops in good order answers them first. They are cut when the next one
- * is active. Guarded by itself.
+ * Routes all connections of a port to the active member. While no member is active, new connections wait and established ones stay open, so that a member that stops gracefully can finish responding to them. They are closed when the next member becomes active. Guarded by its own monitor.
  */
 final class ConnectionRouter {
-  /** One connection; neither call blocks. */
+  /**
+   * A client connection. Neither method blocks.
+   */
   interface Visitor {
-    /** Goes there now. */
+    /**
+     * Connects to the given backend.
+     */
     void lead(ActiveBackend target);
 
-    /** Ends: where it went, nobody is active any more. */
+    /**
+     * Disconnects from the current backend, which is no longer active.
+     */
     void cut();
   }
 
@@ -29,7 +33,9 @@ final class ConnectionRouter {
   private final Map<Visitor, ActiveBackend> led = new LinkedHashMap<>();
   private @Nullable ActiveBackend present;
 
-  /** Is led at once, or as soon as somebody is active. */
+  /**
+   * Registers a connection and routes it, either immediately or as soon as a member is active.
+   */
   synchronized void arrive(Visitor visitor) {
     ActiveBackend target = present;
     if (target == null) {
@@ -44,7 +50,9 @@ final class ConnectionRouter {
     visitor.lead(target);
   }
 
-  /** Whether that one is active now. */
+  /**
+   * Returns whether the given backend is currently the active one.
+   */
   synchronized boolean leadsTo(ActiveBackend target) {
     return target.equals(present);
   }
@@ -54,7 +62,9 @@ final class ConnectionRouter {
     led.remove(visitor);
   }
 
-  /** Empty: nobody is active. */
+  /**
+   * Sets the active backend. An empty value means that no member is active.
+   */
   synchronized void changed(Optional<ActiveBackend> next) {
     present = next.orElse(null);
     if (next.isPresent()) {

@@ -17,9 +17,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
 
 /**
- * Watches a group at every coordinator, and goes by whichever tells a revision first. The active is
- * told to stop by the leader: a follower with a slow disk, or one that stands still, would say so
- * when it has stopped already. Pictures are passed on under its lock, so in order.
+ * Watches a group on every coordinator and uses whichever reports a revision first. The active member receives its stop command from the leader, so a follower that is stalled or has a slow disk might report the change only after the member has stopped. Views are passed to the listener under this object's lock, and therefore in order.
  */
 final class MultiCoordinatorWatch implements GroupWatch {
   private final List<GroupWatch> watches = new ArrayList<>();
@@ -29,9 +27,8 @@ final class MultiCoordinatorWatch implements GroupWatch {
   private volatile GroupSnapshot latest;
 
   /**
-   * Opens a watch for each address.
-   *
-   * @param endpoints a string may hold several, with commas in between
+   * Opens one watch per coordinator address.
+   * @param endpoints the coordinator addresses; each string may hold a comma-separated list
    */
   MultiCoordinatorWatch(
       List<String> endpoints,
@@ -51,7 +48,9 @@ final class MultiCoordinatorWatch implements GroupWatch {
     }
   }
 
-  /** Connects in the background. */
+  /**
+   * Opens a watch that connects in the background.
+   */
   static GroupWatch open(List<String> endpoints, String group, GroupListener listener) {
     AgentRuntime shared = new AgentRuntime();
     KnownCluster cluster = new KnownCluster();
@@ -89,7 +88,9 @@ final class MultiCoordinatorWatch implements GroupWatch {
     return watches.stream().anyMatch(GroupWatch::isConnected);
   }
 
-  /** One coordinator that answers is enough. */
+  /**
+   * Returns a problem only if all connected watches have one, or all watches if none is connected. One working coordinator is enough.
+   */
   @Override
   public Optional<String> problem() {
     List<GroupWatch> connected = watches.stream().filter(GroupWatch::isConnected).toList();

@@ -17,8 +17,7 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One client's connection, and the one that it is led to. Nothing is read from the client before
- * there is somebody to hand it to. The client's event loop owns it.
+ * A client connection together with its connection to the active member. Nothing is read from the client until the member is connected. Owned by the client channel's event loop.
  */
 final class ProxyConnection extends ChannelInboundHandlerAdapter
     implements ConnectionRouter.Visitor {
@@ -33,10 +32,9 @@ final class ProxyConnection extends ChannelInboundHandlerAdapter
   private int attempt;
 
   /**
-   * A connection that has just come.
-   *
-   * @param patienceNanos how long it may wait for somebody who answers
-   * @param open where connections are counted
+   * Creates the handler for a newly accepted connection.
+   * @param patienceNanos how long the client may wait for a connection to an active member
+   * @param open the group that tracks all open channels
    */
   ProxyConnection(
       Channel client, ConnectionRouter destination, long patienceNanos, ChannelGroup open) {
@@ -47,7 +45,8 @@ final class ProxyConnection extends ChannelInboundHandlerAdapter
     this.patienceEnd = System.nanoTime() + patienceNanos;
     Future<?> timer =
         client.eventLoop().schedule(this::endInVain, patienceNanos, TimeUnit.NANOSECONDS);
-    // A timer would keep what has ended in memory, for each collection to copy.
+    // A pending timer would keep the closed connection in memory, and every garbage collection
+    // would have to copy it.
     var unused = client.closeFuture().addListener(closed -> timer.cancel(false));
   }
 
@@ -57,7 +56,9 @@ final class ProxyConnection extends ChannelInboundHandlerAdapter
     }
   }
 
-  /** Both at once: a member that stands still would never take what is left for it. */
+  /**
+   * Closes both sides without flushing, because a stalled member would never read the remaining data.
+   */
   private void end() {
     destination.leave(this);
     drop(client);
@@ -76,7 +77,9 @@ final class ProxyConnection extends ChannelInboundHandlerAdapter
     client.eventLoop().execute(this::leave);
   }
 
-  /** Who was still on the way there has sent nothing, and goes where the next one is. */
+  /**
+   * Handles the loss of the backend. If the connection to it was not established yet, no data has been forwarded, so the client can be routed to the next active member.
+   */
   private void leave() {
     if (server == null) {
       arriveAgain();
@@ -103,7 +106,9 @@ final class ProxyConnection extends ChannelInboundHandlerAdapter
             .addListener((ChannelFutureListener) outcome -> connected(outcome, target, own));
   }
 
-  /** Nothing goes to a member that was told to stop while the connection was being made. */
+  /**
+   * Handles the result of a connection attempt. No data is forwarded to a member that was told to stop during the attempt.
+   */
   private void connected(ChannelFuture outcome, ActiveBackend target, int own) {
     if (own != attempt) {
       drop(outcome.channel());
@@ -134,7 +139,9 @@ final class ProxyConnection extends ChannelInboundHandlerAdapter
     opened.read();
   }
 
-  /** Whoever is active may not listen yet, or not any more. */
+  /**
+   * Schedules another attempt unless the hold timeout has passed. The active member may not be listening yet, or may have stopped listening.
+   */
   private void tryAgain() {
     destination.leave(this);
     if (System.nanoTime() - patienceEnd >= 0 || !client.isActive()) {
@@ -146,7 +153,9 @@ final class ProxyConnection extends ChannelInboundHandlerAdapter
         client.eventLoop().schedule(() -> retry(failed), RETRY_MILLIS, TimeUnit.MILLISECONDS);
   }
 
-  /** A handover may have sent it on its way meanwhile. */
+  /**
+   * Retries the connection, unless a handover has already started a newer attempt.
+   */
   private void retry(int failed) {
     if (failed == attempt) {
       arriveAgain();
@@ -166,7 +175,9 @@ final class ProxyConnection extends ChannelInboundHandlerAdapter
     context.fireChannelInactive();
   }
 
-  /** Hands on what comes from one side to the other, as fast as that takes it. */
+  /**
+   * Forwards data from one channel to the other, reading only as fast as the other side accepts it.
+   */
   private static final class Relay extends ChannelInboundHandlerAdapter {
     private final Channel other;
 
@@ -184,7 +195,9 @@ final class ProxyConnection extends ChannelInboundHandlerAdapter
       var unused = written ? context.read() : context.close();
     }
 
-    /** One side has nothing more to say, and may go on listening. */
+    /**
+     * Propagates a half-close: one side has finished sending, but may still receive.
+     */
     @Override
     public void userEventTriggered(ChannelHandlerContext context, Object event) {
       if (event instanceof ChannelInputShutdownEvent && other instanceof DuplexChannel duplex) {
@@ -196,7 +209,9 @@ final class ProxyConnection extends ChannelInboundHandlerAdapter
       context.fireUserEventTriggered(event);
     }
 
-    /** Where both have said all, neither is needed any more. */
+    /**
+     * Shuts down the output to the receiver, or closes both channels if both sides have finished sending.
+     */
     private static void hangUp(ChannelHandlerContext speaker, DuplexChannel listener) {
       if (listener.isInputShutdown()) {
         end(listener);

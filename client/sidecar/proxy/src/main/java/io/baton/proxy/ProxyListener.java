@@ -14,7 +14,9 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 
-/** A listening socket whose connections all go to one destination. Any thread may use it. */
+/**
+ * A listening socket that passes all its connections to one {@link ConnectionRouter}. Thread-safe.
+ */
 final class ProxyListener implements AutoCloseable {
   private static final int BACKLOG = 1_024;
 
@@ -22,9 +24,8 @@ final class ProxyListener implements AutoCloseable {
   private final Channel listener;
 
   /**
-   * Listens at once.
-   *
-   * @param patience how long a connection waits for somebody to be active
+   * Binds the socket and starts listening.
+   * @param patience how long a connection waits for a member to become active
    */
   ProxyListener(
       EventLoopGroup threads,
@@ -44,7 +45,7 @@ final class ProxyListener implements AutoCloseable {
             .bind(bind)
             .awaitUninterruptibly();
     if (!bound.isSuccess()) {
-      throw new IOException("can't listen on " + bind, bound.cause());
+      throw new IOException("cannot listen on " + bind, bound.cause());
     }
     listener = bound.channel();
   }
@@ -64,12 +65,16 @@ final class ProxyListener implements AutoCloseable {
     return (InetSocketAddress) listener.localAddress();
   }
 
-  /** Connections that are open, to clients and to members. */
+  /**
+   * Returns the number of open connections, to clients and to members.
+   */
   int connections() {
     return open.size();
   }
 
-  /** Ends all connections. */
+  /**
+   * Closes the socket and all connections.
+   */
   @Override
   public void close() {
     var unusedListener = listener.close().awaitUninterruptibly();

@@ -13,9 +13,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Leads made-up clients through made-up handovers, between two ports of its own on the loopback
- * interface. A proxy whose code has never run falls behind its first clients, and what it hands on
- * late finds a member that is no longer active. The calling thread plays clients and member.
+ * Warms up the proxy by running synthetic clients through synthetic handovers, between two private ports on the loopback interface. A cold proxy is too slow for its first clients, and data that it forwards late can reach a member that is no longer active. The calling thread acts as both the clients and the member.
  */
 final class ProxyWarmUp {
   private static final int HANDOVERS = 20;
@@ -31,7 +29,10 @@ final class ProxyWarmUp {
     endNanos = System.nanoTime() + limit.toNanos();
   }
 
-  /** Blocks until it is over, or its time is up; returns how many clients had their answer. */
+  /**
+   * Runs the warm-up, blocking until it finishes or times out.
+   * @return the number of clients that received a response
+   */
   static int hold(EventLoopGroup threads, Duration limit) {
     ProxyWarmUp rehearsal = new ProxyWarmUp(limit);
     try (ServerSocket member = new ServerSocket(0, CLIENTS, LOOPBACK);
@@ -42,7 +43,7 @@ final class ProxyWarmUp {
         rehearsal.handOver(port, member, number);
       }
     } catch (IOException cutShort) {
-      // A proxy works without it, too.
+      // The warm-up is optional: the proxy also works without it.
     }
     return rehearsal.answered;
   }
@@ -63,7 +64,7 @@ final class ProxyWarmUp {
         client.setSoTimeout(millisLeft());
         answered += client.getInputStream().readAllBytes().length;
       }
-      // They have not hung up, so the next epoch cuts them.
+      // The clients are still connected, so the next epoch makes the proxy close their connections.
       destination.changed(Optional.of(new ActiveBackend(advertised, 2 * number + 1)));
     } finally {
       for (Socket client : clients) {
@@ -91,7 +92,7 @@ final class ProxyWarmUp {
   private int millisLeft() throws SocketTimeoutException {
     long left = Duration.ofNanos(endNanos - System.nanoTime()).toMillis();
     if (left <= 0) {
-      throw new SocketTimeoutException("the rehearsal's time is up");
+      throw new SocketTimeoutException("the warm-up timed out");
     }
     return Math.toIntExact(left);
   }

@@ -17,11 +17,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
 /**
- * A port that leads to whoever is active for a slot of a group, by the address that its agent
- * advertises. Connections that come during a handover are held until it is over.
+ * A TCP proxy that routes connections to the active member of a slot, at the address that the member's agent advertises. Connections that arrive during a handover are held until it completes.
  */
 public final class TcpProxy implements AutoCloseable {
-  /** The port opens after so long, whatever is missing. */
+  /**
+   * The longest time to wait for the warm-up and the first view of the group before opening the port anyway.
+   */
   private static final Duration PREPARATION = Duration.ofSeconds(5);
 
   private final MultiThreadIoEventLoopGroup threads;
@@ -31,9 +32,8 @@ public final class TcpProxy implements AutoCloseable {
   private final GroupWatch watch;
 
   /**
-   * The same for any watch.
-   *
-   * @param opening of the group's
+   * Opens a proxy that uses the given watch.
+   * @param opening opens the watch on the group
    */
   TcpProxy(
       Function<GroupListener, GroupWatch> opening,
@@ -55,7 +55,9 @@ public final class TcpProxy implements AutoCloseable {
     }
   }
 
-  /** An open port says "ready" to whoever looks: clients that came earlier would pile up. */
+  /**
+   * Warms up and waits for the first view of the group. This happens before the port opens, because probes take an open port as ready and early clients would pile up.
+   */
   private void prepare() {
     long begun = System.nanoTime();
     int unusedAnswers = ProxyWarmUp.hold(threads, PREPARATION);
@@ -67,12 +69,10 @@ public final class TcpProxy implements AutoCloseable {
   }
 
   /**
-   * Opens the port as soon as it knows the group and has rehearsed a handover, and after 5 s at the
-   * latest; blocks until then.
-   *
-   * @param slot 0 in an active-passive group
-   * @param patience how long a connection waits for somebody to be active
-   * @throws IOException the port can't be opened
+   * Opens a proxy. Blocks until the state of the group is known and the warm-up has finished, but for at most 5 seconds, and then opens the port.
+   * @param slot the slot to route to; 0 in an active-passive group
+   * @param patience how long a connection waits for a member to become active
+   * @throws IOException if the port cannot be opened
    */
   public static TcpProxy open(
       List<String> endpoints, String group, int slot, InetSocketAddress bind, Duration patience)
@@ -89,17 +89,23 @@ public final class TcpProxy implements AutoCloseable {
     return active.socketAddress().map(address -> new ActiveBackend(address, active.epoch()));
   }
 
-  /** Connections that are open, to clients and to members. */
+  /**
+   * Returns the number of open connections, to clients and to members.
+   */
   int connections() {
     return port.connections();
   }
 
-  /** The port it listens on. */
+  /**
+   * Returns the port that the proxy listens on.
+   */
   public int port() {
     return port.address().getPort();
   }
 
-  /** What keeps it from knowing who is active; empty if nothing is known. */
+  /**
+   * Returns the reason why the proxy cannot find the active member, or empty if no problem is known.
+   */
   public Optional<String> problem() {
     GroupSnapshot latest = watch.latest();
     return watch
@@ -111,13 +117,12 @@ public final class TcpProxy implements AutoCloseable {
                     .filter(active -> target(active).isEmpty())
                     .map(
                         active ->
-                            active.member()
-                                + " is active and advertises no address with a port: '"
-                                + active.address()
-                                + "'"));
+                            "active member " + active.member() + " does not advertise an address with a port: '" + active.address() + "'"));
   }
 
-  /** Ends all connections. */
+  /**
+   * Closes the port and all connections.
+   */
   @Override
   public void close() {
     port.close();

@@ -1,4 +1,6 @@
-/** Leads connections to whoever is active in a group. */
+/**
+ * A TCP proxy that routes connections to a group's active member.
+ */
 @NullMarked
 package io.baton.proxy;
 

@@ -41,9 +41,13 @@ import org.bouncycastle.operator.OperatorCreationException;
 import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 import org.bouncycastle.util.IPAddress;
 
-/** A certificate authority in a directory: {@code ca.crt} and {@code ca.key}. Keys are P-256. */
+/**
+ * A certificate authority (CA) stored in a directory as {@code ca.crt} and {@code ca.key}. Generated keys use the P-256 curve.
+ */
 public final class Authority {
-  /** Leases need no wall clock, so a machine's may be days behind without anybody noticing. */
+  /**
+   * How far certificates are backdated. Leases do not depend on the wall clock, so a machine's clock can be days behind without being noticed.
+   */
   private static final Duration BACKDATED = Duration.ofDays(7);
 
   private static final Pattern HOST = Pattern.compile("(\\*\\.)?[A-Za-z0-9][A-Za-z0-9.-]*");
@@ -59,12 +63,17 @@ public final class Authority {
     key = Pem.key(Files.readString(directory.resolve("ca.key")), certificate);
   }
 
-  /** The one that is there. Further certificates in its {@code ca.crt} are handed on as trusted. */
+  /**
+   * Loads the CA from a directory. Any additional certificates in its {@code ca.crt} are passed on as trusted with each issued certificate.
+   */
   public static Authority in(Path directory) throws IOException, GeneralSecurityException {
     return new Authority(directory);
   }
 
-  /** A new one; never in the place of another. */
+  /**
+   * Creates a new CA in a directory.
+   * @throws FileAlreadyExistsException if the directory already contains one
+   */
   public static Authority create(Path directory, Instant until)
       throws IOException, GeneralSecurityException {
     if (Files.exists(directory.resolve("ca.key")) || Files.exists(directory.resolve("ca.crt"))) {
@@ -83,11 +92,9 @@ public final class Authority {
   }
 
   /**
-   * Writes {@code tls.key}, {@code tls.crt} and {@code ca.crt}, in the place of those that are
-   * there.
-   *
-   * @param hosts names and addresses under which it serves; none: it is a client only
-   * @return its end, which is not after the authority's
+   * Issues a certificate and writes {@code tls.key}, {@code tls.crt} and {@code ca.crt}, replacing existing files.
+   * @param hosts the host names and IP addresses that the certificate is valid for, or an empty list for a client-only certificate
+   * @return the expiry time of the certificate, which is never later than that of the CA
    */
   public Instant issue(String name, List<String> hosts, Instant until, Path into)
       throws IOException, GeneralSecurityException {
@@ -126,7 +133,9 @@ public final class Authority {
     return end;
   }
 
-  /** Those of the certificate of that name in a directory, if there is one. */
+  /**
+   * Returns the hosts of the existing certificate in a directory, or an empty list if there is no certificate with the given name.
+   */
   public static List<String> hostsIn(Path directory, String name)
       throws IOException, GeneralSecurityException {
     Path file = directory.resolve("tls.crt");
@@ -148,7 +157,7 @@ public final class Authority {
     }
     if (!HOST.matcher(host).matches()) {
       throw new IllegalArgumentException(
-          "'" + host + "' is no host name or address; it has no port");
+          "'" + host + "' is not a valid host name or IP address (do not include a port)");
     }
     return new GeneralName(GeneralName.dNSName, host);
   }

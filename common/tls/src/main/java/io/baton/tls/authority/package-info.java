@@ -1,4 +1,6 @@
-/** A private certificate authority to start with; only this package needs Bouncy Castle. */
+/**
+ * A simple private certificate authority for getting started. This is the only package that requires Bouncy Castle.
+ */
 @NullMarked
 package io.baton.tls.authority;
 
