@@ -1,11 +1,11 @@
-// Chromium, and what is asked of every page in it.
+// Launches Chromium, and provides the helpers and checks that all browser tests share.
 
 import assert from 'node:assert/strict';
 import { join } from 'node:path';
 import { test } from 'node:test';
 import axe from 'axe-core';
 import { chromium } from 'playwright-core';
-import { PATIENCE_MILLIS } from './cluster.js';
+import { TIMEOUT_MILLIS } from './cluster.js';
 
 export const WIDE = { width: 1200, height: 800 };
 export const NARROW = { width: 390, height: 800 };
@@ -16,11 +16,11 @@ export const launch = () =>
     args: ['--disable-gpu', '--disable-quic', '--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 127.0.0.1'],
   });
 
-/** A tab of a new visitor. page.faults gathers errors of scripts, breaches of the policy, and requests to others. */
-export async function visit(browser, origin, more) {
-  // The cluster's authority is the test's own, which Chromium does not know.
-  const context = await browser.newContext({ viewport: WIDE, ignoreHTTPSErrors: true, ...more });
-  context.setDefaultTimeout(PATIENCE_MILLIS);
+/** Opens the page in a new browser context. page.faults collects script errors, CSP violations and external requests. */
+export async function openPage(browser, origin, options) {
+  // The test creates its own CA, which Chromium does not trust.
+  const context = await browser.newContext({ viewport: WIDE, ignoreHTTPSErrors: true, ...options });
+  context.setDefaultTimeout(TIMEOUT_MILLIS);
   const page = await context.newPage();
   page.faults = [];
   page.on('pageerror', (error) => page.faults.push(error.stack));
@@ -32,30 +32,30 @@ export async function visit(browser, origin, more) {
   return page;
 }
 
-export async function leave(page) {
+export async function closePage(page) {
   await page.context().close();
   assert.deepEqual(page.faults, []);
 }
 
-/** Makes tests that go on from each other. The first that fails tells what the page showed, and the others are skipped. */
-export function steps(pageOf) {
+/** Returns a function that defines sequential tests. The first failure logs the page's text and skips the rest. */
+export function steps(currentPage) {
   let failed = false;
-  return (name, work) =>
+  return (name, body) =>
     test(name, async (t) => {
       if (failed) return t.skip();
       failed = true;
-      await work(t).catch(async (failure) => {
-        t.diagnostic(`${pageOf().faults.join('\n')}\n${await pageOf().locator('body').innerText()}`);
+      await body(t).catch(async (failure) => {
+        t.diagnostic(`${currentPage().faults.join('\n')}\n${await currentPage().locator('body').innerText()}`);
         throw failure;
       });
       failed = false;
     });
 }
 
-export const press = (where, name) => where.getByRole('button', { name, exact: true }).click();
+export const press = (scope, name) => scope.getByRole('button', { name, exact: true }).click();
 
-/** Waits until an element there shows that text. */
-export const shows = (page, selector, hasText) => page.locator(selector).filter({ hasText }).first().waitFor();
+/** Waits until an element that matches the selector contains the text. */
+export const waitForText = (page, selector, hasText) => page.locator(selector).filter({ hasText }).first().waitFor();
 
 export const row = (group) => `#groups tr[data-key="${group}"]`;
 
@@ -65,22 +65,22 @@ export async function signIn(page, token) {
   await page.keyboard.press('Enter');
 }
 
-/** By the rules of WCAG 2.2 AA that a program can check; and nothing is wider than the window. */
+/** Asserts that the page passes the automated WCAG 2.2 AA checks and does not scroll horizontally. */
 export async function assertAccessible(page) {
   await page.evaluate(axe.source);
   const { violations } = await page.evaluate(() => window.axe.run({ runOnly: ['wcag2a', 'wcag2aa', 'wcag21a', 'wcag21aa', 'wcag22aa', 'best-practice'] }));
   assert.deepEqual(violations.flatMap(({ id, nodes }) => nodes.map((node) => `${id}: ${node.html} ${node.failureSummary}`)), []);
   const tooWide = await page.evaluate(() =>
-    [document.documentElement, ...document.querySelectorAll('dialog[open]')].filter((one) => one.scrollWidth > one.clientWidth).length);
-  assert.equal(tooWide, 0, 'scrolls sideways');
+    [document.documentElement, ...document.querySelectorAll('dialog[open]')].filter((element) => element.scrollWidth > element.clientWidth).length);
+  assert.equal(tooWide, 0, 'the page must not scroll horizontally');
 }
 
-/** Checks the page in that dress, and takes its picture where one is wanted. */
-export async function portray(page, name, { viewport = WIDE, colorScheme = 'light', fullPage = false } = {}) {
+/** Checks accessibility with the given viewport and theme. Saves a screenshot if name and BATON_SCREENSHOTS are set. */
+export async function checkAppearance(page, name, { viewport = WIDE, colorScheme = 'light', fullPage = false } = {}) {
   await page.setViewportSize(viewport);
   await page.emulateMedia({ colorScheme });
   await page.mouse.move(0, 0);
-  // The timeline is drawn anew in the frame after the one that has measured it.
+  // The timeline is redrawn one frame after it has been measured.
   for (let frames = 0; frames < 3; frames++) await page.evaluate(() => new Promise(requestAnimationFrame));
   await assertAccessible(page);
   const directory = process.env.BATON_SCREENSHOTS;

@@ -1,4 +1,4 @@
-// Real coordinators and members on this machine's loopback interface, and the command to steer them.
+// Runs real coordinators and members on the loopback interface, and manages them with the CLI.
 
 import { execFile, spawn } from 'node:child_process';
 import { once } from 'node:events';
@@ -9,25 +9,25 @@ import { join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
 import { promisify } from 'node:util';
 
-export const PATIENCE_MILLIS = 90_000;
+export const TIMEOUT_MILLIS = 90_000;
 
 const { BATON_COMMAND, BATON_JAVA, BATON_CLASSPATH } = process.env;
 
-/** The first truthy answer; what is thrown counts as not yet. */
-export async function until(what, look) {
-  const deadline = Date.now() + PATIENCE_MILLIS;
+/** Polls until the check returns a truthy value, and returns that value. An exception counts as not ready yet. */
+export async function until(condition, check) {
+  const deadline = Date.now() + TIMEOUT_MILLIS;
   for (let cause; ; await pause(100)) {
     try {
-      const found = await look();
+      const found = await check();
       if (found) return found;
     } catch (failure) {
       cause = failure;
     }
-    if (Date.now() > deadline) throw new Error(`waited in vain until ${what}`, { cause });
+    if (Date.now() > deadline) throw new Error(`timed out waiting until ${condition}`, { cause });
   }
 }
 
-/** Below those that the system hands out by itself. */
+/** Returns free ports below the ephemeral port range. */
 async function freePorts(count) {
   const ports = new Set();
   while (ports.size < count) {
@@ -47,7 +47,7 @@ export class Cluster {
   #ports = new Map();
   #tls = false;
 
-  /** With TLS, whoever steers it is "admin", and members share the certificate "member". */
+  /** Starts the cluster. With TLS, the CLI uses the certificate "admin", and all members share the certificate "member". */
   async start({ name, size, tls }) {
     process.on('exit', () => this.stop());
     ['SIGINT', 'SIGTERM'].forEach((signal) => process.on(signal, () => process.exit(1)));
@@ -56,7 +56,7 @@ export class Cluster {
     for (let n = 1; n <= size; n++) this.#ports.set(`n${n}`, ports.splice(0, 3));
     const lines = [...this.#ports].map(([id, [api, http, raft]]) =>
       `  - {id: ${id}, api: "127.0.0.1:${api}", http: "127.0.0.1:${http}", raft: "127.0.0.1:${raft}"}`);
-    // Patient, so that a busy machine elects nobody anew.
+    // A long election timeout prevents spurious elections on a busy machine.
     lines.push('timing: {election-timeout: 1s..2s}');
     if (tls) {
       await this.baton('certs', 'init');
@@ -69,7 +69,7 @@ export class Cluster {
     await this.startCoordinators();
   }
 
-  /** Starts all, and waits until they are ready. */
+  /** Starts all coordinators and waits until they are ready. */
   async startCoordinators() {
     this.ids.forEach((id) => this.#startCoordinator(id));
     await Promise.all([...this.#ports].map(([id, [, http]]) =>
@@ -100,7 +100,7 @@ export class Cluster {
     this.#run(id, BATON_COMMAND, args, { ...process.env, BATON_NODE_ID: id });
   }
 
-  /** Returns what takes the orders that HostMain describes. */
+  /** Starts a host process, and returns a function that sends it the commands that HostMain describes. */
   startHost(name, host, zone) {
     const args = ['-XX:TieredStopAtLevel=1', '-XX:+UseSerialGC', '-cp', BATON_CLASSPATH, 'io.baton.jepsen.browser.HostMain'];
     const { stdin } = this.#run(name, BATON_JAVA, [...args, this.#endpoints(), host, zone], this.#as('member'));
@@ -112,21 +112,21 @@ export class Cluster {
   }
 
   async baton(...args) {
-    const [env, patience] = args[0] === 'certs' ? [process.env, []] : [this.#as('admin'), ['--timeout', `${PATIENCE_MILLIS}ms`]];
-    return (await promisify(execFile)(BATON_COMMAND, [...args, ...patience], { cwd: this.directory, env, maxBuffer: 1 << 28 })).stdout;
+    const [env, timeoutArgs] = args[0] === 'certs' ? [process.env, []] : [this.#as('admin'), ['--timeout', `${TIMEOUT_MILLIS}ms`]];
+    return (await promisify(execFile)(BATON_COMMAND, [...args, ...timeoutArgs], { cwd: this.directory, env, maxBuffer: 1 << 28 })).stdout;
   }
 
   json = async (...args) => JSON.parse(await this.baton(...args, '-o', 'json=v2'));
 
   leader = async () => JSON.parse(await this.baton('status', '-o', 'json')).leaderId;
 
-  /** Each as a document of a file for "baton apply". */
+  /** Writes one YAML document per group, and applies the file with "baton apply". */
   async apply(groups) {
     writeFileSync(this.path('groups.yaml'), groups.map((group) => JSON.stringify(group)).join('\n---\n'));
     await this.baton('apply', '-f', 'groups.yaml');
   }
 
-  /** Makes an account, and returns its token. */
+  /** Creates an account and returns its token. */
   async token(name, role, ...more) {
     await this.baton('access', 'grant', name, role, ...more, '--token', `${name}.token`);
     return readFileSync(this.path(`${name}.token`), 'utf8').trim();

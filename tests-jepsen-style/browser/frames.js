@@ -1,5 +1,5 @@
-// How long a page's frames take: by the clock, and in processor time of the page's own thread.
-// Where the first is far above the second, the page was not working but waiting for a busy machine.
+// Measures a page's animation frames, in wall-clock time and in CPU time of the page's main thread.
+// If wall-clock time is far above CPU time, the page was waiting for a busy machine rather than working.
 
 const FRAME = 'frame';
 
@@ -13,16 +13,17 @@ function markFrames(name) {
 }
 
 /**
- * Does the works, { phase: work }, one after another; the first has to load the page anew.
- * Returns { phase, frames, longest, itsOwn, mostOwn } of each. "itsOwn" is the page's share of the longest frame, in ms.
+ * Runs the actions, given as { phase: action }, in order. The first must reload the page.
+ * Returns { phase, frames, longest, cpuOfLongest, maxCpu } for each phase: the number of frames, the duration and
+ * the CPU time of the longest frame, and the highest CPU time of any frame. All times are in milliseconds.
  */
-export async function measureFrames(page, works) {
+export async function measureFrames(page, actions) {
   const browser = page.context().browser();
   await page.addInitScript(markFrames, FRAME);
   await browser.startTracing(page, { categories: ['blink.user_timing'] });
-  for (const [phase, work] of Object.entries(works)) {
-    await work();
-    // What the work has left to be drawn belongs to it.
+  for (const [phase, action] of Object.entries(actions)) {
+    await action();
+    // Rendering that the action has deferred still counts towards its phase.
     await page.evaluate(async (end) => {
       for (let frames = 0; frames < 5; frames++) await new Promise(requestAnimationFrame);
       performance.mark(end);
@@ -33,16 +34,16 @@ export async function measureFrames(page, works) {
   const phases = [];
   let [frames, last] = [[], null];
   for (const mark of marks) {
-    if (Object.hasOwn(works, mark.name)) phases.push(summary(mark.name, frames.splice(0)));
+    if (Object.hasOwn(actions, mark.name)) phases.push(summary(mark.name, frames.splice(0)));
     if (mark.name !== FRAME) continue;
-    if (last) frames.push({ millis: (mark.ts - last.ts) / 1000, own: (mark.tts - last.tts) / 1000 });
+    if (last) frames.push({ millis: (mark.ts - last.ts) / 1000, cpu: (mark.tts - last.tts) / 1000 });
     last = mark;
   }
   return phases;
 }
 
 function summary(phase, frames) {
-  const most = (field) => frames.reduce((worst, frame) => (frame[field] > worst[field] ? frame : worst));
-  const [slowest, busiest] = [most('millis'), most('own')];
-  return { phase, frames: frames.length, longest: Math.ceil(slowest.millis), itsOwn: Math.ceil(slowest.own), mostOwn: Math.ceil(busiest.own) };
+  const maxBy = (field) => frames.reduce((worst, frame) => (frame[field] > worst[field] ? frame : worst));
+  const [slowest, busiest] = [maxBy('millis'), maxBy('own')];
+  return { phase, frames: frames.length, longest: Math.ceil(slowest.millis), cpuOfLongest: Math.ceil(slowest.cpu), maxCpu: Math.ceil(busiest.cpu) };
 }

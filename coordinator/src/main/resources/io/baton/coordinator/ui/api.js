@@ -1,53 +1,53 @@
-// Speaks with the coordinator that served the page, and with nobody else.
+// The API client. It talks only to the coordinator that served the page.
 
-const TOKEN = 'baton-token';
+const TOKEN_KEY = 'baton-token';
 
-export const overTls = location.protocol === 'https:';
+export const isTls = location.protocol === 'https:';
 
-export const hasToken = () => sessionStorage.getItem(TOKEN) !== null;
+export const hasToken = () => sessionStorage.getItem(TOKEN_KEY) !== null;
 
-/** Without one, signs out. */
-export function keepToken(token) {
-  if (token) sessionStorage.setItem(TOKEN, token);
-  else sessionStorage.removeItem(TOKEN);
+/** Stores the token for this tab. An empty token signs out. */
+export function storeToken(token) {
+  if (token) sessionStorage.setItem(TOKEN_KEY, token);
+  else sessionStorage.removeItem(TOKEN_KEY);
 }
 
-/** The coordinator's no. Whatever else is thrown means that it did not answer. */
-export class Refusal extends Error {
+/** An error response from the coordinator. Any other exception means that no response arrived. */
+export class ApiError extends Error {
   constructor({ status, reason }) {
     super(reason);
     this.status = status;
   }
 }
 
-async function ask(name, options) {
-  const token = overTls && hasToken() ? { authorization: `Bearer ${sessionStorage.getItem(TOKEN)}` } : {};
+async function send(name, options) {
+  const token = isTls && hasToken() ? { authorization: `Bearer ${sessionStorage.getItem(TOKEN_KEY)}` } : {};
   const response = await fetch(`api/${name}`, { ...options, headers: { ...options.headers, ...token } });
   if (response.ok) return response;
   const { reason = `HTTP ${response.status}` } = await response.json().catch(() => ({}));
-  throw new Refusal({ status: response.status, reason });
+  throw new ApiError({ status: response.status, reason });
 }
 
-/** A call of the API, in proto3's JSON: long numbers are text, and what is empty or 0 is missing. */
+/** Calls the API with proto3 JSON, in which 64-bit integers are strings and empty or zero fields are omitted. */
 export async function call(name, request) {
   const headers = { 'content-type': 'application/json' };
-  return (await ask(name, { method: 'POST', headers, body: JSON.stringify(request) })).json();
+  return (await send(name, { method: 'POST', headers, body: JSON.stringify(request) })).json();
 }
 
-/** From what this coordinator has applied, so also without a quorum. */
+/** Reads the state that this coordinator has applied, which also works without a quorum. */
 export const read = (name, request) => call(name, { local: true, ...request });
 
-/** Yields [name, data] of each server-sent event. An EventSource could send no token, and tell no reason. */
+/** Yields [name, data] for each server-sent event. EventSource can neither send a token nor read an error body. */
 export async function* events(signal) {
-  const reader = (await ask('stream', { signal })).body.pipeThrough(new TextDecoderStream()).getReader();
-  let rest = '';
-  for (let part = await reader.read(); !part.done; part = await reader.read()) {
-    const whole = (rest + part.value).split('\n\n');
-    rest = whole.pop();
-    for (const event of whole) {
+  const reader = (await send('stream', { signal })).body.pipeThrough(new TextDecoderStream()).getReader();
+  let buffer = '';
+  for (let chunk = await reader.read(); !chunk.done; chunk = await reader.read()) {
+    const messages = (buffer + chunk.value).split('\n\n');
+    buffer = messages.pop();
+    for (const event of messages) {
       const [, name, data] = /^event: (\w+)\ndata: (.*)$/s.exec(event);
       yield [name, JSON.parse(data)];
-      // What has piled up would be taken in one go, and the page stand still meanwhile.
+      // Yield to the browser, because processing a backlog of events in one go would freeze the page.
       if (name !== 'tick') await new Promise((resume) => setTimeout(resume));
     }
   }

@@ -1,69 +1,69 @@
-// The bar and the notice below it: whether the page is live, who looks, and light or dark.
+// The header bar and the notice below it: connection state, signed-in user and theme.
 
-import { hasToken, keepToken, overTls } from './api.js';
-import { button, byId, fill, h } from './dom.js';
+import { hasToken, isTls, storeToken } from './api.js';
+import { button, byId, h, render } from './dom.js';
 import { reconnect, state } from './live.js';
-import { instant } from './words.js';
+import { timestamp } from './words.js';
 
-const LINKS = {
+const CONNECTION_LABELS = {
   connecting: ['plain', 'Connecting'],
   live: ['ok', 'Live'],
-  stale: ['warning', 'No news'],
+  stale: ['warning', 'No updates'],
   lost: ['down', 'Reconnecting'],
   refused: ['plain', 'Not signed in'],
 };
 const THEMES = ['auto', 'light', 'dark'];
-const THEME = 'baton-theme';
+const THEME_KEY = 'baton-theme';
 
 export function showBar() {
-  const [tone, text] = LINKS[state.link];
+  const [tone, text] = CONNECTION_LABELS[state.connection];
   byId('link').className = `pill ${tone}`;
-  fill(byId('link'), state.refusal?.status === 403 ? 'Not allowed' : text);
-  fill(byId('cluster-name'), state.cluster?.name);
-  fill(byId('visitor'), visitor());
-  fill(byId('notice'), notice());
+  render(byId('link'), state.apiError?.status === 403 ? 'Access denied' : text);
+  render(byId('cluster-name'), state.cluster?.name);
+  render(byId('visitor'), visitor());
+  render(byId('notice'), notice());
   const title = state.cluster ? `${state.cluster.name} · Baton` : 'Baton';
   if (document.title !== title) document.title = title;
 }
 
-/** The page of another coordinator; null where it has none. */
-export const pageOf = (coordinator) => (coordinator.http ? `${location.protocol}//${coordinator.http}/ui/` : null);
+/** Returns the URL of a coordinator's status page, or null if it has no HTTP address. */
+export const statusPageUrl = (coordinator) => (coordinator.http ? `${location.protocol}//${coordinator.http}/ui/` : null);
 
 function visitor() {
   const { name, mayOperate } = state.visitor ?? {};
   return [
     state.visitor && h('span', null, [name, !mayOperate && 'read-only'].filter(Boolean).join(' · ')),
-    hasToken() ? button('Sign out', () => signIn(null)) : state.visitor?.tls && !mayOperate && wayIn(),
+    hasToken() ? button('Sign out', () => signIn(null)) : state.visitor?.tls && !mayOperate && signInControl(),
   ];
 }
 
-/** A token is never asked for where it would travel in the clear. */
-function wayIn(more) {
-  return overTls
-    ? button('Sign in', () => byId('sign-in').showModal(), more)
+/** Returns the sign-in control. Without TLS it links to HTTPS, so that a token is never sent in plaintext. */
+function signInControl(attributes) {
+  return isTls
+    ? button('Sign in', () => byId('sign-in').showModal(), attributes)
     : h('a', { href: `https://${location.host}${location.pathname}` }, 'Sign in over HTTPS');
 }
 
 function notice() {
-  const { link, refusal, cluster } = state;
-  if (link === 'refused') {
-    const unknown = refusal.status === 401 && !hasToken();
+  const { connection, apiError, cluster } = state;
+  if (connection === 'refused') {
+    const anonymous = apiError.status === 401 && !hasToken();
     return h('div', { class: 'card notice info', role: 'alert' },
-      h('h2', null, unknown ? 'Sign in to see this cluster' : 'This cluster does not let you look'),
-      h('p', null, unknown ? 'It takes a token, or a certificate in your browser, whose role is viewer or above.' : refusal.message),
-      wayIn({ class: 'primary' }));
+      h('h2', null, anonymous ? 'Sign in to see this cluster' : 'You do not have access to this cluster'),
+      h('p', null, anonymous ? 'You need a token or a browser certificate with the role viewer or higher.' : apiError.message),
+      signInControl({ class: 'primary' }));
   }
-  if (link !== 'lost' && link !== 'stale') return null;
-  const others = cluster?.coordinators.filter((one) => one.id !== cluster.self && pageOf(one)) ?? [];
+  if (connection !== 'lost' && connection !== 'stale') return null;
+  const others = cluster?.coordinators.filter((coordinator) => coordinator.id !== cluster.self && statusPageUrl(coordinator)) ?? [];
   return h('div', { class: 'card notice warning' },
-    h('h2', null, refusal?.message ?? `${cluster?.self ?? 'The coordinator'} does not answer`),
+    h('h2', null, apiError?.message ?? `${cluster?.self ?? 'The coordinator'} is not responding`),
     cluster && h('p', null,
-      `This is how it was at ${instant(cluster.atMillis).slice(0, 19)} UTC.`,
-      others.length > 0 && [' Try another coordinator:', others.map((one) => h('a', { href: pageOf(one) }, one.id))]));
+      `Showing the state as of ${timestamp(cluster.atMillis).slice(0, 19)} UTC.`,
+      others.length > 0 && [' Try another coordinator:', others.map((coordinator) => h('a', { href: statusPageUrl(coordinator) }, coordinator.id))]));
 }
 
 function signIn(token) {
-  keepToken(token);
+  storeToken(token);
   reconnect();
 }
 
@@ -77,12 +77,12 @@ byId('sign-in').onclose = () => byId('sign-in-form').reset();
 
 function useTheme(theme) {
   document.documentElement.dataset.theme = theme;
-  fill(byId('theme'), `Theme: ${theme}`);
+  render(byId('theme'), `Theme: ${theme}`);
   byId('theme').onclick = () => {
     const next = THEMES[(THEMES.indexOf(theme) + 1) % THEMES.length];
-    localStorage.setItem(THEME, next);
+    localStorage.setItem(THEME_KEY, next);
     useTheme(next);
   };
 }
 
-useTheme(localStorage.getItem(THEME) ?? 'auto');
+useTheme(localStorage.getItem(THEME_KEY) ?? 'auto');

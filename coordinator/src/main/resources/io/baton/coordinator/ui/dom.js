@@ -1,47 +1,47 @@
-// Makes elements, and brings the document in line with them. Text only ever becomes a text node.
+// Helpers that create elements and update the document. Text always becomes a text node and is never parsed as HTML.
 
 export const byId = (id) => document.getElementById(id);
 
-/** An element. Attributes and children that are false or null are left out. */
+/** Creates an element. Attributes and children that are false or null are omitted. */
 export function h(tag, attributes, ...children) {
   const element = document.createElement(tag);
   for (const [name, value] of Object.entries(attributes ?? {})) {
     if (name === 'onclick') element.onclick = value;
     else if (value !== false && value != null) setAttribute(element, name, value);
   }
-  element.append(...shown(children));
+  element.append(...visibleChildren(children));
   return element;
 }
 
-const shown = (children) => children.flat(Infinity).filter((child) => child !== false && child != null && child !== '');
+const visibleChildren = (children) => children.flat(Infinity).filter((child) => child !== false && child != null && child !== '');
 
-// The content security policy allows no attribute "style", but this.
+// The content security policy forbids setting the "style" attribute, but allows style.cssText.
 function setAttribute(element, name, value) {
   if (name === 'style') element.style.cssText = value;
   else element.setAttribute(name, value);
 }
 
 /**
- * Gives an element these children, and changes only what differs: the focus, a selection and a screen reader's place
- * outlast it. A child with "data-key" stays the same element wherever it moves.
+ * Sets the children of an element, changing only what differs, so that the focus, the selection and a screen reader's
+ * position are preserved. A child with a "data-key" remains the same element when it moves.
  */
-export function fill(parent, ...children) {
-  const wanted = shown(children).map((child) => (child instanceof Node ? child : document.createTextNode(child)));
+export function render(parent, ...children) {
+  const desired = visibleChildren(children).map((child) => (child instanceof Node ? child : document.createTextNode(child)));
   const focused = document.activeElement;
-  reconcile(parent, wanted);
+  reconcile(parent, desired);
   if (focused !== document.activeElement && focused?.isConnected) focused.focus({ preventScroll: true });
 }
 
 const keyOf = (node) => `${node.nodeName} ${node.dataset?.key ?? ''}`;
 
-function reconcile(parent, wanted) {
-  const present = Map.groupBy(parent.childNodes, keyOf);
-  const next = wanted.map((node) => update(present.get(keyOf(node))?.shift(), node));
-  present.forEach((unused) => unused.forEach((node) => node.remove()));
-  let place = parent.firstChild;
+function reconcile(parent, desired) {
+  const existing = Map.groupBy(parent.childNodes, keyOf);
+  const next = desired.map((node) => update(existing.get(keyOf(node))?.shift(), node));
+  existing.forEach((unused) => unused.forEach((node) => node.remove()));
+  let cursor = parent.firstChild;
   for (const node of next) {
-    if (node === place) place = place.nextSibling;
-    else parent.insertBefore(node, place);
+    if (node === cursor) cursor = cursor.nextSibling;
+    else parent.insertBefore(node, cursor);
   }
 }
 
@@ -63,7 +63,7 @@ function update(old, fresh) {
   return old;
 }
 
-export const button = (label, onclick, more) => h('button', { type: 'button', onclick, ...more }, label);
+export const button = (label, onclick, attributes) => h('button', { type: 'button', onclick, ...attributes }, label);
 
 export const pill = (tone, text) => h('span', { class: `pill ${tone}` }, text);
 

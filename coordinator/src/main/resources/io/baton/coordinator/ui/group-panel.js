@@ -1,39 +1,39 @@
-// One group: its members, why each is active or not, what happened lately, and what an operator can do.
+// The panel for one group: its members, why each is active or not, recent events, and operator actions.
 
-import { Refusal, read } from './api.js';
+import { ApiError, read } from './api.js';
 import { countdown } from './countdown.js';
 import { button, h, pill, table } from './dom.js';
-import { health } from './groups.js';
-import { causeOf } from './lanes.js';
+import { healthPill } from './groups.js';
+import { handoverUrl } from './lanes.js';
 import { now, state } from './live.js';
-import { askDrain, askSwitchover } from './orders.js';
+import { confirmDrain, confirmSwitchover } from './orders.js';
 import { concernLine } from './overview.js';
-import { count, memberState, memberTone, moment, number, span, word } from './words.js';
+import { duration, enumLabel, memberState, memberTone, number, plural, shortTime } from './words.js';
 
-const MEMBERS = 100;
-const EVENTS = 12;
+const MAX_MEMBERS = 100;
+const MAX_EVENTS = 12;
 
 export function groupPanel(name) {
-  return { title: () => name, live: true, load: (before) => load(name, before), draw: (loaded) => draw(name, loaded) };
+  return { title: () => name, live: true, load: (previous) => load(name, previous), draw: (loaded) => draw(name, loaded) };
 }
 
 const rowOf = (name) => state.groups.find((group) => group.name === name);
 
-async function load(group, before) {
+async function load(group, previous) {
   const row = rowOf(group);
-  // History is dear to read, and has little news while the group's row is the same.
-  const same = before && before.row === row;
+  // The history is expensive to read, and rarely changes while the group's row stays the same.
+  const unchanged = previous && previous.row === row;
   const [{ members = [], next }, { rules = {} }, { events = [] }, { leases = [] }] = await Promise.all([
-    read('ListMembers', { group, page: { limit: MEMBERS } }),
-    same ? before : read('Explain', { group }).catch(noSuchSlot),
-    same ? before : read('ListEvents', { group, newestFirst: true, limit: EVENTS }),
+    read('ListMembers', { group, page: { limit: MAX_MEMBERS } }),
+    unchanged ? previous : read('Explain', { group }).catch(ignoreNotFound),
+    unchanged ? previous : read('ListEvents', { group, newestFirst: true, limit: MAX_EVENTS }),
     row?.releasing > 0 ? read('ListLeases', { group }) : {},
   ]);
   return { row, members, next, rules, events, leases, knownAt: performance.now() };
 }
 
-function noSuchSlot(failure) {
-  if (failure instanceof Refusal && failure.status === 404) return {};
+function ignoreNotFound(failure) {
+  if (failure instanceof ApiError && failure.status === 404) return {};
   throw failure;
 }
 
@@ -41,55 +41,55 @@ function draw(name, loaded) {
   const group = rowOf(name);
   if (!group) return null;
   const { mayOperate } = state.visitor;
-  // Slots that are shared out move by a drain only.
+  // In the other modes, slots are distributed over the members and can be moved only by a drain.
   const movable = group.held > 0 && ['active-passive', 'n-active'].includes(group.mode);
   return [
     h('div', { class: 'summary' },
-      health(group),
-      h('span', { class: 'muted' }, `${group.mode} · TTL ${span(group.ttlMillis)} · ${number(group.held)} of ${count(group.wanted, 'slot')} held`),
+      healthPill(group),
+      h('span', { class: 'muted' }, `${group.mode} · TTL ${duration(group.ttlMillis)} · ${number(group.held)} of ${plural(group.wanted, 'slot')} held`),
       h('span', { class: 'gap' }),
-      mayOperate && movable && button('Switch over…', () => askSwitchover(group, loaded.members), { class: 'primary' })),
+      mayOperate && movable && button('Switch over…', () => confirmSwitchover(group, loaded.members), { class: 'primary' })),
     h('ul', { class: 'rows' }, group.concerns.map((concern) => concernLine(concern))),
     h('h3', null, 'Members'),
     loaded.members.length === 0
-      ? h('p', { class: 'muted' }, 'None has joined.')
-      : table('roster', ['Member', 'Role', 'Lease left', h('span', { class: 'unseen' }, 'Orders')],
+      ? h('p', { class: 'muted' }, 'No member has joined.')
+      : table('roster', ['Member', 'Role', 'Lease left', h('span', { class: 'unseen' }, 'Actions')],
         loaded.members.map((member) => memberRow(group, member, loaded))),
-    loaded.next && h('p', { class: 'muted' }, `These are the first ${MEMBERS}. All: `, h('code', null, `baton members ${name}`)),
-    !mayOperate && movable && h('p', { class: 'muted' }, 'You can only look here. To move it: ', h('code', null, `baton switchover ${name}`)),
-    h('h3', null, 'Lately'),
-    loaded.events.length === 0 && h('p', { class: 'muted' }, 'Nothing. Older events: ', h('code', null, `baton history ${name}`)),
+    loaded.next && h('p', { class: 'muted' }, `Showing the first ${MAX_MEMBERS} members. To list all: `, h('code', null, `baton members ${name}`)),
+    !mayOperate && movable && h('p', { class: 'muted' }, 'You have read-only access. To switch over: ', h('code', null, `baton switchover ${name}`)),
+    h('h3', null, 'Recent events'),
+    loaded.events.length === 0 && h('p', { class: 'muted' }, 'No recent events. For older events: ', h('code', null, `baton history ${name}`)),
     h('ul', { class: 'rows' }, loaded.events.map(eventLine)),
   ];
 }
 
-function standing(group, member) {
+function displayState(group, member) {
   if (member.presence === 'PRESENCE_GONE') return 'gone';
   if (member.stopping) return 'stopping';
   if (member.starting) return 'starting';
-  if (member.role !== 'ROLE_ACTIVE') return member.drained ? 'drained' : word(member.readiness);
-  const told = group.members.find((one) => one.id === member.id && one.slots > 0);
-  return told?.state ?? 'active';
+  if (member.role !== 'ROLE_ACTIVE') return member.drained ? 'drained' : enumLabel(member.readiness);
+  const streamed = group.members.find((listed) => listed.id === member.id && listed.slots > 0);
+  return streamed?.state ?? 'active';
 }
 
 /** Describes a handover that waits for the member, and what happens at its deadline. */
 function releaseNote(member, leases) {
   const release = leases.find((lease) => lease.member === member.id && lease.release && !lease.revokedAtRevision)?.release;
   if (!release) return '';
-  const since = `finishing its work since ${moment(release.requestedAtMillis ?? 0, now())} (${word(release.cause)})`;
+  const since = `finishing its work since ${shortTime(release.requestedAtMillis ?? 0, now())} (${enumLabel(release.cause)})`;
   if (release.remainingMillis === undefined) return since;
   const aborts = release.onDeadline === 'ON_DEMOTE_DEADLINE_ABORT' && release.cause !== 'CAUSE_HANDOVER_ABORTED';
-  return `${since}; ${aborts ? 'aborted' : 'forced'} in ${span(Number(release.remainingMillis))}`;
+  return `${since}; ${aborts ? 'aborted' : 'forced'} in ${duration(Number(release.remainingMillis))}`;
 }
 
 function memberRow(group, member, { rules, leases, knownAt }) {
   const { id, site = {}, progress = {}, metadata = {} } = member;
-  const role = standing(group, member);
+  const role = displayState(group, member);
   const holds = Boolean(member.role === 'ROLE_ACTIVE' || member.starting || member.stopping);
   const notes = [
-    holds && (member.slotsHeld > 1 ? count(member.slotsHeld, 'slot') : `epoch ${member.epoch}`),
+    holds && (member.slotsHeld > 1 ? plural(member.slotsHeld, 'slot') : `epoch ${member.epoch}`),
     releaseNote(member, leases),
-    role === 'gone' && `${word(member.goneCause)}, ${moment(member.goneAtMillis ?? 0, now())}`,
+    role === 'gone' && `${enumLabel(member.goneCause)}, ${shortTime(member.goneAtMillis ?? 0, now())}`,
     member.readinessDetail || (member.excludedBy && (rules[member.excludedBy] ?? member.excludedBy)),
     progress.position && `position ${number(progress.position)}`,
     progress.resyncPermille !== undefined && `${progress.resyncPermille / 10} % caught up`,
@@ -102,11 +102,11 @@ function memberRow(group, member, { rules, leases, knownAt }) {
       Object.entries(metadata).map(([key, value]) => h('small', null, `${key}: ${value}`))),
     h('td', null, pill(memberTone(role), memberState(role)), notes.filter(Boolean).map((note) => h('small', null, note))),
     h('td', null, holds && countdown(group.ttlMillis, Number(member.renewedMillisAgo ?? 0), knownAt)),
-    h('td', null, state.visitor.mayOperate && button(`${verb}…`, () => askDrain(group, member), { 'aria-label': `${verb} ${id}` })));
+    h('td', null, state.visitor.mayOperate && button(`${verb}…`, () => confirmDrain(group, member), { 'aria-label': `${verb} ${id}` })));
 }
 
 function eventLine(event) {
   return h('li', { 'data-key': event.revision },
-    h('time', null, moment(event.atMillis, now())),
-    h('span', { class: 'what' }, event.text, event.handover && [' ', h('a', { href: causeOf(event) }, 'Why?')]));
+    h('time', null, shortTime(event.atMillis, now())),
+    h('span', { class: 'what' }, event.text, event.handover && [' ', h('a', { href: handoverUrl(event) }, 'Why?')]));
 }

@@ -1,61 +1,61 @@
-// The table of groups. It holds one page of them, so that thousands cost no more than fifty.
+// The table of groups. It renders one page at a time, so that thousands of groups cost no more than fifty.
 
 import { countdown } from './countdown.js';
-import { byId, fill, h, pill } from './dom.js';
+import { byId, h, pill, render } from './dom.js';
 import { state } from './live.js';
-import { LEVELS, count, memberState, memberTone, number, span } from './words.js';
+import { LEVELS, duration, memberState, memberTone, number, plural } from './words.js';
 
-const PAGE = 50;
-const NEW_ROWS_A_FRAME = 10;
+const PAGE_SIZE = 50;
+const NEW_ROWS_PER_FRAME = 10;
 
 let first = 0;
 let nextFrame = 0;
 
 export const groupLink = (name) => h('a', { href: `#group=${name}` }, name);
 
-export function health(group) {
+export function healthPill(group) {
   const level = state.cluster.leader ? group.level : 'unknown';
   return pill(level, LEVELS[level]);
 }
 
-/** What is searched for, in lower case. */
-export const sought = () => byId('search').value.trim().toLowerCase();
+/** Returns the search text in lower case. */
+export const searchText = () => byId('search').value.trim().toLowerCase();
 
 export function showGroups() {
-  const text = sought();
+  const text = searchText();
   const onlyProblems = byId('only-problems').checked;
-  const found = state.groups.filter((group) => group.words.includes(text) && (!onlyProblems || group.concerns.length > 0));
-  first = Math.max(0, Math.min(first, Math.floor((found.length - 1) / PAGE) * PAGE));
-  const page = found.slice(first, first + PAGE);
+  const found = state.groups.filter((group) => group.searchTerms.includes(text) && (!onlyProblems || group.concerns.length > 0));
+  first = Math.max(0, Math.min(first, Math.floor((found.length - 1) / PAGE_SIZE) * PAGE_SIZE));
+  const page = found.slice(first, first + PAGE_SIZE);
   showRows(page);
-  fill(byId('count'), caption(found.length, page.length));
-  byId('pager').hidden = found.length <= PAGE;
+  render(byId('count'), caption(found.length, page.length));
+  byId('pager').hidden = found.length <= PAGE_SIZE;
   byId('previous').ariaDisabled = first === 0;
-  byId('next').ariaDisabled = first + PAGE >= found.length;
+  byId('next').ariaDisabled = first + PAGE_SIZE >= found.length;
 }
 
-/** Makes a few new rows a frame. Meanwhile old ones fill the place of the others, so that nothing jumps. */
+/** Creates a few new rows per animation frame. Old rows stand in for the rest, so that the layout does not jump. */
 function showRows(page) {
   cancelAnimationFrame(nextFrame);
   if (!state.cluster) return;
-  const old = new Map([...byId('groups').children].map((one) => [one.dataset.key, one]));
-  const putOff = new Set(page.filter((group) => !old.has(group.name)).slice(NEW_ROWS_A_FRAME));
+  const old = new Map([...byId('groups').children].map((element) => [element.dataset.key, element]));
+  const deferred = new Set(page.filter((group) => !old.has(group.name)).slice(NEW_ROWS_PER_FRAME));
   page.forEach((group) => old.delete(group.name));
-  const fillers = [...old.values()].slice(-putOff.size);
-  fill(byId('groups'), page.map((group) => (putOff.has(group) ? fillers.shift() : row(group))));
-  if (putOff.size > 0) nextFrame = requestAnimationFrame(() => showRows(page));
+  const fillers = [...old.values()].slice(-deferred.size);
+  render(byId('groups'), page.map((group) => (deferred.has(group) ? fillers.shift() : row(group))));
+  if (deferred.size > 0) nextFrame = requestAnimationFrame(() => showRows(page));
 }
 
 function caption(found, shown) {
-  if (state.groups.length === 0) return ['No group yet. Make one: ', h('code', null, 'baton group create NAME')];
-  if (found === 0) return 'No group fits.';
-  return (shown < found ? `${number(first + 1)} to ${number(first + shown)} of ` : '') + count(found, 'group');
+  if (state.groups.length === 0) return ['No groups yet. Create one: ', h('code', null, 'baton group create NAME')];
+  if (found === 0) return 'No matching groups.';
+  return (shown < found ? `${number(first + 1)} to ${number(first + shown)} of ` : '') + plural(found, 'group');
 }
 
 function row(group) {
   return h('tr', { 'data-key': group.name },
-    h('td', null, health(group)),
-    h('th', { scope: 'row' }, groupLink(group.name), h('small', null, `${group.mode} · TTL ${span(group.ttlMillis)}`)),
+    h('td', null, healthPill(group)),
+    h('th', { scope: 'row' }, groupLink(group.name), h('small', null, `${group.mode} · TTL ${duration(group.ttlMillis)}`)),
     h('td', null, members(group)),
     h('td', { class: 'figure' }, `${number(group.held)} of ${number(group.wanted)}`),
     h('td', null,
@@ -66,16 +66,16 @@ function row(group) {
 
 function members(group) {
   if (group.members.length === 0) return h('span', { class: 'muted' }, 'none');
-  const one = ({ id, state: standing, slots }) =>
-    h('li', { class: memberTone(standing) },
+  const item = ({ id, state: displayState, slots }) =>
+    h('li', { class: memberTone(displayState) },
       h('b', null, id), ' ',
-      h('span', null, memberState(standing), slots > 1 && ` ×${number(slots)}`));
+      h('span', null, memberState(displayState), slots > 1 && ` ×${number(slots)}`));
   return h('ul', { class: 'members' },
-    group.members.map(one),
+    group.members.map(item),
     group.more > 0 && h('li', { class: 'plain' }, h('span', null, `${number(group.more)} more`)));
 }
 
-function turnTo(index) {
+function goToRow(index) {
   first = index;
   showGroups();
 }
@@ -83,11 +83,11 @@ function turnTo(index) {
 export function showOnlyProblems() {
   byId('search').value = '';
   byId('only-problems').checked = true;
-  turnTo(0);
+  goToRow(0);
   byId('only-problems').focus();
 }
 
-byId('search').oninput = () => turnTo(0);
-byId('only-problems').onchange = () => turnTo(0);
-byId('previous').onclick = () => turnTo(first - PAGE);
-byId('next').onclick = () => turnTo(first + PAGE);
+byId('search').oninput = () => goToRow(0);
+byId('only-problems').onchange = () => goToRow(0);
+byId('previous').onclick = () => goToRow(first - PAGE_SIZE);
+byId('next').onclick = () => goToRow(first + PAGE_SIZE);

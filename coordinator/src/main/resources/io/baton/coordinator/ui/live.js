@@ -1,6 +1,6 @@
-// What the page knows of the cluster, and the stream that keeps it so.
+// The page's copy of the cluster state, and the event stream that keeps it up to date.
 
-import { Refusal, events } from './api.js';
+import { ApiError, events } from './api.js';
 import { SECOND } from './words.js';
 
 const STALE_MILLIS = 8 * SECOND;
@@ -8,26 +8,26 @@ const GIVE_UP_MILLIS = 30 * SECOND;
 const RETRY_MILLIS = SECOND;
 
 export const state = {
-  /** connecting, live, stale (no news), lost (it tries again) or refused (it does not). */
-  link: 'connecting',
-  /** Why it is lost or refused, where the coordinator has said. */
-  refusal: null,
+  /** One of connecting, live, stale (no recent updates), lost (retrying) or refused (not retrying). */
+  connection: 'connecting',
+  /** The coordinator's error response, if that is why the connection is lost or refused. */
+  apiError: null,
   cluster: null,
   visitor: null,
-  /** Those with problems first, then by name. */
+  /** Groups with problems come first; otherwise they are sorted by name. */
   groups: [],
-  /** The newest first. */
+  /** Sorted with the newest first. */
   handovers: [],
   historyRead: false,
-  /** By performance.now(). */
+  /** The performance.now() time of the last update. */
   receivedAt: 0,
 };
 
-/** By the coordinator's clock: the browser's may be wrong. */
+/** Returns the current time by the coordinator's clock, because the browser's clock may be wrong. */
 export const now = () => state.cluster.atMillis;
 
-/** Whether who is shown as active is so now. */
-export const isCurrent = () => state.link === 'live' && state.cluster.leader !== '';
+/** Returns whether the displayed active members are up to date. */
+export const isCurrent = () => state.connection === 'live' && state.cluster.leader !== '';
 
 const RANKS = ['down', 'warning', 'deleting', 'ok'];
 
@@ -37,8 +37,8 @@ function levelOf(group) {
   return group.concerns.length > 0 ? 'warning' : 'ok';
 }
 
-/** What one stream has brought. It is shown at each tick, when it is whole. */
-class Picture {
+/** Accumulates the events of one stream, with one method per event name. The view is complete at each tick. */
+class ClusterView {
   #groups = new Map();
   #handovers = new Map();
   #byName = null;
@@ -53,7 +53,7 @@ class Picture {
   groups(rows) {
     for (const row of rows) {
       row.level = levelOf(row);
-      row.words = [row.name, ...row.members.flatMap((member) => [member.id, member.host])].join(' ').toLowerCase();
+      row.searchTerms = [row.name, ...row.members.flatMap((member) => [member.id, member.host])].join(' ').toLowerCase();
       this.#groups.set(row.name, row);
     }
     this.#byName = null;
@@ -79,65 +79,65 @@ class Picture {
   }
 }
 
-let changed = () => {};
+let listener = () => {};
 let stop = () => {};
 
-function set(news) {
-  Object.assign(state, news);
-  changed();
+function set(changes) {
+  Object.assign(state, changes);
+  listener();
 }
 
-/** Follows the cluster while the tab is seen: a browser has but six connections to one host. */
-export function follow(onChange) {
-  changed = onChange;
+/** Subscribes to updates, but only while the tab is visible, because a browser allows only six connections per host. */
+export function subscribe(onChange) {
+  listener = onChange;
   document.addEventListener('visibilitychange', reconnect);
   reconnect();
 }
 
-/** Begins anew, as after signing in or out. */
+/** Restarts the stream, for example after signing in or out. */
 export function reconnect() {
   stop();
-  set({ link: 'connecting', refusal: null });
+  set({ connection: 'connecting', apiError: null });
   if (!document.hidden) listen();
 }
 
 async function listen() {
-  const connection = new AbortController();
+  const controller = new AbortController();
   let timers = [];
   let stopped = false;
-  const inTime = (...more) => {
+  const resetTimers = (...schedule) => {
     timers.forEach(clearTimeout);
-    timers = more.map(([millis, what]) => setTimeout(what, millis));
+    timers = schedule.map(([millis, callback]) => setTimeout(callback, millis));
   };
-  const expectNews = () => inTime([STALE_MILLIS, () => set({ link: 'stale', refusal: null })], [GIVE_UP_MILLIS, () => connection.abort()]);
+  const resetIdleTimers = () => resetTimers([STALE_MILLIS, () => set({ connection: 'stale', apiError: null })], [GIVE_UP_MILLIS, () => controller.abort()]);
   stop = () => {
     stopped = true;
-    inTime();
-    connection.abort();
+    resetTimers();
+    controller.abort();
   };
 
-  const picture = new Picture();
-  let refusal = null;
+  const view = new ClusterView();
+  let apiError = null;
   try {
-    expectNews();
-    for await (const [name, data] of events(connection.signal)) {
+    resetIdleTimers();
+    for await (const [name, data] of events(controller.signal)) {
       if (stopped) return;
-      expectNews();
-      if (name === 'refused') throw new Refusal(data);
-      const whole = picture[name]?.(data);
-      if (whole) set({ ...whole, link: 'live', refusal: null });
+      resetIdleTimers();
+      if (name === 'refused') throw new ApiError(data);
+      const snapshot = view[name]?.(data);
+      if (snapshot) set({ ...snapshot, connection: 'live', apiError: null });
     }
   } catch (failure) {
-    if (failure instanceof Refusal) refusal = failure;
+    if (failure instanceof ApiError) apiError = failure;
     else if (!stopped) console.warn(failure);
   }
   if (stopped) return;
-  connection.abort();
-  if (refusal?.status === 401 || refusal?.status === 403) {
-    inTime();
-    set({ link: 'refused', refusal, cluster: null, visitor: null, groups: [], handovers: [] });
+  controller.abort();
+  if (apiError?.status === 401 || apiError?.status === 403) {
+    resetTimers();
+    set({ connection: 'refused', apiError, cluster: null, visitor: null, groups: [], handovers: [] });
   } else {
-    inTime([RETRY_MILLIS, listen]);
-    set({ link: 'lost', refusal });
+    resetTimers([RETRY_MILLIS, listen]);
+    set({ connection: 'lost', apiError });
   }
 }

@@ -1,54 +1,54 @@
-// Puts the page together: whenever the cluster has news, each part shows them.
+// The entry point. Renders every section of the page whenever the cluster state changes.
 
 import { showBar } from './bar.js';
-import { byId, fill } from './dom.js';
+import { byId, render } from './dom.js';
 import { showGroups } from './groups.js';
-import { follow, state } from './live.js';
-import { showOverview, verdict } from './overview.js';
+import { state, subscribe } from './live.js';
+import { healthSummary, showOverview } from './overview.js';
 import { showPanel } from './panel.js';
 import { showTimeline } from './timeline.js';
 import { SECOND } from './words.js';
 
-const QUIET_MILLIS = 5 * SECOND;
+const ANNOUNCE_INTERVAL_MILLIS = 5 * SECOND;
 
-const spoken = { verdict: '', revision: null, at: -Infinity };
+const announced = { summary: '', revision: null, at: -Infinity };
 
-/** Tells a screen reader of a new verdict and the newest failover, but not without a pause. */
-function speak() {
-  if (performance.now() - spoken.at < QUIET_MILLIS) return;
-  const [, , sentence] = verdict();
-  const failover = state.handovers.find((one) => one.failover && one.revision > (spoken.revision ?? Infinity));
-  const news = [
-    sentence !== spoken.verdict && `${sentence}.`,
+/** Announces a new health summary and the latest failover to screen readers, at a limited rate. */
+function announce() {
+  if (performance.now() - announced.at < ANNOUNCE_INTERVAL_MILLIS) return;
+  const [, , sentence] = healthSummary();
+  const failover = state.handovers.find((handover) => handover.failover && handover.revision > (announced.revision ?? Infinity));
+  const messages = [
+    sentence !== announced.summary && `${sentence}.`,
     failover && `${failover.group} failed over from ${failover.from} to ${failover.to}: ${failover.cause}.`,
   ].filter(Boolean);
-  Object.assign(spoken, { verdict: sentence, revision: failover?.revision ?? spoken.revision ?? state.cluster.revision });
-  if (news.length > 0) {
-    spoken.at = performance.now();
-    fill(byId('spoken'), news.join(' '));
+  Object.assign(announced, { summary: sentence, revision: failover?.revision ?? announced.revision ?? state.cluster.revision });
+  if (messages.length > 0) {
+    announced.at = performance.now();
+    render(byId('spoken'), messages.join(' '));
   }
 }
 
-const PARTS = [showOverview, showTimeline, showGroups, speak];
-const FILLED = ['overview', 'problems', 'lanes', 'handovers', 'groups', 'count', 'spoken'];
+const SECTIONS = [showOverview, showTimeline, showGroups, announce];
+const DATA_ELEMENT_IDS = ['overview', 'problems', 'lanes', 'handovers', 'groups', 'count', 'spoken'];
 
-let waiting = [];
+let pending = [];
 
-/** One part a frame, so that no frame is long. */
+/** Renders one section per animation frame, to keep frames short. */
 function showNext() {
-  const part = waiting.shift();
-  if (waiting.length > 0) requestAnimationFrame(showNext);
-  if (state.cluster) part();
+  const section = pending.shift();
+  if (pending.length > 0) requestAnimationFrame(showNext);
+  if (state.cluster) section();
 }
 
-follow(() => {
+subscribe(() => {
   showBar();
   showPanel();
   byId('data').hidden = !state.cluster;
-  byId('data').classList.toggle('old', state.link !== 'live');
-  if (!state.cluster) FILLED.forEach((id) => fill(byId(id)));
-  if (waiting.length === 0) requestAnimationFrame(showNext);
-  waiting = [...new Set([...waiting, ...PARTS])];
+  byId('data').classList.toggle('old', state.connection !== 'live');
+  if (!state.cluster) DATA_ELEMENT_IDS.forEach((id) => render(byId(id)));
+  if (pending.length === 0) requestAnimationFrame(showNext);
+  pending = [...new Set([...pending, ...SECTIONS])];
 });
 
 addEventListener('keydown', (event) => {

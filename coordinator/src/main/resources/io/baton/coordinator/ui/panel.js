@@ -1,6 +1,6 @@
-// The panel at the side. The address says what it shows, so that a link to it can be handed on.
+// The side panel. The URL fragment determines its content, so that links to it can be shared.
 
-import { byId, fill, h } from './dom.js';
+import { byId, h, render } from './dom.js';
 import { groupPanel } from './group-panel.js';
 import { handoverPanel } from './handover-panel.js';
 import { state } from './live.js';
@@ -8,59 +8,59 @@ import { SECOND } from './words.js';
 
 const panel = byId('panel');
 
-/** { title(), live, load(), draw(loaded) }, and what has come of loading it. */
-let shown = null;
+/** The open panel: { title(), live, load(), draw(loaded) }, plus the result of loading it. */
+let current = null;
 
-function named() {
-  const address = new URLSearchParams(location.hash.slice(1));
-  const [group, handover] = [address.get('group'), address.get('handover')];
+function panelFromUrl() {
+  const parameters = new URLSearchParams(location.hash.slice(1));
+  const [group, handover] = [parameters.get('group'), parameters.get('handover')];
   if (!group) return null;
   return handover ? handoverPanel(group, handover) : groupPanel(group);
 }
 
 export function showPanel() {
-  if (!state.cluster || !shown) {
+  if (!state.cluster || !current) {
     byId('order').close();
     panel.close();
-    ['panel-title', 'panel-body', 'outcome', 'order-title', 'order-effect', 'order-fields'].forEach((id) => fill(byId(id)));
+    ['panel-title', 'panel-body', 'outcome', 'order-title', 'order-effect', 'order-fields'].forEach((id) => render(byId(id)));
     return;
   }
-  const due = !shown.loaded || shown.live;
-  if (due && !shown.loading && performance.now() >= (shown.nextAt ?? 0)) load(shown);
-  fill(byId('panel-title'), shown.title());
-  fill(byId('panel-body'),
-    shown.failure && h('p', { class: 'error', 'data-key': 'failure' }, shown.failure.message),
-    shown.loaded ? shown.draw(shown.loaded) : !shown.failure && h('p', { class: 'muted' }, 'Reading…'));
+  const due = !current.loaded || current.live;
+  if (due && !current.loading && performance.now() >= (current.nextAt ?? 0)) load(current);
+  render(byId('panel-title'), current.title());
+  render(byId('panel-body'),
+    current.failure && h('p', { class: 'error', 'data-key': 'failure' }, current.failure.message),
+    current.loaded ? current.draw(current.loaded) : !current.failure && h('p', { class: 'muted' }, 'Loading…'));
   if (!panel.open) panel.showModal();
 }
 
-async function load(one) {
-  one.loading = true;
+async function load(content) {
+  content.loading = true;
   try {
-    Object.assign(one, { loaded: await one.load(one.loaded), failure: null });
+    Object.assign(content, { loaded: await content.load(content.loaded), failure: null });
   } catch (failure) {
-    one.failure = failure;
+    content.failure = failure;
   }
-  Object.assign(one, { loading: false, nextAt: performance.now() + 0.7 * SECOND });
-  if (one === shown) showPanel();
+  Object.assign(content, { loading: false, nextAt: performance.now() + 0.7 * SECOND });
+  if (content === current) showPanel();
 }
 
 function navigate() {
-  shown = named();
-  fill(byId('outcome'));
+  current = panelFromUrl();
+  render(byId('outcome'));
   if (panel.open) byId('panel-close').focus();
   showPanel();
 }
 
-function leave() {
+function closePanel() {
   history.replaceState(null, '', location.pathname);
   navigate();
 }
 
 addEventListener('hashchange', navigate);
-byId('panel-close').onclick = leave;
-panel.oncancel = leave;
-// A browser leaves out "cancel" where nothing has been clicked or typed since the dialog was opened.
-panel.onclose = () => shown && state.cluster && !panel.open && leave();
-panel.onclick = (event) => event.target === panel && event.clientX < panel.getBoundingClientRect().left && leave();
-shown = named();
+byId('panel-close').onclick = closePanel;
+panel.oncancel = closePanel;
+// Browsers skip the "cancel" event if nothing has been clicked or typed since the dialog opened.
+panel.onclose = () => current && state.cluster && !panel.open && closePanel();
+panel.onclick = (event) => event.target === panel && event.clientX < panel.getBoundingClientRect().left && closePanel();
+current = panelFromUrl();
