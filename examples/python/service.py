@@ -1,6 +1,6 @@
-"""The least that a service does with member.py. Usage: service.py ENDPOINTS GROUP MEMBER [WORK]
+"""A minimal service that uses member.py. Usage: service.py ENDPOINTS GROUP MEMBER [WORK]
 
-Its work is to append the time and its epoch to the file WORK.
+While the member is active, the service repeatedly appends a timestamp and its epoch to the file WORK.
 """
 
 import os
@@ -17,10 +17,11 @@ workers: list[threading.Thread] = []
 def work(lease: Lease) -> None:
     with open(sys.argv[4] if sys.argv[4:] else os.devnull, "a", buffering=1, encoding="ascii") as out:
         while True:
-            moment = time.monotonic_ns()
+            # Read the time first, so that each timestamp is from before the lease ended.
+            timestamp = time.monotonic_ns()
             if not lease.is_active():
                 return
-            print(moment, lease.epoch, file=out)
+            print(timestamp, lease.epoch, file=out)
             time.sleep(0.005)
 
 

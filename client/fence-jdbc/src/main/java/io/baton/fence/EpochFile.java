@@ -22,7 +22,7 @@ record EpochFile(Path file) {
       try {
         return Long.parseLong(text);
       } catch (NumberFormatException e) {
-        throw new IOException(file + ": '" + text + "' is no epoch", e);
+        throw new IOException(file + ": '" + text + "' is not a valid epoch", e);
       }
     } catch (IOException e) {
       throw new UncheckedIOException(e);
@@ -52,7 +52,9 @@ record EpochFile(Path file) {
     }
   }
 
-  /** Windows cannot open a directory. */
+  /**
+   * Makes the rename durable. This is skipped on Windows, which cannot open a directory.
+   */
   private void syncDirectory() throws IOException {
     Path directory = file.toAbsolutePath().getParent();
     if (directory != null && !file.getFileSystem().getSeparator().equals("\\")) {

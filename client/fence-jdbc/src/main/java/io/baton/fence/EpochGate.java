@@ -31,7 +31,9 @@ import org.jspecify.annotations.Nullable;
  * <p>This class is thread-safe.
  */
 public final class EpochGate {
-  /** A device without a real-time clock may believe that it is 1970. */
+  /**
+   * A lower bound for the current time, because a device without a real-time clock may report 1970.
+   */
   private static final Instant EARLIEST_NOW = Instant.parse("2027-01-01T00:00:00Z");
 
   private static final Duration CLOCK_TOLERANCE = Duration.ofDays(10 * 365);
@@ -63,10 +65,7 @@ public final class EpochGate {
   }
 
   /**
-   * Makes the gate ask the verifier before it accepts an epoch above its newest one. The verifier
-   * can, for example, compare the epoch with the group's current lease. It runs on the caller's
-   * thread, without the gate's lock; its exceptions reach the caller of {@link #run}.
-   *
+   * Sets a verifier that the gate calls before it accepts an epoch above its newest one. The verifier can, for example, compare the epoch with the group's current lease. It runs on the caller's thread, without the gate's lock; its exceptions reach the caller of {@link #run}.
    * @return this gate
    */
   public EpochGate verifyWith(LongPredicate verifier) {
@@ -74,7 +73,9 @@ public final class EpochGate {
     return this;
   }
 
-  /** The fenced resource. */
+  /**
+   * Returns the name of the fenced resource.
+   */
   public String resource() {
     return resource;
   }
@@ -100,7 +101,9 @@ public final class EpochGate {
     }
   }
 
-  /** The newest epoch that the gate has accepted, or 0 if there was none. */
+  /**
+   * Returns the newest epoch that the gate has accepted, or 0 if it has accepted none.
+   */
   public long newest() {
     lock.readLock().lock();
     try {
@@ -147,7 +150,7 @@ public final class EpochGate {
   }
 
   /**
-   * The highest epochs follow a restore, which continues at the Unix time in seconds times 2^20.
+   * Returns an upper bound for valid epochs. The highest epochs follow a restore, which continues at the Unix time in seconds times 2^20.
    */
   static long highestPossibleEpoch(Instant now) {
     return (now.isAfter(EARLIEST_NOW) ? now : EARLIEST_NOW).plus(CLOCK_TOLERANCE).getEpochSecond()

@@ -3,24 +3,33 @@ package io.baton.fence;
 import java.util.OptionalLong;
 
 /**
- * The HTTP header in which whoever is active sends its epoch: {@code Baton-Epoch: scheduler=17}. A
- * request may name several resources, with commas in between.
+ * Formats and parses the HTTP header in which the active member sends its epoch, for example {@code Baton-Epoch: scheduler=17}. One header can list several resources, separated by commas.
+ *
+ * <pre>{@code
+ * request.header(EpochHeader.NAME, EpochHeader.of("scheduler", lease.epoch()));
+ * }</pre>
  */
 public final class EpochHeader {
-  /** Its name. */
+  /**
+   * The name of the header.
+   */
   public static final String NAME = "Baton-Epoch";
 
   private EpochHeader() {}
 
-  /** Its value for one resource. */
+  /**
+   * Returns the header value for one resource, for example {@code scheduler=17}.
+   */
   public static String of(String resource, long epoch) {
     return resource + "=" + epoch;
   }
 
   /**
-   * The epoch that a header names for a resource; empty where it names none.
-   *
-   * @throws IllegalArgumentException it names something that is no epoch
+   * Parses the epoch of one resource from a header value.
+   * @param resource the name of the fenced resource
+   * @param header the value of the header
+   * @return the epoch, or empty if the header does not list the resource
+   * @throws IllegalArgumentException if the resource's epoch is not a non-negative integer
    */
   public static OptionalLong epochOf(String resource, String header) {
     for (String part : header.split(",", -1)) {
@@ -39,8 +48,8 @@ public final class EpochHeader {
         return epoch;
       }
     } catch (NumberFormatException e) {
-      // As below.
+      // Fall through to the same error as for a negative number.
     }
-    throw new IllegalArgumentException(NAME + ": '" + text + "' is no epoch");
+    throw new IllegalArgumentException(NAME + ": '" + text + "' is not a valid epoch");
   }
 }

@@ -27,19 +27,22 @@ public final class FencedException extends RuntimeException {
     this.newest = newest;
   }
 
-  /** The fenced resource. */
+  /**
+   * Returns the name of the fenced resource.
+   */
   public String resource() {
     return resource;
   }
 
-  /** The epoch that was refused. */
+  /**
+   * Returns the epoch that was refused.
+   */
   public long epoch() {
     return epoch;
   }
 
   /**
-   * The newest epoch that the fence has seen. It equals {@link #epoch} if another holder has that
-   * epoch, and is smaller if an {@link EpochGate} did not believe the epoch.
+   * Returns the newest epoch that the fence has seen. It equals {@link #epoch} if another holder has that epoch, and is smaller if an {@link EpochGate} rejected the epoch as too high or unverified.
    */
   public long newest() {
     return newest;

@@ -1,4 +1,6 @@
-/** Keeps those out who were active once and don't know yet that they are not. */
+/**
+ * Fencing for databases and other resources. A fence rejects a formerly active member that has not yet noticed the loss of its lease.
+ */
 @NullMarked
 package io.baton.fence;
 

@@ -5,33 +5,43 @@ import java.time.Duration;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** A drain that the cluster has taken. It goes on whether or not somebody waits for it. */
+/**
+ * A drain that the cluster has accepted. The drain continues whether or not the caller waits for it. Only one thread at a time may wait.
+ */
 public interface Drain {
-  /** The cluster's answer to the order. */
+  /**
+   * Returns the cluster's response to the drain request.
+   */
   DrainResponse begun();
 
   /**
-   * Blocks until who is drained holds no lease.
-   *
-   * @param patience counted from when the order was sent
-   * @throws OperatorException {@link ExitCode#FAILED} if one of the handovers was aborted; {@link
-   *     ExitCode#OUTCOME_OPEN} if the timeout expired, in which case the drain continues
+   * Blocks until the drained members hold no lease. It does not wait for locks.
+   * @param patience the maximum time to wait, measured from when the drain request was sent
+   * @throws OperatorException with {@link ExitCode#FAILED} if one of the handovers was aborted, or with {@link ExitCode#OUTCOME_OPEN} if the timeout expired, in which case the drain continues
    */
   default void await(Duration patience) {
     await(patience, line -> {});
   }
 
-  /** The same, and tells on this thread whom it waits for. */
+  /**
+   * Blocks until the drained members hold no lease, and reports progress.
+   * @param patience the maximum time to wait, measured from when the drain request was sent
+   * @param progress receives human-readable lines that name the remaining holders, on the calling thread
+   * @throws OperatorException in the same cases as {@link #await(Duration)}
+   */
   void await(Duration patience, Consumer<String> progress);
 
   /**
-   * Like {@link #await(Duration, Consumer)}, but the timeout restarts whenever a lease leaves, and
-   * does not run while a holder is finishing its work. The wait therefore covers each group's
-   * {@code demote-deadline}.
+   * Blocks until the drained members hold no lease, for as long as the drain makes progress. The timeout restarts whenever a lease moves away, and does not run while a holder is finishing its work. The wait therefore covers each group's {@code demote-deadline}.
+   * @param patience the maximum time to wait without progress
+   * @param progress receives human-readable lines that name the remaining holders, on the calling thread
+   * @throws OperatorException in the same cases as {@link #await(Duration)}
    */
   void awaitWhileLeasesLeave(Duration patience, Consumer<String> progress);
 
-  /** Returns the holders that did not stop cleanly, as far as waiting has observed them. */
+  /**
+   * Returns the holders that did not stop cleanly. The list has only the stops that were observed while waiting.
+   */
   default List<ForcedStop> forcedStops() {
     return List.of();
   }

@@ -1,32 +1,54 @@
 package io.baton.operator;
 
 /**
- * How a call ends, and what the command tells its caller then. Numbers never change their meaning.
+ * The outcome of an operation, and the exit code that the CLI returns for it. The meaning of a number never changes between releases.
  */
 public enum ExitCode {
-  /** Done. */
+  /**
+   * The operation succeeded.
+   */
   OK(0),
   /** The operation failed on the server. */
   FAILED(1),
-  /** The command line or the request is wrong. */
+  /**
+   * The command line or the request is invalid.
+   */
   USAGE(2),
-  /** No coordinator answered. */
+  /**
+   * No coordinator responded.
+   */
   UNREACHABLE(3),
-  /** Coordinators answer, but none of them leads. */
+  /**
+   * Coordinators responded, but the cluster has no leader.
+   */
   NO_LEADER(4),
-  /** The state is not what the command needs. */
+  /**
+   * The cluster is not in the state that the operation requires.
+   */
   PRECONDITION(5),
-  /** No such group, member or coordinator. */
+  /**
+   * The group, member or coordinator does not exist.
+   */
   NOT_FOUND(6),
-  /** Waiting ran out of time; the operation may have been carried out, or may yet. */
+  /**
+   * The outcome is unknown because the wait timed out. The operation may have been executed, or may still be.
+   */
   OUTCOME_OPEN(7),
-  /** Not allowed, or not known who asks. */
+  /**
+   * The caller is not authenticated, or is not authorized for the operation.
+   */
   PERMISSION(8),
-  /** Asked for the health of something: somebody is active, and something is to be looked at. */
+  /**
+   * A health check found that a member is active, but something needs attention.
+   */
   WARNING(10),
-  /** Asked for the health of something: nobody is active in a group, or nothing can be decided. */
+  /**
+   * A health check found that a group has no active member, or that the cluster cannot make decisions.
+   */
   DOWN(11),
-  /** Ended by SIGINT. */
+  /**
+   * The operation was interrupted by SIGINT, by a thread interrupt, or by closing the client.
+   */
   INTERRUPTED(130);
 
   private final int number;
@@ -35,7 +57,9 @@ public enum ExitCode {
     this.number = number;
   }
 
-  /** The number that the shell sees. */
+  /**
+   * Returns the numeric exit code of the process.
+   */
   public int number() {
     return number;
   }

@@ -20,7 +20,7 @@ import java.util.Map;
 import java.util.function.Predicate;
 
 /**
- * Looks at a cluster and steers it, in the wire's own types.
+ * The admin client, which inspects and manages a Baton cluster. Its methods take and return the messages of the gRPC API.
  *
  * <pre>{@code
  * try (Operator operator = Operator.builder("n1:7000,n2:7000,n3:7000").connect()) {
@@ -28,40 +28,50 @@ import java.util.function.Predicate;
  * }
  * }</pre>
  *
- * <p>A call finds the leader, goes round coordinators that are away, and asks again until its
- * timeout. An order runs at most once through all of that. Calls block, and throw {@link
- * OperatorException}. Thread-safe. Later versions add methods: do not implement it.
+ * <p>Each call finds the leader, skips unreachable coordinators, and retries until the {@linkplain OperatorBuilder#timeout request timeout} expires. A request that changes the cluster is executed at most once, however often it is retried. Calls block, and throw {@link OperatorException} if they fail.
+ *
+ * <p>Instances are thread-safe. Do not implement this interface, because later versions will add methods.
  */
 public interface Operator extends AutoCloseable {
-  /** For the coordinators at these addresses, as {@code BATON_ENDPOINTS} holds them. */
+  /**
+   * Returns a builder for a client of the given coordinators.
+   * @param endpoints comma-separated {@code host:port} addresses, in the format of {@code BATON_ENDPOINTS}
+   */
   static OperatorBuilder builder(String endpoints) {
     return new OperatorBuilder(endpoints);
   }
 
-  /** The coordinators, and every group and member. */
+  /**
+   * Returns the status of the coordinators and of all groups and members. This requires a leader.
+   */
   GetStatusResponse status();
 
-  /** The same as any one coordinator knows it: that needs no leader, and may be old. */
+  /**
+   * Returns the status from the local state of any one coordinator. This works without a leader, but the result may be stale.
+   */
   GetStatusResponse localStatus();
 
-  /** Who holds a lock of that group, and who waits for one. */
+  /**
+   * Returns the holders and waiters of a group's locks.
+   * @param group the group's name, or an empty string for all groups
+   */
   List<LockClaim> locks(String group);
 
   /**
-   * Orders that the first slot goes to that member; returns once the cluster has taken the order.
-   *
-   * @param to empty: the best candidate
+   * Starts a switchover of a group's first slot, and returns once the cluster has accepted it.
+   * @param group the group's name
+   * @param to the id of the member to make active, or an empty string for the best candidate
+   * @return a handle for waiting until the switchover is complete
+   * @throws OperatorException if the cluster rejects the switchover, or cannot be reached
    */
   default Switchover switchover(String group, String to) {
     return switchover(SwitchoverRequest.newBuilder().setGroup(group).setTo(to).build());
   }
 
   /**
-   * Starts a switchover with all options. The request id and the actor's name are filled in.
-   *
-   * <p>If {@code force} is set, the lease is revoked without waiting for the holder to finish its
-   * work. If a handover of the slot is already pending, that handover is forced. Set {@code from}
-   * to avoid starting a second handover in case the pending one has just completed.
+   * Starts a switchover with all options. The client fills in the request id, and the actor's name if it is empty. <p>If {@code force} is set, the lease is revoked without waiting for the holder to finish its work. If a handover of the slot is already pending, that handover is forced. Set {@code from} to avoid starting a second handover in case the pending one has just completed.
+   * @return a handle for waiting until the switchover is complete
+   * @throws OperatorException if the cluster rejects the switchover, or cannot be reached
    */
   Switchover switchover(SwitchoverRequest order);
 
@@ -98,7 +108,12 @@ public interface Operator extends AutoCloseable {
     throw notImplemented("abortHandovers");
   }
 
-  /** Orders that a member hands its leases over, and gets none until it is undrained. */
+  /**
+   * Drains a member, and returns once the cluster has accepted the request. The member hands over its leases, and is granted no new ones until it is {@linkplain #undrain(String, String) undrained}.
+   * @param group the group's name
+   * @param member the member's id
+   * @return a handle for waiting until the member holds no lease
+   */
   default Drain drain(String group, String member) {
     return drain(of(group, member));
   }
@@ -138,34 +153,40 @@ public interface Operator extends AutoCloseable {
     throw notImplemented("verifyHost");
   }
 
-  /** Lets a member be active again. */
+  /**
+   * Ends the drain of a member, so that it can become active again.
+   * @param group the group's name
+   * @param member the member's id
+   */
   default DrainResponse undrain(String group, String member) {
     return undrain(of(group, member));
   }
 
-  /** The same for a member or a host. */
+  /**
+   * Ends the drain of the member or the host that the request names.
+   */
   DrainResponse undrain(DrainRequest order);
 
   /**
-   * Creates and changes groups. What a spec leaves out takes its default. Nothing is applied if one
-   * of them has a mistake; a group that somebody changes during the call is refused by itself, and
-   * the exception names it.
-   *
-   * @return what each was and is, by name
+   * Creates or updates groups. A setting that a spec omits is reset to its default. All specs are validated first, and nothing is applied if one is invalid. If another client changes a group during the call, only that group is rejected and the others are applied.
+   * @param groups the desired specs, by group name
+   * @return each group's spec before and after the change, by group name
+   * @throws OperatorException if a group is rejected; the message names the group
    */
   Map<String, AppliedGroup> apply(Map<String, GroupSpec> groups);
 
   /**
-   * Delivers events once and in order, on this thread, whichever coordinators live. An interrupt or
-   * {@link #close} ends it with {@link ExitCode#INTERRUPTED}.
-   *
-   * @param group empty: of the whole cluster
-   * @param fromRevision the first to deliver; 0: what happens from now on
-   * @param wantsMore takes an event; false ends the watch
+   * Delivers the cluster's events to a listener on the calling thread, exactly once and in order. If a coordinator fails, the watch resumes on another one. This method blocks until the listener returns false.
+   * @param group the group's name, or an empty string for the whole cluster
+   * @param fromRevision the first revision to deliver, or 0 for new events only
+   * @param wantsMore receives each event, and returns false to end the watch
+   * @throws OperatorException with {@link ExitCode#INTERRUPTED} if the thread is interrupted or the client is {@linkplain #close closed}, with {@link ExitCode#FAILED} if the requested history has been compacted, or with {@link ExitCode#UNREACHABLE} if no coordinator serves the watch
    */
   void watch(String group, long fromRevision, Predicate<Event> wantsMore);
 
-  /** Ends its connections. Orders that the cluster has taken go on. */
+  /**
+   * Closes the client's connections. Operations that the cluster has accepted continue.
+   */
   @Override
   void close();
 

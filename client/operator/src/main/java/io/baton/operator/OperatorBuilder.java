@@ -10,7 +10,9 @@ import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-/** Describes an {@link Operator}. */
+/**
+ * Configures and creates an {@link Operator}. Obtain a builder from {@link Operator#builder}. This class is not thread-safe.
+ */
 public final class OperatorBuilder {
   private static final Duration LONGEST_TIMEOUT = Duration.ofDays(1);
 
@@ -24,29 +26,40 @@ public final class OperatorBuilder {
     this.endpoints = endpoints;
   }
 
-  /** The directory with its certificate or token; otherwise {@code BATON_CREDENTIALS}. */
+  /**
+   * Sets the directory that contains {@code ca.crt} and the client's certificate or token. By default, the client uses the directory that {@code BATON_CREDENTIALS} names.
+   * @return this builder
+   */
   public OperatorBuilder credentials(Path directory) {
     credentials = () -> Credentials.in(directory);
     return this;
   }
 
-  /** How long a request may take, retries included; otherwise 5 s. */
+  /**
+   * Sets the time limit for each request, including retries. The default is 5 seconds.
+   * @return this builder
+   * @throws IllegalArgumentException if the timeout is not positive, or is longer than one day
+   */
   public OperatorBuilder timeout(Duration time) {
     if (time.isNegative() || time.isZero() || time.compareTo(LONGEST_TIMEOUT) > 0) {
-      throw new IllegalArgumentException("timeout: takes more than 0, and a day at most");
+      throw new IllegalArgumentException("timeout: must be positive and at most one day");
     }
     timeout = time;
     return this;
   }
 
-  /** Who gives the orders, for the history; otherwise the user of this process. */
+  /**
+   * Sets the actor name that the history records for this client's changes. The default is the name of the user that runs this process.
+   * @return this builder
+   */
   public OperatorBuilder name(String actor) {
     name = actor;
     return this;
   }
 
   /**
-   * Takes a line for people where a watch has to go on elsewhere, or new credentials are of no use.
+   * Sets a listener for human-readable notices, for example that a watch has switched to another coordinator or that rotated credentials are unusable. By default, notices are discarded.
+   * @return this builder
    */
   public OperatorBuilder notices(Consumer<String> listener) {
     notices = listener;
@@ -54,9 +67,9 @@ public final class OperatorBuilder {
   }
 
   /**
-   * Does not block: a connection is opened when it is needed.
-   *
-   * @throws IllegalArgumentException an address or the credentials are wrong
+   * Creates the client. This method does not contact the cluster, because connections are opened on first use.
+   * @return the client, which the caller must close
+   * @throws IllegalArgumentException if an endpoint or the credentials are invalid
    */
   public Operator connect() {
     List<Endpoint> parsed;

@@ -1,16 +1,22 @@
 package io.baton.operator;
 
-/** A call has failed for good. The message is the command's: the cause, and the next step. */
+/**
+ * Thrown when an {@link Operator} call has failed and will not be retried. The message is the one that the CLI prints: it states the cause and, if there is one, the next step.
+ */
 public class OperatorException extends RuntimeException {
   private final ExitCode code;
 
-  /** Of that kind. */
+  /**
+   * Creates an exception with the given failure category and message.
+   */
   public OperatorException(ExitCode code, String message) {
     super(message);
     this.code = code;
   }
 
-  /** What kind of failure it is. After {@link ExitCode#OUTCOME_OPEN}, look before you repeat. */
+  /**
+   * Returns the category of the failure. After {@link ExitCode#OUTCOME_OPEN}, check the state of the cluster before you retry, because the operation may have taken effect.
+   */
   public ExitCode code() {
     return code;
   }

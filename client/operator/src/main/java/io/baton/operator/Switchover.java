@@ -5,15 +5,16 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/** A switchover that the cluster has taken. It goes on whether or not somebody waits for it. */
+/**
+ * A switchover that the cluster has accepted. The switchover continues whether or not the caller waits for it.
+ */
 public interface Switchover {
   /**
-   * How it has ended.
-   *
-   * @param active who has started
-   * @param epoch of its lease
-   * @param took from the order to step down until then, by the coordinators' wall clock
-   * @param withoutActive how much of that nobody was active
+   * The result of a completed switchover.
+   * @param active the id of the member that is now active
+   * @param epoch the epoch of the new lease
+   * @param took the time from the request to step down until the new member became active, by the coordinators' wall clock
+   * @param withoutActive the part of that time in which no member was active
    * @param forcedStop present if the former holder did not stop cleanly
    */
   record Result(
@@ -29,36 +30,39 @@ public interface Switchover {
   }
 
   /**
-   * Something has happened on the way.
-   *
-   * @param text a line for people
-   * @param waits whether it has yet to begin, for want of a candidate
+   * A progress report of a switchover.
+   * @param text a human-readable line that describes the step
+   * @param waits whether the handover has not begun yet because it is waiting for a candidate
    */
   record Step(String text, boolean waits) {}
 
-  /** The cluster's answer to the order. */
+  /**
+   * Returns the cluster's response to the switchover request.
+   */
   SwitchoverResponse begun();
 
   /**
-   * Blocks until the new active has started.
-   *
-   * @param patience counted from when the order was sent
-   * @throws OperatorException {@link ExitCode#FAILED} if the handover was aborted or dropped, or if
-   *     a member other than the requested one became active; {@link ExitCode#OUTCOME_OPEN} if the
-   *     timeout expired, in which case the handover continues
+   * Blocks until the new member is active.
+   * @param patience the maximum time to wait, measured from when the switchover request was sent
+   * @throws OperatorException with {@link ExitCode#FAILED} if the handover was aborted or dropped, or if a member other than the requested one became active; with {@link ExitCode#OUTCOME_OPEN} if the timeout expired, in which case the handover continues
    */
   default Result await(Duration patience) {
     return await(patience, step -> {});
   }
 
-  /** The same, and tells each step on this thread. */
+  /**
+   * Blocks until the new member is active, and reports progress.
+   * @param patience the maximum time to wait, measured from when the switchover request was sent
+   * @param steps receives each step, on the calling thread
+   * @throws OperatorException in the same cases as {@link #await(Duration)}
+   */
   Result await(Duration patience, Consumer<Step> steps);
 
   /**
-   * Like {@link #await(Duration, Consumer)}, but extends the timeout while the holder is finishing
-   * its work, so that the wait covers the group's {@code demote-deadline}.
-   *
+   * Blocks until the new member is active, and extends the timeout while the holder is finishing its work. The wait therefore covers the group's {@code demote-deadline}.
    * @param patience the time allowed for the rest of the handover
+   * @param steps receives each step, on the calling thread
+   * @throws OperatorException in the same cases as {@link #await(Duration)}
    */
   default Result awaitWhileHolderFinishes(Duration patience, Consumer<Step> steps) {
     return await(patience, steps);

@@ -1,4 +1,6 @@
-/** What an operator does with the command, for programs: see {@link io.baton.operator.Operator}. */
+/**
+ * The Java admin client, which offers the CLI's operations to programs. Start with {@link io.baton.operator.Operator}.
+ */
 @NullMarked
 package io.baton.operator;
 

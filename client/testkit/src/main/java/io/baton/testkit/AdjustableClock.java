@@ -1,18 +1,24 @@
 package io.baton.testkit;
 
-/** Runs with real time, and can be turned forward or stopped. Thread-safe. */
+/**
+ * A clock that follows real time, and can also be advanced or frozen. This class is thread-safe.
+ */
 final class AdjustableClock {
   private static final long RUNS = -1;
 
   private long origin = System.nanoTime();
   private long stoppedAt = RUNS;
 
-  /** Since it was made. */
+  /**
+   * Returns the time since the clock was created.
+   */
   synchronized long nanos() {
     return stoppedAt == RUNS ? System.nanoTime() - origin : stoppedAt;
   }
 
-  /** One that is stopped shows it when it runs again. */
+  /**
+   * Advances the clock. A frozen clock shows the change only after it resumes.
+   */
   synchronized void turn(long nanos) {
     origin -= nanos;
   }
@@ -21,7 +27,9 @@ final class AdjustableClock {
     stoppedAt = nanos();
   }
 
-  /** It shows at once what it has missed. */
+  /**
+   * Resumes the clock, which immediately jumps forward by the time that it missed.
+   */
   synchronized void run() {
     stoppedAt = RUNS;
   }

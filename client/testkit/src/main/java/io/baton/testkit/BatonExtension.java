@@ -5,15 +5,29 @@ import org.junit.jupiter.api.extension.ParameterContext;
 import org.junit.jupiter.api.extension.ParameterResolver;
 
 /**
- * Gives JUnit 5's tests a {@link TestCluster} as a parameter. Each test has its own, the same in
- * its {@code @BeforeEach} and {@code @AfterEach}; one that a {@code @BeforeAll} asks for serves the
- * whole class. It is closed afterwards.
+ * A JUnit 5 extension that injects a {@link TestCluster} as a method parameter, and closes it afterwards.
+ *
+ * <pre>
+ * &#64;ExtendWith(BatonExtension.class)
+ * class ReportsTest {
+ *   &#64;Test
+ *   void theOnlyMemberBecomesActive(TestCluster cluster) {
+ *     cluster.createGroup("reports");
+ *     cluster.agent("reports", "a").start();
+ *     cluster.awaitActive("reports", "a");
+ *   }
+ * }
+ * </pre>
+ *
+ * <p>Each test gets its own cluster, which it shares with its {@code @BeforeEach} and {@code @AfterEach} methods. If a {@code @BeforeAll} method takes a cluster, all tests of the class share that one.
  */
 public final class BatonExtension implements ParameterResolver {
   private static final ExtensionContext.Namespace OURS =
       ExtensionContext.Namespace.create(BatonExtension.class);
 
-  /** Before 5.13 JUnit closes only the one kind, and since then prefers the other. */
+  /**
+   * Implements both interfaces, because JUnit before 5.13 closes only a {@code CloseableResource}, and later versions prefer {@code AutoCloseable}.
+   */
   @SuppressWarnings("deprecation")
   private record Kept(TestCluster cluster)
       implements ExtensionContext.Store.CloseableResource, AutoCloseable {
@@ -23,7 +37,9 @@ public final class BatonExtension implements ParameterResolver {
     }
   }
 
-  /** For JUnit. */
+  /**
+   * Creates the extension. JUnit calls this constructor.
+   */
   public BatonExtension() {}
 
   @Override

@@ -23,11 +23,17 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The only member of one active-passive group, whose role a test sets. Listeners and observers are
- * called on the thread that changes the role, and what they throw reaches the test. Its {@linkplain
- * #locks locks} work in any role, among the threads that use this agent; their first use starts
- * daemon threads, which {@link #close} ends. For handovers that wait, for slots and for several
- * members, use {@link TestCluster}. Thread-safe.
+ * A fake {@link Agent} for unit tests. It is the only member of one active-passive group, and the test sets its role.
+ *
+ * <pre>{@code
+ * FakeAgent agent = new FakeAgent("reports", "a").listener(service);
+ * FakeLease lease = agent.activate(); // calls onActive
+ * agent.passivate(Cause.RESIGNED); // calls onPassive
+ * }</pre>
+ *
+ * <p>Listeners and observers are called on the thread that changes the role, and their exceptions reach the test. The agent's {@linkplain #locks locks} work in any role, among the threads that use this agent. Their first use starts daemon threads, which {@link #close} stops.
+ *
+ * <p>To test several members, slots, or handovers that wait for the holder, use {@link TestCluster}. This class is thread-safe.
  */
 public final class FakeAgent implements Agent {
   private static final Duration FOR_EVER = Duration.ofNanos(Long.MAX_VALUE);
@@ -47,28 +53,35 @@ public final class FakeAgent implements Agent {
   private String why = "";
   private boolean closed;
 
-  /** A passive one. */
+  /**
+   * Creates a passive agent.
+   * @param group the name of its only group
+   * @param member its member id
+   */
   public FakeAgent(String group, String member) {
     this.group = group;
     this.member = member;
   }
 
-  // ------------------------------------------------------------------ the test's part
+  // ------------------------------------------------------------------ methods for the test
 
-  /** Adds somebody who is called when the role changes. */
+  /**
+   * Adds a listener that is called when the role changes.
+   * @return this agent
+   */
   public synchronized FakeAgent listener(RoleListener listener) {
     listeners.add(listener);
     return this;
   }
 
   /**
-   * Grants a lease under a new epoch, whatever the readiness.
-   *
-   * @throws IllegalStateException it is active or closed, or a listener has thrown
+   * Grants a lease under a new epoch, regardless of the member's readiness, and calls {@code onActive} of each listener.
+   * @return the new lease
+   * @throws IllegalStateException if the agent is already active or is closed, or if a listener throws
    */
   public synchronized FakeLease activate() {
     if (lease != null || closed) {
-      throw new IllegalStateException(closed ? "it is closed" : "it is active already");
+      throw new IllegalStateException(closed ? "the agent is closed" : "the agent is already active");
     }
     FakeLease granted = new FakeLease(group, 0, ++epoch);
     listeners.forEach(listener -> call(() -> listener.onActive(granted)));
@@ -76,7 +89,11 @@ public final class FakeAgent implements Agent {
     return granted;
   }
 
-  /** Ends the lease, if there is one. A task of {@link #runWhileActive} is interrupted. */
+  /**
+   * Ends the lease, and calls {@code onPassive} of each listener. A task of {@link #runWhileActive} is interrupted. Does nothing if the agent holds no lease.
+   * @param cause the cause to pass to the listeners
+   * @throws IllegalStateException if a listener throws anything but a {@link ForcedStopException}
+   */
   public synchronized void passivate(Cause cause) {
     FakeLease ended = lease;
     if (ended != null) {
@@ -97,11 +114,8 @@ public final class FakeAgent implements Agent {
   }
 
   /**
-   * Begins a planned handover: the role is PASSIVE and no new work is admitted, but the lease stays
-   * valid. A task of {@link #runWhileActive} is interrupted. Call {@link #passivate} to complete
-   * the handover, or {@link #withdrawRelease} to abort it.
-   *
-   * @throws IllegalStateException if it holds no lease
+   * Begins a planned handover: the role is PASSIVE and no new work is admitted, but the lease stays valid. A task of {@link #runWhileActive} is interrupted. Call {@link #passivate} to complete the handover, or {@link #withdrawRelease} to abort it.
+   * @throws IllegalStateException if the agent holds no lease
    */
   public synchronized void requestRelease() {
     FakeLease held = requireLease();
@@ -112,8 +126,7 @@ public final class FakeAgent implements Agent {
 
   /**
    * Aborts the handover that {@link #requestRelease} began. Work resumes under the same epoch.
-   *
-   * @throws IllegalStateException if it holds no lease
+   * @throws IllegalStateException if the agent holds no lease
    */
   public synchronized void withdrawRelease() {
     FakeLease held = requireLease();
@@ -121,7 +134,9 @@ public final class FakeAgent implements Agent {
     show(held);
   }
 
-  /** The reason, if the last onPassive threw a {@link ForcedStopException}. */
+  /**
+   * Returns the message of the {@link ForcedStopException} that the last {@code onPassive} threw, or empty if it threw none.
+   */
   public synchronized Optional<String> forcedStop() {
     return Optional.ofNullable(forcedStop);
   }
@@ -140,12 +155,16 @@ public final class FakeAgent implements Agent {
     }
   }
 
-  /** What the service has said last. */
+  /**
+   * Returns the readiness that the service last reported. It is initially SYNCING.
+   */
   public synchronized Readiness readiness() {
     return readiness;
   }
 
-  /** What the service has said last. */
+  /**
+   * Returns the position that the service last reported. It is initially 0.
+   */
   public synchronized long position() {
     return position;
   }
@@ -164,7 +183,7 @@ public final class FakeAgent implements Agent {
     try {
       callback.run();
     } catch (Exception e) {
-      throw new IllegalStateException("a listener has thrown", e);
+      throw new IllegalStateException("a listener threw an exception", e);
     }
   }
 
@@ -174,7 +193,7 @@ public final class FakeAgent implements Agent {
     }
   }
 
-  // ------------------------------------------------------------------ the service's part
+  // ------------------------------------------------------------------ methods for the service
 
   @Override
   public Set<String> groups() {
@@ -242,7 +261,9 @@ public final class FakeAgent implements Agent {
     return granted;
   }
 
-  /** An interrupt that is left is somebody else's, and ends the next wait. */
+  /**
+   * Finishes a task, and clears the interrupt if this agent sent it. Any other interrupt stays set, and ends the next wait.
+   */
   private synchronized void endWork(Lease worked, Cause cause) {
     worker = null;
     boolean interrupted = workerInterrupted;

@@ -6,7 +6,9 @@ import java.time.Duration;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** A lease that is valid until a test says otherwise. Thread-safe. */
+/**
+ * A fake {@link Lease} that stays valid until the test ends it. Create one directly, or get one from {@link FakeAgent#activate}. This class is thread-safe.
+ */
 public final class FakeLease implements Lease {
   private static final Duration REMAINING = Duration.ofSeconds(5);
 
@@ -19,24 +21,32 @@ public final class FakeLease implements Lease {
   private volatile Duration demoteDeadline = Duration.ofSeconds(10);
   private volatile @Nullable Duration remainingToStop;
 
-  /** A valid one. */
+  /**
+   * Creates a valid, confirmed lease.
+   */
   public FakeLease(String group, int slot, long epoch) {
     this.group = group;
     this.slot = slot;
     this.epoch = epoch;
   }
 
-  /** It is never valid again. */
+  /**
+   * Ends the lease permanently.
+   */
   public void end() {
     ended = true;
   }
 
-  /** One that is not confirmed is held, and not active: as under {@code hold-if-fenced}. */
+  /**
+   * Sets whether a coordinator has confirmed the lease in time. An unconfirmed lease is held but not active, as under {@code hold-if-fenced}.
+   */
   public void confirmed(boolean inTime) {
     confirmed = inTime;
   }
 
-  /** Requests its release, or withdraws the request. It stays valid either way. */
+  /**
+   * Requests the release of the lease, or withdraws the request. The lease stays valid in both cases.
+   */
   public void releaseRequested(boolean requested) {
     releaseRequested = requested;
   }
@@ -54,7 +64,9 @@ public final class FakeLease implements Lease {
     return Objects.requireNonNullElse(remainingToStop, isHeld() ? REMAINING : Duration.ZERO);
   }
 
-  /** Sets what {@link #demoteDeadline()} returns; 10 s by default. */
+  /**
+   * Sets the value that {@link #demoteDeadline()} returns. The default is 10 s.
+   */
   public void demoteDeadline(Duration time) {
     demoteDeadline = time;
   }

@@ -22,8 +22,7 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Stands between agents and the coordinator, and loses what the agents of members that are cut off
- * say and are told. It knows an agent by its joins. The coordinator's thread owns it.
+ * Sits between the agents and the coordinator, and drops all messages to and from the agents of partitioned members. It learns which members an agent has from the agent's join messages. Only the coordinator's thread uses it.
  */
 final class FaultInjectingNetwork {
   private final Set<String> cutOff = new HashSet<>();
@@ -38,7 +37,9 @@ final class FaultInjectingNetwork {
     return cutOff.contains(member);
   }
 
-  /** A stream that has lost something can't go on: its agent opens another. */
+  /**
+   * Ends a member's partition. Its streams may have lost messages, so they are reset, and the agent opens new ones.
+   */
   void mend(String member) {
     if (cutOff.remove(member)) {
       List.copyOf(lines).stream()
@@ -47,12 +48,16 @@ final class FaultInjectingNetwork {
     }
   }
 
-  /** The coordinator as it is reached through this. */
+  /**
+   * Returns a wrapper of the coordinator's API whose agent streams pass through this network.
+   */
   CoordinatorApi before(CoordinatorApi node) {
     return new Front(node);
   }
 
-  /** One stream, both ways. */
+  /**
+   * One agent stream, in both directions.
+   */
   private final class Line implements AgentStream, CoordinatorApi.AgentConnection {
     private final Set<String> members;
     private final AgentStream agent;

@@ -28,12 +28,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * A coordinator in this JVM, with the decisions and the API that ship, and without a disk. Its
- * agents are real ones. A member's id stands for its machine: a fault strikes it in all of its
- * groups.
- *
- * <p>Methods block until what they say is done, and throw {@link AssertionError} after 30 s. One
- * thread at a time uses it.
+ * Runs a coordinator inside the test's JVM. It has the production state machine and gRPC API, but no disk. The agents that connect to it are real ones.
  *
  * <pre>{@code
  * try (TestCluster cluster = TestCluster.start()) {
@@ -46,6 +41,10 @@ import java.util.stream.Stream;
  *   cluster.awaitActive("reports", "b");
  * }
  * }</pre>
+ *
+ * <p>A member id also identifies a simulated machine, so an injected fault affects that member in all of its groups.
+ *
+ * <p>Methods block until their effect is complete. A method that waits for a condition throws {@link AssertionError} after 30 s. This class is not thread-safe.
  */
 public final class TestCluster implements AutoCloseable {
   private static final long CLOSE_SECONDS = 15;
@@ -59,33 +58,41 @@ public final class TestCluster implements AutoCloseable {
 
   private TestCluster() {}
 
-  /** One without groups, on a free port of the loopback interface. */
+  /**
+   * Starts a cluster without groups, on a free port of the loopback interface.
+   * @return the cluster, which the caller must close
+   */
   public static TestCluster start() {
     return new TestCluster();
   }
 
-  /** Where agents, watches and the command reach it, host:port. */
+  /**
+   * Returns the {@code host:port} address for agents, watches and the CLI.
+   */
   public String endpoint() {
     return coordinator.endpoint();
   }
 
-  /** Makes an {@linkplain TestGroup#activePassive active-passive} group. */
+  /**
+   * Creates an {@linkplain TestGroup#activePassive active-passive} group.
+   * @throws IllegalStateException if the cluster rejects the group; the message has the reason
+   */
   public void createGroup(String name) {
     createGroup(name, TestGroup.activePassive());
   }
 
   /**
-   * Makes a group.
-   *
-   * @throws IllegalStateException the cluster refuses it; the message says why
+   * Creates a group.
+   * @param name the group's name
+   * @param kind the group's mode and settings
+   * @throws IllegalStateException if the cluster rejects the group; the message has the reason
    */
   public void createGroup(String name, TestGroup kind) {
     coordinator.order(new GroupCommand.CreateGroup(name, kind.spec()));
   }
 
   /**
-   * Describes an agent that is a ready member of that group, and is closed with the cluster. It
-   * reports its member id as its host.
+   * Returns a builder for an agent that joins the group as a READY member. The agent reports its member id as its host, and is closed together with the cluster.
    */
   public AgentBuilder agent(String group, String member) {
     return Agent.builder()
@@ -97,7 +104,9 @@ public final class TestCluster implements AutoCloseable {
         .readiness(Readiness.READY);
   }
 
-  /** For an agent that the service makes itself: without this it has a clock that nobody turns. */
+  /**
+   * Returns the runtime of a member's simulated machine. Pass it to an agent that the service builds itself. Otherwise that agent uses the real clock, which this cluster cannot advance or freeze.
+   */
   public AgentRuntime runtimeOf(String member) {
     return machines.computeIfAbsent(member, id -> newMachine()).runtime();
   }
@@ -107,29 +116,36 @@ public final class TestCluster implements AutoCloseable {
     return new Machine(clock, AgentRuntime.forTests(clock::nanos));
   }
 
-  // ------------------------------------------------------------------ looks
+  // ------------------------------------------------------------------ queries
 
-  /** Whether the group exists. */
+  /**
+   * Returns whether the group exists.
+   */
   public boolean hasGroup(String name) {
     return coordinator.look(state -> state.group(name) != null);
   }
 
   /**
-   * Who holds a lease of that group, has started and is not stopping, by slot, as the cluster sees
-   * it.
+   * Returns the ids of the group's active members in slot order, according to the coordinator. A member is active if it holds a lease, has started, and is not stopping.
    */
   public List<String> active(String group) {
     return coordinator.look(state -> started(state, group).map(Lease::member).toList());
   }
 
-  /** Waits until that member is among the {@link #active} ones. */
+  /**
+   * Waits until the member is {@linkplain #active active} in the group.
+   * @throws AssertionError if that does not happen within 30 s
+   */
   public void awaitActive(String group, String member) {
     coordinator.await(
         member + " to be active in " + group,
         state -> started(state, group).anyMatch(lease -> lease.member().equals(member)));
   }
 
-  /** Waits until that member has joined, and is a candidate by its own word. */
+  /**
+   * Waits until the member has joined the group and reported READY.
+   * @throws AssertionError if that does not happen within 30 s
+   */
   public void awaitReady(String group, String member) {
     coordinator.await(
         member + " to be ready in " + group,
@@ -153,22 +169,20 @@ public final class TestCluster implements AutoCloseable {
         .filter(Member::present);
   }
 
-  // ------------------------------------------------------------------ operators
+  // ------------------------------------------------------------------ admin operations
 
   /**
-   * Orders that the first slot goes to that member. Returns when the release has been requested, so
-   * that a test can look at a handover that waits. {@link #turn} lets its {@code demote-deadline}
-   * pass.
-   *
-   * @throws IllegalStateException the cluster refuses; the message says why
+   * Starts a switchover of the group's first slot. This method returns as soon as the release has been requested, so that a test can inspect a pending handover. Use {@link #turn} to let the {@code demote-deadline} expire.
+   * @param group the group's name
+   * @param to the id of the member to make active
+   * @throws IllegalStateException if the cluster rejects the switchover; the message has the reason
    */
   public void switchover(String group, String to) {
     coordinator.order(new OperatorCommand.Switchover(group, 0, "", to, 0));
   }
 
   /**
-   * Stops waiting for that member: revokes its leases that are being released, which interrupts
-   * their work. Does nothing if there are none.
+   * Forces a member's pending handovers. The leases that it is releasing are revoked, which interrupts their work. Does nothing if no handover is pending.
    */
   public void forceHandover(String group, String holder) {
     coordinator.order(
@@ -176,8 +190,7 @@ public final class TestCluster implements AutoCloseable {
   }
 
   /**
-   * Withdraws the release requests of that member. It keeps its leases, or gets new epochs if
-   * onPassive has begun. Does nothing if there are no requests.
+   * Aborts a member's pending handovers. The member keeps its leases, or gets new epochs if {@code onPassive} has begun. Does nothing if no handover is pending.
    */
   public void abortHandover(String group, String holder) {
     coordinator.order(
@@ -186,43 +199,42 @@ public final class TestCluster implements AutoCloseable {
 
   // ------------------------------------------------------------------ faults
 
-  /** Nothing passes between that member and the cluster until {@link #heal}. Nobody is told. */
+  /**
+   * Drops all messages between the member and the cluster until {@link #heal} is called. Neither side is notified.
+   */
   public void partition(String member) {
     coordinator.change(network -> network.cut(member));
   }
 
   /**
-   * As {@link #partition}, and that member's clock stands: its leases and locks look valid to it
-   * while others get them. So it is for a process that was stopped between a look and the act,
-   * which only a fence refuses. The service's threads run on.
-   *
-   * @throws IllegalArgumentException it does not run on {@link #runtimeOf its runtime}
+   * Partitions the member and stops its clock, so that its leases and locks still appear valid to it while other members acquire them. This simulates a process that is paused between checking its lease and acting on it, which only a fence can protect against. The service's threads keep running. Call {@link #heal} to end the freeze.
+   * @throws IllegalArgumentException if the member does not use {@linkplain #runtimeOf this cluster's runtime}
    */
   public void freeze(String member) {
     Machine machine = machines.get(member);
     if (machine == null) {
-      throw new IllegalArgumentException(member + " has no clock of this cluster's");
+      throw new IllegalArgumentException("cannot freeze " + member + ": its agent was not built with agent() or runtimeOf() of this cluster");
     }
     machine.clock().stop();
     partition(member);
   }
 
-  /** Ends a partition or a freeze. The member's clock shows at once what it has missed. */
+  /**
+   * Ends a partition or a freeze. A frozen clock immediately jumps forward by the time that it missed.
+   */
   public void heal(String member) {
     Optional.ofNullable(machines.get(member)).ifPresent(machine -> machine.clock().run());
     coordinator.change(network -> network.mend(member));
   }
 
   /**
-   * Cuts that member off, turns the clock until the cluster has given it up, and heals it. It has
-   * lost its leases and locks then, and joins again by itself.
-   *
-   * @throws IllegalArgumentException it is no member of any group
+   * Expires a member's session. This method partitions the member, advances the clocks until the cluster has removed it, and then heals the partition. The member loses its leases and locks, and rejoins automatically.
+   * @throws IllegalArgumentException if the member is not present in any group
    */
   public void expire(String member) {
     Predicate<ClusterState> isThere = state -> members(state).anyMatch(m -> m.id().equals(member));
     if (!coordinator.look(isThere::test)) {
-      throw new IllegalArgumentException(member + " is no member of any group");
+      throw new IllegalArgumentException(member + " is not a member of any group");
     }
     partition(member);
     while (coordinator.look(isThere::test)) {
@@ -234,12 +246,12 @@ public final class TestCluster implements AutoCloseable {
   // ------------------------------------------------------------------ time
 
   /**
-   * Turns all clocks forward; they run with real time as well. Members that are not cut off renew
-   * on the way, and keep what they hold. For a callback that is running the time passes, too.
+   * Advances all clocks by the given time, in addition to the real time that passes. Members that are not partitioned renew along the way, and keep their leases and locks. The time also counts against the deadline of any running callback.
+   * @throws IllegalArgumentException if the time is negative
    */
   public void turn(Duration time) {
     if (time.isNegative()) {
-      throw new IllegalArgumentException("clocks can't be turned back");
+      throw new IllegalArgumentException("time must not be negative: " + time);
     }
     for (long left = time.toNanos(); left > 0; ) {
       long next = Math.min(left, Math.max(1, strideNanos() - turnedSinceRenewals));
@@ -248,7 +260,9 @@ public final class TestCluster implements AutoCloseable {
     }
   }
 
-  /** Every member renews within so long, and loses nothing by it. */
+  /**
+   * Returns the largest clock step that costs no connected member its session: a third of the shortest TTL.
+   */
   private long strideNanos() {
     long ttlMillis =
         coordinator.look(
@@ -260,7 +274,9 @@ public final class TestCluster implements AutoCloseable {
     return TimeUnit.MILLISECONDS.toNanos(ttlMillis) / 3;
   }
 
-  /** Who is cut off has the time first: its lease has run out before another is given. */
+  /**
+   * Advances all clocks by one step. The clocks of partitioned members advance first, so that their leases expire locally before the coordinator grants new ones.
+   */
   private void stride(long nanos) {
     Map<Boolean, List<Machine>> byCut =
         coordinator.look(
@@ -283,7 +299,9 @@ public final class TestCluster implements AutoCloseable {
     }
   }
 
-  /** The last one of each session that can be heard. */
+  /**
+   * Returns the latest renewal number of each session that is not partitioned, by session id.
+   */
   private Map<Long, Long> renewals(ClusterState state) {
     Map<Long, Long> last = new HashMap<>();
     for (Member member : members(state).toList()) {
@@ -297,9 +315,7 @@ public final class TestCluster implements AutoCloseable {
   }
 
   /**
-   * Heals all members, closes their agents, and stops. If work is still running after 15 s, the
-   * clocks are turned past the close timeouts, so that a failed test does not wait for a long
-   * {@code demote-deadline}.
+   * Heals all partitions, closes all agents, and stops the coordinator. If work is still running after 15 s, the clocks are advanced past the close timeouts, so that a failed test does not wait for a long {@code demote-deadline}.
    */
   @Override
   public void close() {
@@ -315,7 +331,9 @@ public final class TestCluster implements AutoCloseable {
     coordinator.close();
   }
 
-  /** On a thread of its own, so that the close timeouts of all machines run at the same time. */
+  /**
+   * Closes a machine's runtime on a separate thread, so that the close timeouts of all machines run concurrently.
+   */
   private static CompletableFuture<Void> close(Machine machine) {
     return CompletableFuture.runAsync(
         machine.runtime()::close, work -> new Thread(work, "baton-test-close").start());

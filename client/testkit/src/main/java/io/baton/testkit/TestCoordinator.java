@@ -21,12 +21,16 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
-/** The coordinator of a {@link TestCluster}, with its thread and its clock. Its methods block. */
+/**
+ * The coordinator of a {@link TestCluster}, together with its core thread and its clock. All methods that use the core thread block until it has finished.
+ */
 final class TestCoordinator implements AutoCloseable {
   private static final Duration PATIENCE = Duration.ofSeconds(30);
   private static final long TICK_MILLIS = 5;
 
-  /** A coordinator takes a longer gap for a pause of its own, and does not count it. */
+  /**
+   * The largest clock step between two ticks. A coordinator treats a longer gap as a pause of its own process, and does not count it towards expiry.
+   */
   private static final long STEP_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
   private final ScheduledExecutorService core =
@@ -45,7 +49,7 @@ final class TestCoordinator implements AutoCloseable {
     }
     var unused =
         core.scheduleWithFixedDelay(this::tick, TICK_MILLIS, TICK_MILLIS, TimeUnit.MILLISECONDS);
-    await("the cluster to be founded", state -> !state.cluster().id().isEmpty());
+    await("the cluster to bootstrap", state -> !state.cluster().id().isEmpty());
   }
 
   private static Thread thread(Runnable work) {
@@ -58,7 +62,9 @@ final class TestCoordinator implements AutoCloseable {
     return coordinator.endpoint();
   }
 
-  /** Lets that much time pass, and does what is due on the way. */
+  /**
+   * Advances the clock in small steps, and runs a tick after each.
+   */
   void turn(long nanos) {
     for (long left = nanos; left > 0; left -= STEP_NANOS) {
       tickAfter(Math.min(left, STEP_NANOS)).join();
@@ -82,12 +88,17 @@ final class TestCoordinator implements AutoCloseable {
     CompletableFuture.runAsync(() -> how.accept(network), core).join();
   }
 
-  /** Only within what {@link #look} and {@link #await} are given. */
+  /**
+   * Returns whether a member is partitioned. Call this only on the core thread, from a function passed to {@link #look} or {@link #await}.
+   */
   boolean isCut(String member) {
     return network.isCut(member);
   }
 
-  /** Throws {@link IllegalStateException} with the cluster's words where it is refused. */
+  /**
+   * Submits a command and waits for its outcome.
+   * @throws IllegalStateException with the cluster's message if the command is rejected
+   */
   void order(Command command) {
     Outcome outcome = ask((node, reply) -> node.submit(CommandRequest.of(command), reply));
     if (outcome instanceof Outcome.Rejected rejected) {
@@ -95,17 +106,22 @@ final class TestCoordinator implements AutoCloseable {
     }
   }
 
-  /** What leaves the query may not be a part of the state. */
+  /**
+   * Runs a query on the core thread. The result must not refer to any part of the mutable state.
+   */
   <T> T look(Function<ClusterState, T> query) {
     return ask((node, reply) -> node.read(false, view -> query.apply(view.state()), reply));
   }
 
-  /** Throws {@link AssertionError} where that takes too long. */
+  /**
+   * Waits until the condition holds.
+   * @throws AssertionError if the timeout expires first
+   */
   void await(String what, Predicate<ClusterState> condition) {
     long begun = System.nanoTime();
     while (!look(condition::test)) {
       if (System.nanoTime() - begun > PATIENCE.toNanos()) {
-        throw new AssertionError("waited " + PATIENCE.toSeconds() + " s in vain for " + what);
+        throw new AssertionError("timed out after " + PATIENCE.toSeconds() + " s waiting for " + what);
       }
       LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(1));
     }

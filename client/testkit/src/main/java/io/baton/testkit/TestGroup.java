@@ -9,9 +9,13 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * What kind of group a test wants. It differs from a real one's defaults so that a test neither
- * waits nor minds a slow machine: its TTL is a minute, it has no cool-down, and it does not wait
- * for its first members.
+ * The mode and settings of a group in a {@link TestCluster}. The defaults differ from those of a real group, so that tests run without delays and tolerate a slow machine: the TTL is one minute, there is no cool-down, and the group does not wait for its first members to gather.
+ *
+ * <pre>{@code
+ * cluster.createGroup("orders", TestGroup.sharded(8).ttl(Duration.ofSeconds(30)));
+ * }</pre>
+ *
+ * <p>Instances are immutable.
  */
 public final class TestGroup {
   private static final Duration TTL = Duration.ofMinutes(1);
@@ -25,22 +29,30 @@ public final class TestGroup {
     this.spec = spec;
   }
 
-  /** One member is active. */
+  /**
+   * Returns a group in which one member is active.
+   */
   public static TestGroup activePassive() {
     return of(GroupMode.ACTIVE_PASSIVE, 1);
   }
 
-  /** So many members are active. */
+  /**
+   * Returns a group in which the given number of members are active.
+   */
   public static TestGroup nActive(int count) {
     return of(GroupMode.N_ACTIVE, count);
   }
 
-  /** Every member that is ready is active. */
+  /**
+   * Returns a group in which every READY member is active.
+   */
   public static TestGroup allActive() {
     return of(GroupMode.ALL_ACTIVE, 0);
   }
 
-  /** So many slots are shared out. */
+  /**
+   * Returns a group that distributes the given number of slots among its members.
+   */
   public static TestGroup sharded(int slots) {
     return of(GroupMode.SHARDED, slots);
   }
@@ -65,17 +77,25 @@ public final class TestGroup {
                 GroupSetting.GATHER.isFor(mode) ? Map.of(GroupSetting.GATHER, 0L) : Map.of()));
   }
 
-  /** The same with another TTL, a minute at most. */
+  /**
+   * Returns a copy with the given TTL, which must be at most one minute.
+   */
   public TestGroup ttl(Duration ttl) {
     return new TestGroup(spec.withTtlMillis(ttl.toMillis()));
   }
 
-  /** The same with other times for onActive and onPassive. */
+  /**
+   * Returns a copy with the given deadlines.
+   * @param promote the {@code promote-deadline}, which limits {@code onActive}
+   * @param demote the {@code demote-deadline}, which limits a graceful stop and its {@code onPassive}
+   */
   public TestGroup deadlines(Duration promote, Duration demote) {
     return new TestGroup(spec.withTimes(spec.ttlMillis(), promote.toMillis(), demote.toMillis()));
   }
 
-  /** The same with {@code on-demote-deadline: abort}: a handover that takes too long fails. */
+  /**
+   * Returns a copy with {@code on-demote-deadline: abort}, so that a handover that exceeds the deadline is aborted instead of forced.
+   */
   public TestGroup abortAtDemoteDeadline() {
     Map<GroupSetting, Long> settings = new HashMap<>(spec.settings());
     settings.put(GroupSetting.ON_DEMOTE_DEADLINE, ABORT);

@@ -1,5 +1,5 @@
 /**
- * For the tests of a service that embeds the agent: a cluster in the JVM, and fakes that need none.
+ * Test support for services that embed the agent. {@link io.baton.testkit.TestCluster} runs a coordinator in the test's JVM, and {@link io.baton.testkit.FakeAgent} needs no cluster at all.
  */
 @NullMarked
 package io.baton.testkit;

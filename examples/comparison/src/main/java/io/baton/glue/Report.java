@@ -1,6 +1,6 @@
 package io.baton.glue;
 
-/** The work. */
+/** The job that only one instance should run. */
 interface Report {
   void send();
 }

@@ -2,7 +2,7 @@ package io.baton.glue;
 
 import org.springframework.scheduling.annotation.Scheduled;
 
-/** What all of them have; every instance sends. */
+/** The baseline for the other examples: without coordination, every instance sends the report. */
 class WithoutCoordination {
   private final Report report;
 

@@ -1,7 +1,4 @@
-/**
- * A report that one instance of a Spring Boot service sends each minute, with what its library
- * needs.
- */
+/** Compares the code that each library needs to run a scheduled job on only one instance. */
 @NullMarked
 package io.baton.glue;
 

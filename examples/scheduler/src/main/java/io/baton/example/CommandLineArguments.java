@@ -5,7 +5,9 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** A command line of {@code --name value} pairs. */
+/**
+ * The parsed {@code --name value} pairs of a command line.
+ */
 final class CommandLineArguments {
   private final Map<String, String> values;
 
@@ -14,17 +16,15 @@ final class CommandLineArguments {
   }
 
   /**
-   * Reads the pairs.
-   *
-   * @throws IllegalArgumentException a name that is not one of {@code known}, or a name without a
-   *     value
+   * Parses a command line.
+   * @throws IllegalArgumentException if an option is not in {@code known}, or has no value
    */
   static CommandLineArguments parse(String[] line, Set<String> known) {
     Map<String, String> values = new HashMap<>();
     for (int i = 0; i < line.length; i += 2) {
       if (!known.contains(line[i])) {
         throw new IllegalArgumentException(
-            "unknown option " + line[i] + "; there are " + String.join(", ", known));
+            "unknown option " + line[i] + "; valid options are " + String.join(", ", known));
       }
       if (i + 1 == line.length) {
         throw new IllegalArgumentException(line[i] + " needs a value");
@@ -51,9 +51,8 @@ final class CommandLineArguments {
   }
 
   /**
-   * The number given as {@code name}, or {@code fallback}.
-   *
-   * @throws IllegalArgumentException it is not a number of at least zero
+   * Returns the value of an integer option, or {@code fallback} if the option is absent.
+   * @throws IllegalArgumentException if the value is not a non-negative integer
    */
   int number(String name, int fallback) {
     String value = values.get(name);
@@ -63,8 +62,8 @@ final class CommandLineArguments {
         return number;
       }
     } catch (NumberFormatException notANumber) {
-      // Falls through: the message is the same as for a negative one.
+      // Fall through to the same error as for a negative number.
     }
-    throw new IllegalArgumentException(name + " is a number of at least 0, not '" + value + "'");
+    throw new IllegalArgumentException(name + " must be a non-negative integer, but is '" + value + "'");
   }
 }

@@ -10,11 +10,13 @@ import java.util.concurrent.TimeUnit;
 import org.h2.tools.Server;
 
 /**
- * The database of the example in a process of its own: H2's server on the loopback interface, and a
- * client that submits jobs at a steady rate.
+ * Runs the example's database in a separate process: an H2 server on the loopback interface, and a client that submits jobs at a steady rate.
  *
- * <p>{@code --port} (9092; 0 takes a free one), {@code --dir}, {@code --jobs-per-second} (50; 0:
- * none).
+ * <ul>
+ *   <li>{@code --port}: the TCP port (default 9092), or 0 for any free port
+ *   <li>{@code --dir}: the data directory (default: the working directory)
+ *   <li>{@code --jobs-per-second}: the submission rate (default 50), or 0 to submit no jobs
+ * </ul>
  */
 public final class DatabaseMain {
   private static final Set<String> OPTIONS =
@@ -48,7 +50,7 @@ public final class DatabaseMain {
   }
 
   private static Server serve(Path dir, int port) throws SQLException {
-    // H2 listens on every interface unless told otherwise, and reads this once.
+    // By default H2 listens on all interfaces. It reads this property only once.
     System.setProperty("h2.bindAddress", "127.0.0.1");
     return Server.createTcpServer(
             "-tcpPort", Integer.toString(port), "-baseDir", dir.toString(), "-ifNotExists")

@@ -3,10 +3,7 @@ package io.baton.example;
 import java.time.Instant;
 
 /**
- * A line on standard output for each thing that happened, as {@code key=value} pairs.
- *
- * <p>{@code at} is wall time in milliseconds since 1970, for people. {@code nanos} is {@link
- * System#nanoTime}, which processes of one Linux machine can compare.
+ * Prints one line of {@code key=value} pairs to standard output for each event. <p>{@code at} is the wall-clock time in milliseconds since 1970, for display. {@code nanos} is {@link System#nanoTime}, which is comparable between processes on the same Linux machine.
  */
 final class EventOutput {
   private EventOutput() {}

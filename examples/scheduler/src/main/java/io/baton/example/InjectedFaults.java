@@ -9,14 +9,13 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * What can be wrong with a node, turned on from outside by files in a directory, to see what the
- * cluster makes of it. A service of yours has a real check, loop and copy in these places.
+ * Injects faults into a node, to demonstrate how the cluster reacts. Each fault is enabled by creating a file in a directory. A real service has its own health check, work loop and data copy in place of these.
  *
  * <ul>
- *   <li>{@code ill}: the check fails, with the file's text as the reason
- *   <li>{@code stumble}: the check fails once, and deletes the file
- *   <li>{@code hung}: loops stand still
- *   <li>{@code slow-copy}: the copy stays where it is when half of it is done
+ *   <li>{@code ill}: the health check fails, with the file's text as the reason
+ *   <li>{@code stumble}: the health check fails once, and deletes the file
+ *   <li>{@code hung}: the work loops hang
+ *   <li>{@code slow-copy}: the data copy stalls halfway
  * </ul>
  */
 record InjectedFaults(Path dir) {
@@ -24,7 +23,9 @@ record InjectedFaults(Path dir) {
   private static final long STEP_MILLIS = 20;
   private static final long POLL_MILLIS = 50;
 
-  /** Fails while the node is ill; each look is an event. */
+  /**
+   * Returns a health check that fails while a fault is injected. Each run prints an event.
+   */
   Check check() {
     return () -> {
       try {
@@ -46,12 +47,16 @@ record InjectedFaults(Path dir) {
     }
   }
 
-  /** Returns at once unless loops are to stand still. A hung loop does not answer interrupts. */
+  /**
+   * Blocks while the {@code hung} file exists. Like a real hung loop, it ignores interrupts.
+   */
   void hangIfTold() {
     waitWhile("hung");
   }
 
-  /** Stands for a copy of the data that are to be brought up to date. */
+  /**
+   * Simulates the data copy that brings a member up to date.
+   */
   void copy(Resync.Progress progress) throws InterruptedException {
     EventOutput.print("copying", "steps=" + COPY_STEPS);
     for (int step = 1; step <= COPY_STEPS; step++) {

@@ -10,35 +10,41 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * What the database says about the jobs up to a number: how many there are, how many ran twice, how
- * many were lost, and who ran them in which order.
- *
- * @param jobs the number of the last job looked at; every job from 1 to it was submitted
- * @param runs runs of these jobs
- * @param ranTwice jobs with more than one run
- * @param lost jobs with no run, not marked done, or missing altogether
- * @param reigns the epochs in the order in which they wrote
+ * An audit of the jobs up to a given id: how many ran twice, how many were lost, and which members ran them in which order.
+ * @param jobs the id of the last audited job; every job from 1 to this id was submitted
+ * @param runs the total number of runs of these jobs
+ * @param ranTwice the number of jobs with more than one run
+ * @param lost the number of jobs that have no run, are not marked done, or are missing
+ * @param reigns the epochs that ran jobs, in commit order
  */
 record JobAudit(long jobs, long runs, long ranTwice, long lost, List<Reign> reigns) {
 
-  /** Jobs that one member ran in a row under one epoch. */
+  /**
+   * A sequence of consecutive runs by one member under one epoch.
+   */
   record Reign(long epoch, String member, long runs) {}
 
   JobAudit {
     reigns = List.copyOf(reigns);
   }
 
-  /** The number of the newest job. */
+  /**
+   * Returns the id of the newest job, or 0 if there are no jobs.
+   */
   static long newestJob(Connection connection) throws SQLException {
     return count(connection, "SELECT COALESCE(MAX(id), 0) FROM jobs WHERE id > ?", 0);
   }
 
-  /** How many jobs up to {@code last} still wait. */
+  /**
+   * Returns how many of the jobs up to {@code last} are not done yet.
+   */
   static long waiting(Connection connection, long last) throws SQLException {
     return count(connection, "SELECT COUNT(*) FROM jobs WHERE state <> 'DONE' AND id <= ?", last);
   }
 
-  /** Reads what happened to the jobs from 1 to {@code last}. */
+  /**
+   * Audits the jobs from 1 to {@code last}.
+   */
   static JobAudit read(Connection connection, long last) throws SQLException {
     long runs = count(connection, "SELECT COUNT(*) FROM runs WHERE job_id <= ?", last);
     long ranTwice =
@@ -60,7 +66,9 @@ record JobAudit(long jobs, long runs, long ranTwice, long lost, List<Reign> reig
     return new JobAudit(last, runs, ranTwice, last - done, reigns(connection, last));
   }
 
-  /** True if the epochs only grew and none was used by two members. */
+  /**
+   * Returns true if the epochs strictly increased, and no epoch was used by two members.
+   */
   boolean epochsGrow() {
     for (int i = 1; i < reigns.size(); i++) {
       if (reigns.get(i).epoch <= reigns.get(i - 1).epoch) {
@@ -70,7 +78,9 @@ record JobAudit(long jobs, long runs, long ranTwice, long lost, List<Reign> reig
     return true;
   }
 
-  /** How many different members ran jobs. */
+  /**
+   * Returns the number of distinct members that ran jobs.
+   */
   int members() {
     Set<String> names = reigns.stream().map(Reign::member).collect(Collectors.toSet());
     return names.size();
@@ -90,7 +100,7 @@ record JobAudit(long jobs, long runs, long ranTwice, long lost, List<Reign> reig
     }
   }
 
-  // Run ids are drawn while the fence is locked, so their order is the order of the commits.
+  // Run ids are generated while the fence row is locked, so their order is the commit order.
   private static List<Reign> reigns(Connection connection, long last) throws SQLException {
     List<Reign> reigns = new ArrayList<>();
     try (PreparedStatement select =

@@ -6,12 +6,12 @@ import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Reads the database and says whether any job ran twice, was lost, or was run under an epoch that
- * went back. Exit code 0: none; 1: the promise is broken, or the jobs were not done in time; 2: bad
- * arguments.
+ * Checks the database for jobs that ran twice, were lost, or ran under an outdated epoch. The exit code is 0 if the audit passes, 1 if it fails or the jobs did not finish in time, and 2 for invalid arguments.
  *
- * <p>{@code --database-url}, {@code --wait-seconds} (20): how long the jobs known at the start may
- * take.
+ * <ul>
+ *   <li>{@code --database-url}: the JDBC URL (required)
+ *   <li>{@code --wait-seconds}: how long to wait for the jobs that exist at startup (default 20)
+ * </ul>
  */
 public final class JobAuditMain {
   private static final Set<String> OPTIONS =
@@ -21,7 +21,9 @@ public final class JobAuditMain {
 
   private JobAuditMain() {}
 
-  /** Prints the proof and exits. */
+  /**
+   * Prints the result of the audit and exits.
+   */
   public static void main(String[] args) throws Exception {
     JobDatabase database;
     int waitSeconds;
@@ -30,7 +32,7 @@ public final class JobAuditMain {
       database = new JobDatabase(arguments.required("--database-url"));
       waitSeconds = arguments.number("--wait-seconds", 20);
     } catch (IllegalArgumentException e) {
-      System.err.println("proof: " + e.getMessage());
+      System.err.println("audit: " + e.getMessage());
       System.exit(2);
       return;
     }
@@ -56,11 +58,11 @@ public final class JobAuditMain {
     System.out.printf("jobs submitted            %6d%n", proof.jobs());
     System.out.printf("jobs that ran twice       %6d%n", proof.ranTwice());
     System.out.printf("jobs that were lost       %6d%n", proof.lost());
-    System.out.printf("epochs, each newer        %6s%n", proof.epochsGrow() ? "yes" : "NO");
+    System.out.printf("epochs always increased   %6s%n", proof.epochsGrow() ? "yes" : "NO");
     for (JobAudit.Reign reign : proof.reigns()) {
       System.out.printf(
           "  epoch %-6d %-12s %6d jobs%n", reign.epoch(), reign.member(), reign.runs());
     }
-    System.out.println(proof.holds() ? "proved" : "NOT PROVED");
+    System.out.println(proof.holds() ? "audit passed" : "AUDIT FAILED");
   }
 }

@@ -9,11 +9,7 @@ import javax.sql.DataSource;
 import org.h2.jdbcx.JdbcConnectionPool;
 
 /**
- * The scheduler's database, outside of every node, named by its JDBC URL.
- *
- * <p>{@code jobs} holds what is to be done, {@code runs} what was done by whom under which epoch.
- * Nothing in the schema stops a job from running twice; that is left to the fence, so that the
- * proof proves it.
+ * The scheduler's database, which all nodes share and identify by its JDBC URL. <p>The table {@code jobs} holds the work to do, and {@code runs} records which member ran each job under which epoch. The schema deliberately has no constraint that stops a job from running twice, so that {@link JobAudit} tests the fence alone.
  */
 record JobDatabase(String url, DataSource pool) {
   private static final String LOCK_TIMEOUT_MILLIS = "500";
@@ -38,12 +34,16 @@ record JobDatabase(String url, DataSource pool) {
     this(url, JdbcConnectionPool.create(url, "sa", ""));
   }
 
-  /** The fence of a group; every write of its active goes through it. */
+  /**
+   * Returns the fence of a group. Every write of the active member goes through it.
+   */
   Fence fence(String group, String member) {
     return new Fence(pool, group, member);
   }
 
-  /** A new connection that waits at most half a second for a lock. */
+  /**
+   * Opens a connection that waits at most half a second for a lock.
+   */
   Connection connect() throws SQLException {
     Connection connection = DriverManager.getConnection(url, "sa", "");
     try (Statement set = connection.createStatement()) {
@@ -52,7 +52,9 @@ record JobDatabase(String url, DataSource pool) {
     return connection;
   }
 
-  /** Creates the tables that are missing. */
+  /**
+   * Creates any missing tables.
+   */
   void createSchema() throws SQLException {
     try (Connection connection = connect();
         Statement create = connection.createStatement()) {

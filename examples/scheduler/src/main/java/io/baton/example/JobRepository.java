@@ -13,13 +13,17 @@ import java.time.Instant;
 import java.util.HexFormat;
 import java.util.OptionalLong;
 
-/** What can be done to jobs; each method is part of its caller's transaction. */
+/**
+ * The SQL operations on jobs. Each method runs in its caller's transaction.
+ */
 final class JobRepository {
   private static final int HASH_ROUNDS = 1_000;
 
   private JobRepository() {}
 
-  /** Adds the job with the next free number. One submitter at a time: numbers stay without gaps. */
+  /**
+   * Inserts a job with the next free id. Only one submitter may run at a time, so that the ids have no gaps.
+   */
   static void submit(Connection connection) throws SQLException {
     try (Statement insert = connection.createStatement()) {
       insert.execute(
@@ -30,7 +34,9 @@ final class JobRepository {
     }
   }
 
-  /** The oldest job that waits. */
+  /**
+   * Returns the id of the oldest pending job, or empty if there is none.
+   */
   static OptionalLong next(Connection connection) throws SQLException {
     try (Statement select = connection.createStatement();
         ResultSet row =
@@ -40,7 +46,9 @@ final class JobRepository {
     }
   }
 
-  /** Executes a job and notes who did it under which epoch. */
+  /**
+   * Executes a job, and records which member ran it under which epoch.
+   */
   static void execute(Connection connection, long job, long epoch, String member)
       throws SQLException {
     String outcome = compute(job);
@@ -63,7 +71,9 @@ final class JobRepository {
     }
   }
 
-  /** The work itself: short, and without an effect outside of the transaction. */
+  /**
+   * Does the job's work, which is short and has no side effect outside the transaction.
+   */
   private static String compute(long job) {
     byte[] hash = Long.toString(job).getBytes(StandardCharsets.US_ASCII);
     for (int round = 0; round < HASH_ROUNDS; round++) {
@@ -76,7 +86,7 @@ final class JobRepository {
     try {
       return MessageDigest.getInstance("SHA-256");
     } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("every Java platform has SHA-256", e);
+      throw new IllegalStateException("SHA-256 is unavailable, although every Java platform must provide it", e);
     }
   }
 }

@@ -11,10 +11,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Runs the jobs one after another on a thread of its own, for as long as one lease lasts.
- *
- * <p>Each job is one transaction that begins at the fence: finding the job, doing it and marking it
- * done happen under this lease's epoch or not at all.
+ * Runs jobs sequentially on a dedicated thread, for the duration of one lease. <p>Each job is one fenced transaction. Selecting the job, executing it and marking it done either all commit under this lease's epoch, or do not commit at all.
  */
 final class JobRunner {
   private static final Duration WHEN_IDLE = Duration.ofMillis(10);
@@ -27,7 +24,9 @@ final class JobRunner {
   private final CountDownLatch stopped = new CountDownLatch(1);
   private final Thread thread;
 
-  /** Whether a coordinator has confirmed the lease in time; of the thread that works. */
+  /**
+   * Whether a coordinator has confirmed the lease in time. Only the worker thread uses this.
+   */
   private boolean confirmed = true;
 
   private JobRunner(Fence fence, Lease lease, String member, LoopMonitor supervision) {
@@ -39,10 +38,9 @@ final class JobRunner {
   }
 
   /**
-   * Raises the fence to the lease's epoch and starts to work.
-   *
-   * @param supervision hears of each job, and of the end of the work where it has failed
-   * @throws FencedException a newer active was here
+   * Advances the fence to the lease's epoch, and starts the worker thread.
+   * @param supervision receives a heartbeat for each iteration, and is notified if the worker fails
+   * @throws FencedException if the fence has already seen a newer epoch
    */
   static JobRunner start(JobDatabase database, Lease lease, String member, LoopMonitor supervision)
       throws SQLException {
@@ -54,16 +52,17 @@ final class JobRunner {
   }
 
   /**
-   * Returns when the job at hand is finished; no other is started.
-   *
-   * @throws InterruptedException it took longer than the lease; the fence keeps the rest out
+   * Stops the worker, and waits until it has finished its current job.
+   * @throws InterruptedException if the job outlasted the lease; the fence then rejects further writes
    */
   void stop() throws InterruptedException {
     stopped.countDown();
     thread.join();
   }
 
-  /** A lease must not be held by a thread that does nothing any more. */
+  /**
+   * Runs the job loop. An unexpected failure is reported to the monitor, because a member must not keep its lease after its worker has died.
+   */
   private void work() {
     try {
       runJobs();
@@ -93,8 +92,7 @@ final class JobRunner {
   }
 
   /**
-   * Held is enough, because of the fence: where the group's spec lets an active work on without the
-   * coordinators, it refuses us as soon as somebody else has begun.
+   * Requires the lease to be held, but not necessarily confirmed. The group's spec may let the active member keep working without coordinators. That is safe here, because the fence rejects this member as soon as a successor has started.
    */
   private void assertHeld() {
     boolean now = lease.isActive();
@@ -105,7 +103,9 @@ final class JobRunner {
     }
   }
 
-  /** Runs the oldest job that waits; false if there is none. */
+  /**
+   * Runs the oldest pending job. Returns false if there is none.
+   */
   private boolean runNext() throws SQLException {
     return fence.inTransaction(
         lease.epoch(),

@@ -1,10 +1,16 @@
 package io.baton.example;
 
-/** What a loop that works owes whoever looks after the process: signs of life, and the bad news. */
+/**
+ * Receives the heartbeats and failures of a work loop.
+ */
 interface LoopMonitor {
-  /** The loop has come round. Called each time it does, so takes no time. */
+  /**
+   * Records one iteration of the loop. It is called on every iteration, so it must be fast.
+   */
   void moved();
 
-  /** The loop has ended, and should not have: the lease has to go to a node that works. */
+  /**
+   * Reports that the loop has terminated unexpectedly, so the lease must move to another node.
+   */
   void failed();
 }

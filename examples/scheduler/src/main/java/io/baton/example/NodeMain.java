@@ -7,10 +7,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
 /**
- * One node of the job scheduler: a process that embeds the agent and runs jobs while it is active.
- *
- * <p>The options of every node ({@link NodeOptions}), and {@code --database-url} (H2's server on
- * this machine).
+ * One node of the job scheduler: a process that embeds the agent and runs jobs while it is active. <p>It takes the {@linkplain NodeOptions common options} and {@code --database-url}, which defaults to the H2 server on this machine.
  */
 public final class NodeMain {
   private static final Set<String> OWN_OPTIONS = Set.of("--database-url");
@@ -19,7 +16,9 @@ public final class NodeMain {
 
   private NodeMain() {}
 
-  /** Runs until the process is stopped; SIGTERM hands over first. */
+  /**
+   * Runs until the process is stopped. On SIGTERM, the node hands over its lease before it exits.
+   */
   public static void main(String[] args) throws InterruptedException {
     try {
       NodeOptions options = NodeOptions.parse(args, OWN_OPTIONS);
@@ -39,7 +38,8 @@ public final class NodeMain {
     Agent agent = options.agent().listener(role).start();
     started.complete(agent);
 
-    // Until then the member is SYNCING: no candidate, because it could not do the work.
+    // Until ready() is called the member is SYNCING, and so not a candidate. It could not run jobs
+    // without the database.
     awaitDatabase(database, supervision);
     agent.ready();
     EventOutput.print("ready", "group=" + options.group() + " member=" + options.member());
@@ -60,7 +60,9 @@ public final class NodeMain {
     }
   }
 
-  /** While no jobs are run there is no other loop that could say that this process is alive. */
+  /**
+   * Sends heartbeats while the node is passive, because the job loop is not running then.
+   */
   private static void standBy(SchedulerRole role, LoopMonitor supervision)
       throws InterruptedException {
     while (true) {
@@ -71,7 +73,9 @@ public final class NodeMain {
     }
   }
 
-  /** The agent makes a member UNHEALTHY whose loop stands still, and takes leases back. */
+  /**
+   * Forwards heartbeats to the agent, which marks the member UNHEALTHY if they stop. If the loop fails, the member resigns.
+   */
   private record ByTheAgent(CompletableFuture<Agent> agent, NodeOptions options)
       implements LoopMonitor {
     @Override

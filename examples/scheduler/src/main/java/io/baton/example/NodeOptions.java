@@ -10,16 +10,24 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * What every node is told on its command line, and the agent that follows from it.
+ * The command-line options that all nodes share. This record also builds the agent from them.
  *
- * <p>{@code --member} (required), {@code --group} (jobs), {@code --endpoints} ({@code
- * BATON_ENDPOINTS}, else a coordinator on this machine), {@code --address} (what clients would
- * connect to; none), {@code --host}, {@code --zone} (none), {@code --weight} (1), {@code
- * --state-dir} (none), {@code --peers} (where other members reach it, host:port; none), {@code
- * --trouble-dir} (none; see {@link InjectedFaults}).
+ * <ul>
+ *   <li>{@code --member}: the member id (required)
+ *   <li>{@code --group}: the group (default {@code jobs})
+ *   <li>{@code --endpoints}: the coordinators (default: {@code BATON_ENDPOINTS}, or else a coordinator on this machine)
+ *   <li>{@code --address}: the address that clients connect to
+ *   <li>{@code --host}, {@code --zone}: the location of the node
+ *   <li>{@code --weight}: the member's share of a sharded group (default 1)
+ *   <li>{@code --state-dir}: the agent's state directory
+ *   <li>{@code --peers}: the host:port at which other members reach this one
+ *   <li>{@code --trouble-dir}: the directory for {@link InjectedFaults}
+ * </ul>
  */
 record NodeOptions(CommandLineArguments arguments) {
-  /** The loop that has to come round; see {@link AgentBuilder#progress}. */
+  /**
+   * The name of the loop that must report progress; see {@link AgentBuilder#progress}.
+   */
   static final String LOOP = "work";
 
   private static final Set<String> NAMES =
@@ -35,15 +43,16 @@ record NodeOptions(CommandLineArguments arguments) {
           "--peers",
           "--trouble-dir");
 
-  /** As long as a machine may stand still; much longer, and the lease is gone anyway. */
+  /**
+   * The longest allowed gap between heartbeats. It tolerates a short pause of the machine; after a much longer one, the lease has expired anyway.
+   */
   private static final Duration LOOP_MAX_AGE = Duration.ofSeconds(5);
 
   private static final CheckSettings LOOKS = CheckSettings.DEFAULT.every(Duration.ofMillis(500));
 
   /**
-   * Reads the options of every node, and those that only this kind has.
-   *
-   * @throws IllegalArgumentException one is not known, or has no value
+   * Parses the common options, and the additional ones of this kind of node.
+   * @throws IllegalArgumentException if an option is unknown, or has no value
    */
   static NodeOptions parse(String[] line, Set<String> own) {
     Set<String> known = new TreeSet<>(NAMES);
@@ -59,7 +68,9 @@ record NodeOptions(CommandLineArguments arguments) {
     return arguments.orElse("--group", "jobs");
   }
 
-  /** An agent that lacks only its listener. */
+  /**
+   * Returns an agent builder that is fully configured except for the listener.
+   */
   AgentBuilder agent() {
     AgentBuilder builder =
         Agent.builder()
@@ -87,7 +98,9 @@ record NodeOptions(CommandLineArguments arguments) {
     return builder;
   }
 
-  /** What a loop does each time it comes round, before it says so to the agent. */
+  /**
+   * Blocks while a hang is injected. Loops call this on each iteration, before their heartbeat.
+   */
   void hangIfTold() {
     trouble().ifPresent(InjectedFaults::hangIfTold);
   }

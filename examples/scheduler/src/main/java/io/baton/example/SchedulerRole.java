@@ -8,12 +8,7 @@ import java.sql.SQLException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the roles mean to the scheduler: ACTIVE is to have raised the fence and to run jobs, PASSIVE
- * is to have stopped. The agent calls it on one thread, in pairs, so it needs no lock; any thread
- * may ask whether it is active.
- *
- * <p>Prints a line before and after each change: {@code activating} and {@code active}, {@code
- * passivating} and {@code passive}.
+ * Starts and stops the scheduler when the role changes. An ACTIVE member has advanced the fence and runs jobs; a PASSIVE member has stopped. The agent calls {@code onActive} and {@code onPassive} in pairs on one thread, so this class needs no lock. Any thread may call {@link #isActive}. <p>It prints an event before and after each change: {@code activating} and {@code active}, or {@code passivating} and {@code passive}.
  */
 final class SchedulerRole implements RoleListener {
   private final JobDatabase database;
@@ -23,9 +18,8 @@ final class SchedulerRole implements RoleListener {
   private volatile @Nullable JobRunner runner;
 
   /**
-   * A role that is PASSIVE.
-   *
-   * @param supervision of the work; called by the thread that does it
+   * Creates a listener in the PASSIVE role.
+   * @param supervision monitors the job loop, and is called on the worker thread
    */
   SchedulerRole(JobDatabase database, String member, LoopMonitor supervision) {
     this.database = database;
@@ -34,10 +28,9 @@ final class SchedulerRole implements RoleListener {
   }
 
   /**
-   * Raises the fence, then starts to run jobs.
-   *
-   * @throws SQLException the database cannot be reached: the lease goes to somebody who can
-   * @throws FencedException a newer active has been there
+   * Advances the fence, and then starts running jobs.
+   * @throws SQLException if the database is unreachable; the lease then moves to another member
+   * @throws FencedException if the fence has already seen a newer epoch
    */
   @Override
   public void onActive(Lease lease) throws SQLException {
@@ -46,7 +39,9 @@ final class SchedulerRole implements RoleListener {
     EventOutput.print("active", fields(lease));
   }
 
-  /** Returns when the job at hand is finished and no other will be started. */
+  /**
+   * Stops running jobs, and returns when the current job has finished.
+   */
   @Override
   public void onPassive(Lease lease, Cause cause) throws InterruptedException {
     EventOutput.print("passivating", fields(lease) + " cause=" + cause);
@@ -60,10 +55,12 @@ final class SchedulerRole implements RoleListener {
 
   @Override
   public void onPassive(Cause cause) {
-    throw new UnsupportedOperationException("the agent calls the form that names the lease");
+    throw new UnsupportedOperationException("the agent calls onPassive(Lease, Cause) instead");
   }
 
-  /** Whether a thread runs jobs. */
+  /**
+   * Returns whether the job runner has been started and not stopped.
+   */
   boolean isActive() {
     return runner != null;
   }

@@ -5,17 +5,16 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
 /**
- * One node of a service that is shared out over its nodes: each serves the slots that it is given.
- * It needs no database, and runs in a group of any mode.
- *
- * <p>The options of every node; see {@link NodeOptions}.
+ * One node of a sharded service, in which each node serves the slots that are assigned to it. It needs no database, and runs in a group of any mode. <p>It takes the {@linkplain NodeOptions common options}.
  */
 public final class SlotNodeMain {
   private static final int PAUSE_MILLIS = 100;
 
   private SlotNodeMain() {}
 
-  /** Runs until the process is stopped; SIGTERM hands over first. */
+  /**
+   * Runs until the process is stopped. On SIGTERM, the node hands over its slots before it exits.
+   */
   public static void main(String[] args) throws InterruptedException {
     try {
       run(NodeOptions.parse(args, Set.of()));

@@ -8,10 +8,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentSkipListMap;
 
 /**
- * What slots mean to a service that is shared out: it serves those it was given and no other. The
- * agent gives and takes on its thread while another one serves, so the map is a concurrent one.
- *
- * <p>Prints a line for each slot that comes ({@code active}) and goes ({@code passive}).
+ * A sharded service that serves exactly the slots that are assigned to it. The agent's thread assigns and revokes slots while another thread serves them, so the map is concurrent. <p>It prints an event for each slot that is assigned ({@code active}) or revoked ({@code passive}).
  */
 final class SlotService implements ShardListener {
   private final String member;
@@ -29,7 +26,9 @@ final class SlotService implements ShardListener {
     }
   }
 
-  /** Waits for the piece of work at hand: nothing of these slots may be left when it returns. */
+  /**
+   * Waits for the work in progress, because no work on these slots may run after this returns.
+   */
   @Override
   public void onRevoked(List<Lease> leases, Cause cause) {
     for (Lease lease : leases) {
@@ -39,7 +38,9 @@ final class SlotService implements ShardListener {
     }
   }
 
-  /** One piece of work in each slot whose lease is valid now; returns how many that were. */
+  /**
+   * Does one unit of work in each slot whose lease is valid, and returns the number of such slots.
+   */
   int serve() {
     int served = 0;
     for (Slot slot : slots.values()) {
@@ -59,7 +60,9 @@ final class SlotService implements ShardListener {
         + lease.epoch();
   }
 
-  /** One slot under one lease. The lock is what {@link #end} waits for. */
+  /**
+   * One slot under one lease. The methods are synchronized, so that {@link #end} waits for the work in progress.
+   */
   private static final class Slot {
     private final Lease lease;
     private boolean ended;

@@ -1,11 +1,5 @@
 /**
- * A job scheduler that runs under Baton: what to copy when you embed the agent.
- *
- * <p>Start with {@link io.baton.example.NodeMain} (the agent), {@link
- * io.baton.example.SchedulerRole} (what becoming active and passive means) and {@link
- * io.baton.example.JobRunner} (why a database write is safe even when the writer is not the active
- * any more). {@link io.baton.example.SlotNodeMain} is a service that is shared out over its nodes
- * instead.
+ * An example job scheduler that runs under Baton. Use it as a template for embedding the agent. <p>Start with {@link io.baton.example.NodeMain}, which sets up the agent. {@link io.baton.example.SchedulerRole} handles the role changes, and {@link io.baton.example.JobRunner} shows how the fence keeps database writes safe even if the writer is no longer the active member. {@link io.baton.example.SlotNodeMain} is a second example, of a sharded service.
  */
 @NullMarked
 package io.baton.example;

@@ -15,19 +15,24 @@ import java.util.Enumeration;
 import java.util.OptionalLong;
 
 /**
- * Serves only requests whose {@link EpochHeader} names the newest epoch of a resource. Others are
- * answered with 428 where it is missing, 400 where it is no epoch, and 412 where somebody newer was
- * here. A newer epoch is served when the requests of the one before have been answered; what a
- * servlet does asynchronously, after it has returned, is not waited for. A request whose body comes
- * slowly, or not to its end, keeps a newer epoch waiting for as long as the server has patience
- * with it.
+ * A servlet filter that serves a request only if its {@link EpochHeader} has the newest epoch of a resource. The filter responds with 428 if the epoch is missing, with 400 if it is malformed, and with 412 if the gate refuses it, usually because a newer epoch has superseded it.
+ *
+ * <pre>{@code
+ * Filter filter = new EpochFilter(EpochGate.inFile("scheduler", Path.of("/var/lib/app/epoch")));
+ * }</pre>
+ *
+ * <p>A request with a newer epoch waits until the requests of the previous epoch have returned from the filter chain. It does not wait for asynchronous work that a servlet continues afterwards. A request with a slow or incomplete body blocks the newer epoch until the server's read timeout.
+ *
+ * <p>This class is thread-safe.
  */
 public final class EpochFilter implements Filter {
   private static final int PRECONDITION_REQUIRED = 428;
 
   private final EpochGate gate;
 
-  /** A filter in front of what this gate fences. */
+  /**
+   * Creates a filter that runs each request inside the given gate.
+   */
   public EpochFilter(EpochGate gate) {
     this.gate = gate;
   }
@@ -45,7 +50,7 @@ public final class EpochFilter implements Filter {
     }
     if (epoch.isEmpty()) {
       answer.sendError(
-          PRECONDITION_REQUIRED, EpochHeader.NAME + " has to name the epoch of " + gate.resource());
+          PRECONDITION_REQUIRED, "the " + EpochHeader.NAME + " header must contain the epoch of " + gate.resource());
       return;
     }
     try {

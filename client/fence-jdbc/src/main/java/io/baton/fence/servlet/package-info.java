@@ -1,4 +1,6 @@
-/** The fence before a service that is asked over HTTP. */
+/**
+ * A servlet filter that fences an HTTP service.
+ */
 @NullMarked
 package io.baton.fence.servlet;
 

@@ -11,32 +11,35 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Starts agents that are active only while the old election says so too.
+ * Starts agents that are active only while they also lead the election that the service used before Baton. Use it during a rolling migration, while old and new instances run side by side.
  *
- * <p>Whoever has Baton's lease enters the old election, and is starting until it has won; the
- * group's {@code promote-deadline} has to leave time for that. If it loses the old election, it
- * ends its lease at once, which counts as a failover. It withdraws only when its onPassive has
- * returned. So a new instance is safe from old ones as these are from each other, and from the next
- * release, without a bridge, by Baton's lease.
+ * <pre>{@code
+ * Bridge bridge = new Bridge(new CuratorElection(curator, "/reports/leader", id));
+ * Agent agent = bridge.start(builder, listener);
+ * }</pre>
  *
- * <p>{@link Agent#leases()}, and the calls that name a slot, see Baton's lease alone: they say yes
- * while an old instance still leads. Ask without a slot.
+ * <p>The member that is granted Baton's lease enters the old election, and does not become active until it has won. The group's {@code promote-deadline} must allow time for that. If the member later loses the old election, it ends its lease immediately, which counts as a failover. It withdraws from the old election only after its {@code onPassive} has returned. The old election therefore excludes new and old instances from each other, just as it does old ones among themselves. Baton's lease excludes bridged instances from those of the next release, which have no bridge.
+ *
+ * <p>{@link Agent#leases()} and the methods that take a slot consider only Baton's lease, so they report the member as active while an old instance still leads. Use the methods without a slot.
  */
 public final class Bridge {
   private static final long LOOK_MILLIS = 20;
 
   private final OldElection election;
 
-  /** To that election; see {@link CuratorElection} and its siblings. */
+  /**
+   * Creates a bridge to the given election.
+   * @param election a {@link CuratorElection}, {@link KubernetesElection}, {@link ShedLockElection} or your own implementation
+   */
   public Bridge(OldElection election) {
     this.election = election;
   }
 
   /**
-   * As {@link AgentBuilder#start}.
-   *
-   * @param builder of one active-passive group, without a listener
-   * @param listener its lease is valid only while the old election agrees
+   * Starts a bridged agent. Call this instead of {@link AgentBuilder#start}.
+   * @param builder a builder for one active-passive group, with no listener set
+   * @param listener the service's listener; the lease that it receives is valid only while this member also leads the old election
+   * @return the started agent, which the caller must close
    */
   public Agent start(AgentBuilder builder, RoleListener listener) {
     Both both = new Both(listener);
@@ -45,7 +48,10 @@ public final class Bridge {
     return agent;
   }
 
-  /** The same for a service that has no listener. */
+  /**
+   * Starts a bridged agent for a service that has no listener.
+   * @see #start(AgentBuilder, RoleListener)
+   */
   public Agent start(AgentBuilder builder) {
     return start(
         builder,
@@ -58,7 +64,9 @@ public final class Bridge {
         });
   }
 
-  /** The agent's calls come one after the other, and in pairs. */
+  /**
+   * Wraps the service's listener so that the member must win both elections. It needs no lock, because the agent calls {@code onActive} and {@code onPassive} sequentially and in pairs.
+   */
   private final class Both implements RoleListener {
     private final CompletableFuture<Agent> agent = new CompletableFuture<>();
     private final RoleListener service;
@@ -86,7 +94,9 @@ public final class Bridge {
       service.onActive(both);
     }
 
-    /** A resignation would keep the lease valid for running tasks while an old instance leads. */
+    /**
+     * Waits until the old election is lost, and then fails the lease. Resigning would be unsafe, because it keeps the lease valid for running tasks while an old instance leads.
+     */
     private void failWhenLost(Lease lease, BridgedLease both) {
       try {
         while (both.leads()) {
@@ -102,7 +112,7 @@ public final class Bridge {
     public void onPassive(Cause cause) throws Exception {
       try {
         if (given != null) {
-          // The service did not fail itself: to it, a lost election is a resignation.
+          // The service itself did not fail, so report a lost election to it as a resignation.
           service.onPassive(
               given, cause == Cause.FAILED && !given.leads() ? Cause.RESIGNED : cause);
         }

@@ -5,7 +5,9 @@ import io.baton.agent.NotActiveException;
 import io.baton.bridge.OldElection.Candidacy;
 import java.time.Duration;
 
-/** A lease that ends, too, when the old election is first seen to be lost. Thread-safe. */
+/**
+ * A lease that also ends, permanently, as soon as a check finds that the old election is lost. This class is thread-safe.
+ */
 final class BridgedLease implements Lease {
   private final Lease lease;
   private final Candidacy candidacy;

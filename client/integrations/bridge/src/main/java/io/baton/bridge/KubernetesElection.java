@@ -10,8 +10,7 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Old instances hold a Lease of Kubernetes, as client-go's and fabric8's elections do. Another's is
- * taken when it has been seen unchanged for its duration; no wall clocks are compared.
+ * An {@link OldElection} for services whose old instances hold a Kubernetes Lease, as the leader elections of client-go and fabric8 do. This instance takes over another holder's Lease after it has observed no change for the lease duration. It never compares wall clocks.
  */
 public final class KubernetesElection implements OldElection {
   private final KubernetesClient client;
@@ -21,15 +20,18 @@ public final class KubernetesElection implements OldElection {
   private final Duration term;
 
   /**
-   * The Lease of that name.
-   *
-   * @param client it stays the caller's
+   * Creates an election on a Kubernetes Lease.
+   * @param client the Kubernetes client; the caller remains responsible for closing it
+   * @param namespace the namespace of the Lease
+   * @param name the name of the Lease
+   * @param id the holder identity of this instance, which must be unique
    * @param term the lease duration of the old instances, in whole seconds
+   * @throws IllegalArgumentException if {@code term} is not a positive whole number of seconds
    */
   public KubernetesElection(
       KubernetesClient client, String namespace, String name, String id, Duration term) {
     if (term.toSeconds() < 1 || term.toNanosPart() != 0) {
-      throw new IllegalArgumentException("term: has to be whole seconds");
+      throw new IllegalArgumentException("term: must be a positive whole number of seconds");
     }
     this.client = client;
     this.namespace = namespace;
@@ -43,7 +45,9 @@ public final class KubernetesElection implements OldElection {
     return RenewedCandidacy.start(new Holding(), term);
   }
 
-  /** An update names the version that was read: of two who try, one fails. */
+  /**
+   * Acquires and renews the Lease. Each update carries the resource version that was read, so only one of two concurrent updates succeeds.
+   */
   private final class Holding implements RenewedCandidacy.Seat {
     private final LeaseLock lock = new LeaseLock(namespace, name, id);
     private @Nullable LeaderElectionRecord seen;

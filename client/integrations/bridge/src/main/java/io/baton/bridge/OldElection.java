@@ -1,17 +1,29 @@
 package io.baton.bridge;
 
-/** The election that a service's old instances take part in. */
+/**
+ * The leader election that a service used before Baton, and that its old instances still take part in. Implement this interface to use a {@link Bridge} with an election that has no built-in adapter.
+ */
 @FunctionalInterface
 public interface OldElection {
-  /** Takes part as one of them would. Does not wait for the outcome. */
+  /**
+   * Joins the election in the same way as an old instance, without waiting for the result.
+   * @return the candidacy, which the bridge withdraws when the member becomes passive
+   * @throws Exception if the election cannot be joined; the member's activation then fails
+   */
   Candidacy enter() throws Exception;
 
-  /** One part in it, until it is withdrawn. Any thread may use it. */
+  /**
+   * One participation in the election, which lasts until it is withdrawn. Implementations must be thread-safe.
+   */
   interface Candidacy {
-    /** Whether it leads now. Does not block. */
+    /**
+     * Returns whether this instance is currently the leader. This method must not block.
+     */
     boolean leads();
 
-    /** Leaves the election, so that another may lead. */
+    /**
+     * Leaves the election, so that another instance can become the leader.
+     */
     void withdraw() throws Exception;
   }
 }

@@ -9,19 +9,24 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A part in an election whose leader holds a record for a time, and renews it. It leads for two
- * thirds of that time from when it asked, whenever the answer came.
+ * A candidacy in an election whose leader holds a record for a fixed term and renews it periodically. The candidacy leads for two thirds of the term, measured from when the request was sent, regardless of when the response arrived.
  */
 final class RenewedCandidacy implements Candidacy {
   private static final Logger LOG = LoggerFactory.getLogger(RenewedCandidacy.class);
   private static final int TRIES_A_TERM = 6;
 
-  /** The record, used by one thread at a time. */
+  /**
+   * The shared record that the leader holds. Only one thread at a time calls it.
+   */
   interface Seat {
-    /** Takes or renews it; false: it is somebody else's. */
+    /**
+     * Acquires or renews the record. Returns false if another instance holds it.
+     */
     boolean hold();
 
-    /** Gives it up, if it is held. */
+    /**
+     * Releases the record if this instance holds it.
+     */
     void leave();
   }
 
@@ -56,7 +61,7 @@ final class RenewedCandidacy implements Candidacy {
     try {
       untilNanos = !withdrawn && seat.hold() ? asked + leadNanos : asked;
     } catch (RuntimeException e) {
-      LOG.warn("the old election can't be asked, and is asked again: {}", e.toString());
+      LOG.warn("failed to acquire or renew leadership in the old election; retrying: {}", e.toString());
     }
   }
 

@@ -11,8 +11,7 @@ import net.javacrumbs.shedlock.core.LockConfiguration;
 import net.javacrumbs.shedlock.core.SimpleLock;
 
 /**
- * Old instances take ShedLock's locks for each run. The bridge leads once it has all of them, and
- * keeps them: old instances skip their runs meanwhile.
+ * An {@link OldElection} for services whose old instances take a ShedLock lock for each run of a job. This instance leads once it holds all of the locks. It keeps extending them, so the old instances skip their runs.
  */
 public final class ShedLockElection implements OldElection {
   private final ExtensibleLockProvider provider;
@@ -20,13 +19,15 @@ public final class ShedLockElection implements OldElection {
   private final Duration term;
 
   /**
-   * The locks of those names.
-   *
-   * @param term how long they outlast an instance that dies
+   * Creates an election on a set of ShedLock locks.
+   * @param provider a provider for the lock store that the old instances use
+   * @param names the lock names of all jobs
+   * @param term how long the locks remain held after this instance dies
+   * @throws IllegalArgumentException if {@code names} is empty
    */
   public ShedLockElection(ExtensibleLockProvider provider, List<String> names, Duration term) {
     if (names.isEmpty()) {
-      throw new IllegalArgumentException("names: at least one is needed");
+      throw new IllegalArgumentException("names: at least one lock name is required");
     }
     this.provider = provider;
     this.names = names.stream().distinct().toList();
@@ -42,7 +43,9 @@ public final class ShedLockElection implements OldElection {
     private final Map<String, SimpleLock> held = new HashMap<>();
     private boolean led;
 
-    /** One that was lost is taken again only the next time, so that the loss is seen. */
+    /**
+     * Acquires or extends every lock. A lock that could not be extended is not acquired again until the next call, so that the caller notices the loss.
+     */
     @Override
     public boolean hold() {
       for (String name : names) {
@@ -57,13 +60,16 @@ public final class ShedLockElection implements OldElection {
       boolean all = held.size() == names.size();
       led |= all;
       if (!led) {
-        // Old instances go on with these jobs until it can have the others as well.
+        // Release the partial set, so that old instances keep running these jobs until this
+        // instance can acquire all of the locks.
         leave();
       }
       return all;
     }
 
-    /** Some providers unlock whoever has the lock: only what is still ours is given back. */
+    /**
+     * Releases only the locks that can still be extended, because some providers unlock a lock regardless of who holds it.
+     */
     @Override
     public void leave() {
       List<SimpleLock> all = List.copyOf(held.values());

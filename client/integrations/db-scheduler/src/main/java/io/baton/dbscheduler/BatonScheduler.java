@@ -18,27 +18,43 @@ import java.util.concurrent.CompletableFuture;
 import javax.sql.DataSource;
 
 /**
- * Stands in for {@code Scheduler.create}. Each node works under a name whose lock it holds. Another
- * node that gets this lock knows it to be dead, and hands its executions to their tasks' {@code
- * DeadExecutionHandler}: after the group's TTL, not after six missed heartbeats.
+ * A replacement for db-scheduler's {@code Scheduler.create} that detects dead nodes after the group's TTL instead of after six missed heartbeats.
  *
- * <p>All nodes of one table have to be members of one group. A node that has no lock, since it
- * stops or coordinators are away, works on under its plain name, and only heartbeats speak for it.
+ * <pre>{@code
+ * Scheduler scheduler = BatonScheduler.create(agent.locks(), dataSource, tasks).build();
+ * scheduler.start();
+ * }</pre>
+ *
+ * <p>Each node picks executions under a unique name, and holds the Baton lock of that name. If another node acquires the lock, it treats the owner as dead and passes the owner's executions to their tasks' {@code DeadExecutionHandler}.
+ *
+ * <p>All nodes that share a table must be members of the same group. A node that has no lock, because it is stopping or the coordinators are unreachable, keeps working under its plain name. Only db-scheduler's heartbeats can then detect its failure.
  */
 public final class BatonScheduler {
   private BatonScheduler() {}
 
-  /** With the locks of {@link io.baton.agent.Agent#locks}. */
+  /**
+   * Returns a db-scheduler builder, which can build one scheduler.
+   * @param locks the group's locks, from {@link io.baton.agent.Agent#locks}
+   * @param database the database that has db-scheduler's table
+   * @param tasks the tasks that the scheduler can execute
+   */
   public static SchedulerBuilder create(Locks locks, DataSource database, Task<?>... tasks) {
     return create(locks, database, List.of(tasks));
   }
 
-  /** The same for a list. */
+  /**
+   * Returns a db-scheduler builder for a list of tasks. The builder can build one scheduler.
+   * @param locks the group's locks, from {@link io.baton.agent.Agent#locks}
+   * @param database the database that has db-scheduler's table
+   * @param tasks the tasks that the scheduler can execute
+   */
   public static SchedulerBuilder create(Locks locks, DataSource database, List<Task<?>> tasks) {
     return new Builder(locks, database, tasks);
   }
 
-  /** Only a subclass learns which table and serializer the service has chosen. */
+  /**
+   * Extends db-scheduler's builder, because only a subclass can read the table name and the serializer that the service has configured.
+   */
   private static final class Builder extends SchedulerBuilder {
     private final Locks locks;
 
@@ -50,7 +66,7 @@ public final class BatonScheduler {
     @Override
     public Scheduler build() {
       if (schedulerName instanceof NodeName) {
-        throw new IllegalStateException("a builder makes one scheduler");
+        throw new IllegalStateException("this builder has already built a scheduler; create a new builder");
       }
       NodeName name =
           new NodeName(
@@ -65,7 +81,7 @@ public final class BatonScheduler {
 
     private PickedExecutions picked() {
       SchedulerListeners listeners = new SchedulerListeners(schedulerListeners);
-      // Without listeners: the scheduler tells them of unknown tasks already.
+      // Pass no listeners, because the scheduler already notifies them of unknown tasks.
       TaskResolver tasks = new TaskResolver(new SchedulerListeners(), clock, knownTasks);
       JdbcTaskRepository table =
           new JdbcTaskRepository(

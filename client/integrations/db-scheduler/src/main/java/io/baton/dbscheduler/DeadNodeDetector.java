@@ -10,14 +10,20 @@ import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Finds dead nodes by trying the lock of every other that is at work. The lookout's thread. */
+/**
+ * Detects dead nodes by trying to acquire the lock of every other node that has picked an execution. Only the thread of the {@link DeadNodeMonitor} uses it.
+ */
 final class DeadNodeDetector {
   private static final Logger LOG = LoggerFactory.getLogger(DeadNodeDetector.class);
 
-  /** After so long a row that its handler has left is handed to it again. */
+  /**
+   * The delay before an execution that its handler left unchanged is passed to the handler again. It is also the maximum retry delay.
+   */
   private static final long AGAIN_NANOS = TimeUnit.MINUTES.toNanos(5);
 
-  /** After a failure; it doubles with each. */
+  /**
+   * The retry delay after a handler's first failure. It doubles with each further failure.
+   */
   private static final long SOON_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
 
   private record Pause(long sinceNanos, long nanos) {
@@ -61,7 +67,7 @@ final class DeadNodeDetector {
   private void succeed(HeldLock ofTheDead) {
     try (ofTheDead) {
       String owner = ofTheDead.name();
-      LOG.info("node {} is gone: its executions are dead", owner);
+      LOG.info("node {} no longer holds its lock; treating its executions as dead", owner);
       boolean all = picked.buryThoseOf(owner);
       pauses.put(owner, pause(owner).next(!all));
     }

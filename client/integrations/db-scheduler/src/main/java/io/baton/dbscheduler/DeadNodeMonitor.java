@@ -11,8 +11,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps this node's name and looks for dead nodes, once a second, while its scheduler runs. That
- * waits for coordinators, so a second thread watches for the end of the name's lock.
+ * Maintains the lock on this node's name and checks for dead nodes, once a second while the scheduler runs. Both can block on the coordinators, so a second thread watches for the expiry of the lock.
  */
 final class DeadNodeMonitor {
   private static final Logger LOG = LoggerFactory.getLogger(DeadNodeMonitor.class);
@@ -35,7 +34,9 @@ final class DeadNodeMonitor {
     this.dead = new DeadNodeDetector(scheduler, locks, picked);
   }
 
-  /** Waits for the node's first name, so that the first executions have it. */
+  /**
+   * Starts both threads. It first tries to lock a name, and blocks for the result, so that the node's first executions are picked under that name.
+   */
   void start() {
     attempt(name::renew);
     spawn(this::run, "baton-db-scheduler");
@@ -64,7 +65,9 @@ final class DeadNodeMonitor {
     }
   }
 
-  /** A lock ends here a tenth of the TTL before others get it: time enough to disown its name. */
+  /**
+   * Moves executions to the plain name as soon as their lock expires. A lock expires locally a tenth of the TTL before another node can acquire it, which leaves time for the update.
+   */
   private void watch() {
     try {
       while (!ended) {
@@ -80,7 +83,9 @@ final class DeadNodeMonitor {
     }
   }
 
-  /** A name is disowned twice before its release: a pick that has read it may be on its way. */
+  /**
+   * Replaces this node's name if its lock is about to be lost. Executions are moved off the old name twice before its lock is released, because a pick that has already read the name may still be in flight.
+   */
   private void tendOwnName() {
     disown();
     former.forEach(HeldLock::close);
@@ -93,7 +98,9 @@ final class DeadNodeMonitor {
     }
   }
 
-  /** The lock is kept while a job runs under its name. */
+  /**
+   * Gives up this node's name at shutdown. The lock stays held while a job still runs under the name.
+   */
   private void retire() throws InterruptedException {
     name.giveUp().ifPresent(former::add);
     attempt(this::disown);
@@ -102,7 +109,9 @@ final class DeadNodeMonitor {
     } while (!attempt(this::disown) && !scheduler.getCurrentlyExecuting().isEmpty());
   }
 
-  /** What runs here goes on, and is left to the heartbeats. */
+  /**
+   * Moves the executions of all former names to the plain name. They keep running, and only their heartbeats show that this node is alive.
+   */
   private void disown() {
     former.forEach(this::disown);
   }
@@ -111,7 +120,9 @@ final class DeadNodeMonitor {
     picked.rename(lock.name(), name.plain());
   }
 
-  /** Whether it went well. Says a trouble once in a while, since it may last for hours. */
+  /**
+   * Runs a step and returns whether it succeeded. Failures are logged at most every five minutes, because an outage can last for hours.
+   */
   private boolean attempt(Runnable step) {
     try {
       step.run();
@@ -119,7 +130,7 @@ final class DeadNodeMonitor {
     } catch (RuntimeException e) {
       if (System.nanoTime() - quietUntilNanos >= 0) {
         quietUntilNanos = System.nanoTime() + QUIET_NANOS;
-        LOG.warn("dead nodes are found by their heartbeats alone for now: {}", e.toString());
+        LOG.warn("dead node detection through Baton failed; relying on heartbeats until it recovers: {}", e.toString());
       }
       return false;
     }

@@ -11,14 +11,14 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The name under which this node picks executions: that of a lock which it holds, or else its plain
- * one. No name is used again, so who gets its lock has seen its end. {@link #getName} and {@link
- * #lock} are for any thread, the rest for the lookout's.
+ * The name under which this node picks executions: the name of a lock that it holds, or its plain name if it holds none. Lock names are never reused, so a node that acquires one can conclude that the previous holder has lost it for good. Any thread may call {@link #getName} and {@link #lock}. The methods that change the name belong to the thread of the {@link DeadNodeMonitor}.
  */
 final class NodeName implements SchedulerName {
   private static final Pattern LOCKED = Pattern.compile(".*@baton-[0-9a-f]{16}");
 
-  /** With the rest of a name, the 50 characters that the table takes. */
+  /**
+   * The maximum length of the plain name. With the lock suffix, it fills the 50 characters of the table's column.
+   */
   private static final int PLAIN_CHARS = 27;
 
   private final Locks locks;
@@ -32,7 +32,9 @@ final class NodeName implements SchedulerName {
     this.plain = readable.substring(0, Math.min(readable.length(), PLAIN_CHARS));
   }
 
-  /** Whether somebody has held the lock of that name. */
+  /**
+   * Returns whether the name has the format of a lock name, which means that a node has held that lock.
+   */
   static boolean isOfALock(String name) {
     return LOCKED.matcher(name).matches();
   }
@@ -51,7 +53,9 @@ final class NodeName implements SchedulerName {
     return plain;
   }
 
-  /** Takes a new one if it has none. */
+  /**
+   * Tries to lock a new name, unless this node already has one.
+   */
   void renew() {
     if (present == null) {
       present =
@@ -61,7 +65,9 @@ final class NodeName implements SchedulerName {
     }
   }
 
-  /** Whether its lock is about to end. An agent that closes says so only by granting no more. */
+  /**
+   * Returns whether the lock is lost or about to be lost. The only sign that the agent is closing is that it grants no more locks, so this method probes it with a lock request.
+   */
   boolean isFailing() {
     HeldLock lock = present;
     if (lock == null || !lock.isHeld()) {
@@ -76,7 +82,9 @@ final class NodeName implements SchedulerName {
     }
   }
 
-  /** From now on it has its plain name; the lock is the caller's to release. */
+  /**
+   * Switches to the plain name. Returns the lock of the former name, which the caller must release.
+   */
   Optional<HeldLock> giveUp() {
     HeldLock lock = present;
     present = null;

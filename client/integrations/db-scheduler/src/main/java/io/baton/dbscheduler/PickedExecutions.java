@@ -22,7 +22,9 @@ import javax.sql.DataSource;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The rows that some node has picked, and what becomes of those of a dead one. */
+/**
+ * Reads the executions that nodes have picked, and passes those of a dead node to their handlers.
+ */
 record PickedExecutions(
     TaskRepository table,
     TaskResolver tasks,
@@ -39,12 +41,16 @@ record PickedExecutions(
         .collect(Collectors.toSet());
   }
 
-  /** Each has a heartbeat before tomorrow, and that column has an index. */
+  /**
+   * Returns all picked executions. Every one of them has a heartbeat before tomorrow, and the heartbeat column is indexed.
+   */
   private List<Execution> all() {
     return table.getDeadExecutions(clock.now().plus(Duration.ofDays(1)));
   }
 
-  /** Their versions stay, so whoever runs them notices nothing. */
+  /**
+   * Changes the owner of executions. The row versions are unchanged, so the node that runs them is not affected.
+   */
   void rename(String owner, String to) {
     try (Connection connection = database.getConnection();
         PreparedStatement update =
@@ -57,14 +63,13 @@ record PickedExecutions(
         connection.commit();
       }
     } catch (SQLException e) {
-      throw new IllegalStateException("the executions of " + owner + " keep that name", e);
+      throw new IllegalStateException("failed to update picked_by for the executions of " + owner, e);
     }
   }
 
   /**
-   * A row has a version, so of two that find it dead only one changes it.
-   *
-   * @return whether no handler has failed
+   * Passes the owner's executions to their tasks' dead execution handlers. Rows are versioned, so if two nodes do this concurrently, only one of them changes a row.
+   * @return true if no handler failed
    */
   boolean buryThoseOf(String owner) {
     boolean all = true;
@@ -73,7 +78,7 @@ record PickedExecutions(
         try {
           tasks.resolve(row).ifPresent(task -> bury(row, (Task<?>) task));
         } catch (RuntimeException e) {
-          LOG.warn("{} is dead, and could not be handed to its task; that is tried again", row, e);
+          LOG.warn("failed to handle dead execution {}; will retry", row, e);
           all = false;
         }
       }

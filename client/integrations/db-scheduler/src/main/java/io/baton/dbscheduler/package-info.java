@@ -1,6 +1,5 @@
 /**
- * Has db-scheduler take up the jobs of a dead node at once: see {@link
- * io.baton.dbscheduler.BatonScheduler}.
+ * Lets db-scheduler recover the executions of a dead node without waiting for missed heartbeats. Start with {@link io.baton.dbscheduler.BatonScheduler}.
  */
 @NullMarked
 package io.baton.dbscheduler;

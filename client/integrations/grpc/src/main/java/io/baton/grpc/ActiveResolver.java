@@ -15,7 +15,9 @@ import java.util.Optional;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** One address: whoever is active for a slot. Told of each change, it never has to ask. */
+/**
+ * Resolves a target to a single address: that of the member that is active for a slot. A watch pushes every change, so the resolver never polls.
+ */
 final class ActiveResolver extends NameResolver {
   private final String group;
   private final int slot;
@@ -26,8 +28,9 @@ final class ActiveResolver extends NameResolver {
   private GroupSnapshot latest;
 
   /**
-   * @param opening of a watch of the group
-   * @param order in which gRPC wants to hear
+   * Creates a resolver, which opens its watch when it is started.
+   * @param opening opens a watch of the group
+   * @param order the context in which gRPC's listener must be called
    */
   ActiveResolver(
       String group,
@@ -57,7 +60,9 @@ final class ActiveResolver extends NameResolver {
     Status unused = listener.onResult2(result(snapshot));
   }
 
-  /** gRPC could not connect: a name may have another address by now. */
+  /**
+   * Resolves the host name again. gRPC calls this after a connection failure, and the name may have a new address by then.
+   */
   @Override
   public void refresh() {
     Listener2 listener = told;
@@ -73,16 +78,16 @@ final class ActiveResolver extends NameResolver {
   private StatusOr<List<EquivalentAddressGroup>> addresses(GroupSnapshot snapshot) {
     Optional<ActiveMember> active = snapshot.ownerOf(slot);
     if (active.isEmpty()) {
-      return nobody("nobody is active in " + group);
+      return nobody("no member is active in group " + group);
     }
     Optional<InetSocketAddress> address = active.get().socketAddress();
     if (address.isEmpty()) {
-      return nobody(active.get().member() + " is active and advertises no address with a port");
+      return nobody("the active member " + active.get().member() + " does not advertise an address with a port");
     }
     InetSocketAddress found =
         new InetSocketAddress(address.get().getHostString(), address.get().getPort());
     return found.isUnresolved()
-        ? nobody("there is no host " + found.getHostString())
+        ? nobody("cannot resolve host " + found.getHostString())
         : StatusOr.fromValue(List.of(new EquivalentAddressGroup(found)));
   }
 

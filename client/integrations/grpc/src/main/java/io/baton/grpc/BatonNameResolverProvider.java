@@ -11,18 +11,22 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes channels that lead to whoever is active: {@code baton:///orders} for a group, {@code
- * baton:///orders/3} for one of its slots. Found by gRPC where this library is on the class path;
- * it asks the coordinators that {@code BATON_ENDPOINTS} names, or those in the target: {@code
- * baton://n1:7000,n2:7000/orders}.
+ * A gRPC name resolver that routes a channel to the active member. The target is {@code baton:///orders} for a group, or {@code baton:///orders/3} for one of its slots. gRPC discovers this provider if the library is on the class path.
  *
- * <p>While nobody is active calls fail with UNAVAILABLE at once, or wait where they are {@code
- * withWaitForReady}.
+ * <pre>{@code
+ * ManagedChannel channel = Grpc.newChannelBuilder("baton:///orders", credentials).build();
+ * }</pre>
+ *
+ * <p>The resolver connects to the coordinators in the target, as in {@code baton://n1:7000,n2:7000/orders}. If the target has none, it uses {@code BATON_ENDPOINTS}, or else {@code 127.0.0.1:7000}. The active member must advertise an address with a port.
+ *
+ * <p>While no member is active, calls fail immediately with {@code UNAVAILABLE}. Calls that use {@code withWaitForReady} wait instead.
  */
 public final class BatonNameResolverProvider extends NameResolverProvider {
   private static final int PRIORITY = 5;
 
-  /** For gRPC. */
+  /**
+   * Creates the provider. gRPC's service loader calls this constructor.
+   */
   public BatonNameResolverProvider() {}
 
   @Override
@@ -57,7 +61,7 @@ public final class BatonNameResolverProvider extends NameResolverProvider {
             : System.getenv().getOrDefault("BATON_ENDPOINTS", "127.0.0.1:7000");
     String[] path = String.valueOf(target.getPath()).split("/", -1);
     if (path.length < 2 || path.length > 3 || path[1].isEmpty()) {
-      throw new IllegalArgumentException(target + ": write baton:///GROUP or baton:///GROUP/SLOT");
+      throw new IllegalArgumentException("invalid target " + target + ": expected baton:///GROUP or baton:///GROUP/SLOT");
     }
     int slot = path.length == 3 ? Integer.parseInt(path[2]) : 0;
     return new ActiveResolver(

@@ -12,7 +12,9 @@ import io.grpc.Status;
 import java.util.List;
 import java.util.OptionalLong;
 
-/** Runs the handler of each call inside a gate. */
+/**
+ * A server interceptor that runs the handler of each call inside an {@link EpochGate}.
+ */
 final class EpochCheck implements ServerInterceptor {
   private final EpochGate gate;
 
@@ -33,7 +35,7 @@ final class EpochCheck implements ServerInterceptor {
       return refuse(
           call,
           Status.INVALID_ARGUMENT.withDescription(
-              EpochHeader.NAME + " names no epoch of " + gate.resource()));
+              "the " + EpochHeader.NAME + " header must contain the epoch of " + gate.resource()));
     }
     try {
       ServerCall.Listener<Q> handler =
@@ -48,7 +50,9 @@ final class EpochCheck implements ServerInterceptor {
     }
   }
 
-  /** Each resource may have a header of its own. */
+  /**
+   * Returns the epoch of the gate's resource. A call can repeat the header, once for each resource.
+   */
   private OptionalLong epochIn(Metadata headers) {
     Iterable<String> all = headers.getAll(Epochs.HEADER);
     for (String header : all == null ? List.<String>of() : all) {
@@ -65,7 +69,9 @@ final class EpochCheck implements ServerInterceptor {
     return new ServerCall.Listener<>() {};
   }
 
-  /** What the service does with a message, or at the end of a unary request, it does inside. */
+  /**
+   * Runs the service's callbacks for each message and for the half-close inside the gate. A unary method does its work in the half-close callback.
+   */
   private final class Gated<Q, A> extends SimpleForwardingServerCallListener<Q> {
     private final ServerCall<Q, A> call;
     private final long epoch;

@@ -14,21 +14,31 @@ import java.util.OptionalLong;
 import java.util.function.Supplier;
 
 /**
- * Epochs in the headers of calls: whoever is active says under which one, and the services that it
- * calls refuse those who were active before.
+ * Provides interceptors that fence gRPC calls. The active member sends its epoch in a header of each call, and the called service rejects calls from formerly active members.
+ *
+ * <pre>{@code
+ * // In the active member:
+ * stub = stub.withInterceptors(Epochs.sending("orders", () -> OptionalLong.of(lease.epoch())));
+ *
+ * // In the called service:
+ * serverBuilder.intercept(Epochs.checking(EpochGate.inFile("orders", epochFile)));
+ * }</pre>
+ *
+ * <p>The interceptors are thread-safe.
  */
 public final class Epochs {
-  /** The same header as in HTTP. */
+  /**
+   * The metadata key, which has the same name as the HTTP header.
+   */
   static final Metadata.Key<String> HEADER =
       Metadata.Key.of(EpochHeader.NAME, Metadata.ASCII_STRING_MARSHALLER);
 
   private Epochs() {}
 
   /**
-   * Sends the epoch with each call, where there is one.
-   *
-   * @param resource what is fenced: mostly the group's name
-   * @param epoch of the lease that is held now; empty: none
+   * Returns a client interceptor that adds the current epoch to each call.
+   * @param resource the name of the fenced resource, usually the group's name
+   * @param epoch supplies the epoch of the current lease at the start of each call; if it returns empty, the call has no epoch header
    */
   public static ClientInterceptor sending(String resource, Supplier<OptionalLong> epoch) {
     return new ClientInterceptor() {
@@ -47,8 +57,8 @@ public final class Epochs {
   }
 
   /**
-   * Refuses calls under an epoch that is not the newest, with FAILED_PRECONDITION, and calls
-   * without one. A newer epoch waits until the present calls of unary methods have been answered.
+   * Returns a server interceptor that admits only calls with the newest epoch. A call fails with {@code FAILED_PRECONDITION} if the gate refuses its epoch, and with {@code INVALID_ARGUMENT} if the epoch is missing or malformed. A call with a newer epoch waits until the running unary methods have returned.
+   * @param gate the gate of the fenced resource
    */
   public static ServerInterceptor checking(EpochGate gate) {
     return new EpochCheck(gate);

@@ -1,6 +1,5 @@
 /**
- * For services that speak gRPC themselves: {@code baton:///group} leads to whoever is active, and
- * epochs travel with each call.
+ * Integration for services that use gRPC. The target {@code baton:///group} routes calls to the active member, and {@link io.baton.grpc.Epochs} sends and checks an epoch with each call.
  */
 @NullMarked
 package io.baton.grpc;

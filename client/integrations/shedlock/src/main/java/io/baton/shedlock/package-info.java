@@ -1,4 +1,6 @@
-/** ShedLock's locks, kept by Baton. */
+/**
+ * A ShedLock lock provider that is backed by Baton's locks.
+ */
 @NullMarked
 package io.baton.shedlock;
 

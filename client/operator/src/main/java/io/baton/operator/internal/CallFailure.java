@@ -13,13 +13,12 @@ import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a failed call says: what it was, whether to ask again, and what to tell people. Pure.
- *
- * @param by who was asked
- * @param status gRPC's word
- * @param detail the coordinator's own words; empty where it had no say
- * @param text gRPC's words; one line
- * @param handedOver whether anybody can have read the request
+ * Classifies a failed gRPC call: what went wrong, whether a retry is safe, and which error to show to the user. This record does no I/O.
+ * @param by the endpoint that was called
+ * @param status the gRPC status code
+ * @param detail the coordinator's error detail, or the default instance if it sent none
+ * @param text a one-line description of the gRPC status
+ * @param handedOver whether the request was passed to a connection, so that a server may have received it
  */
 public record CallFailure(
     Endpoint by, Status.Code status, ErrorDetail detail, String text, boolean handedOver) {
@@ -59,7 +58,9 @@ public record CallFailure(
     return new CallFailure(by, status.getCode(), parse(bytes), text(status), handedOver);
   }
 
-  /** Whether the request's id is older than what the cluster remembers. */
+  /**
+   * Returns whether the request id is older than the ids that the cluster retains for deduplication.
+   */
   static boolean isStale(StatusRuntimeException failure) {
     Metadata trailers = failure.getTrailers();
     return trailers != null
@@ -74,10 +75,12 @@ public record CallFailure(
     }
   }
 
-  /** The innermost cause says it best ("Connection refused"); never a stack trace. */
+  /**
+   * Returns a one-line description without a stack trace. It prefers the innermost cause, which is the most specific (for example, "Connection refused").
+   */
   private static String text(Status status) {
     if (status.getCode() == Status.Code.DEADLINE_EXCEEDED) {
-      return "no answer in time";
+      return "request timed out";
     }
     Throwable cause = status.getCause();
     while (cause != null && cause.getCause() != null) {
@@ -87,13 +90,15 @@ public record CallFailure(
     if (status.getCause() instanceof SSLException) {
       text =
           cause instanceof NotSslRecordException
-              ? "it does not speak TLS"
-              : "its certificate is not accepted: " + text;
+              ? "the server does not use TLS"
+              : "the server's certificate was rejected: " + text;
     }
     return text == null ? status.getCode().name() : text.lines().findFirst().orElse("");
   }
 
-  /** A coordinator of ours answered, if only to refuse. */
+  /**
+   * Returns whether the error came from a Baton coordinator, and not from the transport or another server.
+   */
   public boolean fromCoordinator() {
     return detail.getCode() != ErrorCode.ERROR_CODE_UNSPECIFIED;
   }
@@ -102,14 +107,18 @@ public record CallFailure(
     return detail.getCode() == ErrorCode.ERROR_CODE_NOT_LEADER;
   }
 
-  /** Certainly nothing has happened, and elsewhere or later something may. */
+  /**
+   * Returns whether the request was certainly not executed, and may succeed later or on another coordinator.
+   */
   boolean notTried() {
     return notLeader()
         || detail.getCode() == ErrorCode.ERROR_CODE_OVERLOADED
         || (withoutAnswer() && !handedOver);
   }
 
-  /** It may have happened, or may yet. */
+  /**
+   * Returns whether the request may have been executed, or may still be.
+   */
   boolean outcomeUnknown() {
     return detail.getCode() == ErrorCode.ERROR_CODE_OUTCOME_UNKNOWN
         || (withoutAnswer() && handedOver);
@@ -123,43 +132,46 @@ public record CallFailure(
             || status == Status.Code.CANCELLED);
   }
 
-  /** Who was asked has read the request, and said nothing for as long as it was given. */
+  /**
+   * Returns whether the request was sent, but timed out without a response.
+   */
   boolean silent() {
     return !fromCoordinator() && handedOver && status == Status.Code.DEADLINE_EXCEEDED;
   }
 
-  /** How the run ends if this is the last word. */
+  /**
+   * Converts this failure to the error that the caller gets if there is no further retry.
+   */
   CommandFailure toFailure() {
     return switch (detail.getCode()) {
       case ERROR_CODE_INVALID -> new CommandFailure(ExitCode.USAGE, inField(), refusal());
       case ERROR_CODE_NOT_FOUND ->
-          new CommandFailure(ExitCode.NOT_FOUND, message() + "; see what there is: " + listing());
+          new CommandFailure(ExitCode.NOT_FOUND, message() + "; to list what exists, run: " + listing());
       case ERROR_CODE_ALREADY_EXISTS, ERROR_CODE_PRECONDITION ->
           new CommandFailure(
-              ExitCode.PRECONDITION, message() + "; look at: baton status", refusal());
+              ExitCode.PRECONDITION, message() + "; for details, run: baton status", refusal());
       case ERROR_CODE_CONFLICT ->
           new CommandFailure(ExitCode.PRECONDITION, message() + afterConflict(), refusal());
       case ERROR_CODE_WRONG_CLUSTER ->
           new CommandFailure(ExitCode.PRECONDITION, message() + "; check -e / BATON_ENDPOINTS");
       case ERROR_CODE_OVERLOADED ->
           new CommandFailure(
-              ExitCode.FAILED, by + " is overloaded and did not try; repeat a little later");
+              ExitCode.FAILED, by + " is overloaded and did not execute the request; retry later");
       case ERROR_CODE_NOT_LEADER ->
           new CommandFailure(
-              ExitCode.NO_LEADER, by + " knows of no leader; look at: baton status --local");
+              ExitCode.NO_LEADER, by + " has no known leader; for details, run: baton status --local");
       case ERROR_CODE_OUTCOME_UNKNOWN -> unknownOutcome();
       case ERROR_CODE_COMPACTED ->
           new CommandFailure(
-              ExitCode.FAILED, "COMPACTED: " + message() + "; what is left: baton history");
+              ExitCode.FAILED, "COMPACTED: " + message() + "; to see the retained events, run: baton history");
       case ERROR_CODE_STALE_REQUEST ->
           new CommandFailure(
               ExitCode.FAILED,
-              "the cluster no longer remembers whether this request ran; look at baton history"
-                  + " before you repeat it");
+              "the request is too old for the cluster to determine whether it was executed; before retrying, check: baton history");
       case ERROR_CODE_READ_ONLY ->
           new CommandFailure(
               ExitCode.FAILED,
-              "the cluster is read-only: a disk is nearly full (" + by + "); free space there");
+              "the cluster is read-only because a disk is nearly full (" + by + "); free up disk space");
       case ERROR_CODE_LIMIT -> new CommandFailure(ExitCode.FAILED, inField());
       case ERROR_CODE_UNAUTHENTICATED, ERROR_CODE_DENIED, ERROR_CODE_UNSPECIFIED, UNRECOGNIZED ->
           withoutDetail();
@@ -172,10 +184,10 @@ public record CallFailure(
       case PERMISSION_DENIED ->
           new CommandFailure(ExitCode.PERMISSION, "permission denied by " + by + ": " + message());
       case UNAUTHENTICATED ->
-          new CommandFailure(ExitCode.PERMISSION, by + " does not know who asks: " + message());
+          new CommandFailure(ExitCode.PERMISSION, "authentication failed at " + by + ": " + message());
       case UNIMPLEMENTED ->
           CommandFailure.ofUnknownRequest(
-              by + " does not know this request: is it a coordinator, and of this version?");
+              by + " does not support this request; check that it is a coordinator of the same version as this client");
       case INVALID_ARGUMENT -> new CommandFailure(ExitCode.USAGE, message());
       case NOT_FOUND -> new CommandFailure(ExitCode.NOT_FOUND, message());
       case FAILED_PRECONDITION, ABORTED, ALREADY_EXISTS ->
@@ -184,35 +196,39 @@ public record CallFailure(
     };
   }
 
-  /** Only a coordinator goes by a plain id. */
+  /**
+   * Returns the subcommands that list the kind of object that was not found. Only coordinators are identified by a field named {@code id}.
+   */
   private String listing() {
     if (detail.getField().equals("revoke")) {
       return "baton access list";
     }
     return detail.getField().equals("id")
         ? "baton coordinator list"
-        : "baton groups, baton members";
+        : "baton groups or baton members";
   }
 
-  /** Any other conflict's own words say what to do. */
+  /**
+   * Returns advice for a revision conflict. The messages of other conflicts already include advice.
+   */
   private String afterConflict() {
     return detail.getField().equals("if_revision")
-        ? "; read it again (baton group describe) and repeat with its revision"
+        ? "; read the group again (baton group describe) and retry with its current revision"
         : "";
   }
 
-  /** How the run ends if nothing better was heard of a command that somebody may have read. */
+  /**
+   * Returns the error for a command that a coordinator may have received, but whose outcome is unknown.
+   */
   CommandFailure unknownOutcome() {
     return new CommandFailure(
         ExitCode.OUTCOME_OPEN,
-        "it may have been carried out ("
-            + by
-            + ": "
-            + doubt()
-            + "); look before you repeat it: baton status, baton history");
+        "the request may have been executed (" + by + ": " + doubt() + "); before retrying, check: baton status, baton history");
   }
 
-  /** A coordinator that doesn't know advises programs, which can repeat a request under its id. */
+  /**
+   * Returns why the outcome is unknown. The coordinator's own message is omitted, because its advice to retry with the same request id is meant for programs.
+   */
   private String doubt() {
     return detail.getCode() == ErrorCode.ERROR_CODE_OUTCOME_UNKNOWN ? "outcome unknown" : message();
   }
@@ -226,7 +242,9 @@ public record CallFailure(
     return field.isEmpty() ? message() : OPTIONS.getOrDefault(field, field) + ": " + message();
   }
 
-  /** One line for people. */
+  /**
+   * Returns a human-readable line: the coordinator's message, or else the description of the gRPC status.
+   */
   public String message() {
     return detail.getMessage().isEmpty() ? text : detail.getMessage();
   }

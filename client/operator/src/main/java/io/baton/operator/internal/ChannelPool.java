@@ -9,11 +9,12 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * The connections of this process, one a coordinator, opened when first used. A proxy that the
- * machine has for the web is not asked: it knows no way to coordinators. Thread-safe.
+ * Holds one gRPC channel per coordinator, and opens each on first use. Channels bypass the machine's web proxy, which has no route to the coordinators. This class is thread-safe.
  */
 public final class ChannelPool implements AutoCloseable {
-  /** A status may carry a thousand members with 4 KB of metadata each. */
+  /**
+   * The maximum response size. A status response can list a thousand members with 4 KB of metadata each.
+   */
   private static final int MAX_REPLY_BYTES = 64 << 20;
 
   private final Map<Endpoint, ManagedChannel> channels = new HashMap<>();
@@ -26,7 +27,9 @@ public final class ChannelPool implements AutoCloseable {
     dialer = new Dialer(credentials);
   }
 
-  /** Never blocks; a connection that failed a moment ago is tried again at once. */
+  /**
+   * Returns the channel to an endpoint without blocking. It resets the connect backoff, so that a connection that just failed is retried immediately.
+   */
   public synchronized ManagedChannel to(Endpoint endpoint) {
     if (closed) {
       throw new CommandFailure(ExitCode.INTERRUPTED, "the client is closed");

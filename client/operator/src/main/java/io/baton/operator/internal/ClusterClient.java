@@ -24,33 +24,41 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Asks the cluster, by way of any of its coordinators: follows the leader's name, goes round those
- * that don't answer, and asks again while no leader is known, for as long as the timeout lasts. A
- * command keeps its request id through all of that, so it runs at most once.
- *
- * <p>Methods block for at most the timeout (plus a second, to say who is there if nobody was of
- * use) and throw {@link CommandFailure}. One thread. Long, since each kind of request has its own
- * rule for asking again.
+ * Sends requests to the cluster through any of its coordinators. The client follows leader hints, skips coordinators that do not respond, and retries while no leader is known, until the timeout expires. A command keeps its request id across retries, so it is executed at most once. <p>Methods throw {@link CommandFailure} if they fail. They block for at most the timeout, plus one second to probe which coordinators are reachable if no attempt got a response. This class is not thread-safe.
  */
 public final class ClusterClient implements AutoCloseable {
-  /** A frozen coordinator accepts connections; another one may know better. */
+  /**
+   * The time limit for one attempt. A frozen coordinator still accepts connections, so the client must move on to another one.
+   */
   private static final Duration ATTEMPT = Duration.ofMillis(1_500);
 
   private static final Duration HELLO = CoordinatorProbe.PATIENCE;
   private static final long PAUSE_MILLIS = 100;
 
-  /** An attempt with less time than this would only cast doubt on a clear refusal before it. */
+  /**
+   * The minimum time that an attempt needs. A shorter attempt would probably time out, and turn an earlier definite rejection into an unknown outcome.
+   */
   private static final Duration LEAST_ATTEMPT = Duration.ofMillis(200);
 
-  /** What a failure of a request allows. */
+  /**
+   * Determines where a request is sent, and whether it can be retried.
+   */
   private enum Kind {
-    /** May be asked of anybody, and again. */
+    /**
+     * A read that any coordinator can serve. It can be retried.
+     */
     LOCAL_READ,
-    /** The leader's; may be asked again. */
+    /**
+     * A read that only the leader serves. It can be retried.
+     */
     READ,
-    /** The leader's; may be asked again, since it carries an id. */
+    /**
+     * A command for the leader. It can be retried, because its request id prevents duplicates.
+     */
     COMMAND,
-    /** The leader's; must not be asked again once it may have happened. */
+    /**
+     * A command for the leader without a request id. It is not retried once it may have been executed.
+     */
     ONCE
   }
 
@@ -62,21 +70,24 @@ public final class ClusterClient implements AutoCloseable {
   private long sequence;
   private @Nullable Deadline end;
 
-  /** The last attempt at the present request that may have been carried out. */
+  /**
+   * The last attempt of the current request whose outcome is unknown, or null if there is none.
+   */
   private @Nullable CallFailure inDoubt;
 
   /**
-   * Opens nothing yet.
-   *
-   * @param endpoints at least one
-   * @param timeout how long a request may take, retries included
-   * @param notices takes a line for people when something is worth knowing on the way
+   * Creates a client with this process's credentials. It opens no connection yet.
+   * @param endpoints the coordinators' addresses; must not be empty
+   * @param timeout the time limit for each request, including retries
+   * @param notices receives human-readable notices, for example that a watch has reconnected
    */
   public ClusterClient(List<Endpoint> endpoints, Duration timeout, Consumer<String> notices) {
     this(endpoints, Credentials.ofThisProcess(), timeout, notices);
   }
 
-  /** The same with other credentials than this process's. */
+  /**
+   * Creates a client with the given credentials instead of this process's.
+   */
   public ClusterClient(
       List<Endpoint> endpoints,
       Credentials credentials,
@@ -85,7 +96,9 @@ public final class ClusterClient implements AutoCloseable {
     this(endpoints, new ChannelPool(credentials), timeout, notices);
   }
 
-  /** The same over connections that others may use as well; closing it ends them for all. */
+  /**
+   * Creates a client on a channel pool that may be shared. Closing the client closes the pool for all of its users.
+   */
   ClusterClient(
       List<Endpoint> endpoints, ChannelPool channels, Duration timeout, Consumer<String> notices) {
     this.channels = channels;
@@ -94,7 +107,9 @@ public final class ClusterClient implements AutoCloseable {
     this.notices = notices;
   }
 
-  /** All further requests share this end; one that begins at it, or after it, has a second. */
+  /**
+   * Sets one deadline for all further requests. A request that starts near or after the deadline still gets one second.
+   */
   public void endBy(Deadline all) {
     end = all;
   }
@@ -105,17 +120,23 @@ public final class ClusterClient implements AutoCloseable {
     return Deadline.in(allowed.compareTo(timeout) < 0 ? allowed : timeout);
   }
 
-  /** A read; linearizable unless local. */
+  /**
+   * Performs a read, which is linearizable unless {@code local} is true.
+   */
   public <T> T read(boolean local, Function<AdminServiceBlockingStub, T> request) {
     return ask(local ? Kind.LOCAL_READ : Kind.READ, request);
   }
 
-  /** A command; tried again under the same id until its outcome is known. */
+  /**
+   * Sends a command, and retries it with the same request id until its outcome is known or the timeout expires.
+   */
   public <T> T command(BiFunction<AdminServiceBlockingStub, RequestId, T> request) {
     return commands(1, request);
   }
 
-  /** The same where one request stands for several commands. */
+  /**
+   * Sends one request that contains several commands, and reserves a sequence number for each.
+   */
   <T> T commands(int count, BiFunction<AdminServiceBlockingStub, RequestId, T> request) {
     RequestId.Builder id = nextId().toBuilder();
     sequence += count - 1;
@@ -128,8 +149,8 @@ public final class ClusterClient implements AutoCloseable {
             if (inDoubt != null || !CallFailure.isStale(failure)) {
               throw failure;
             }
-            // The greeting was of a coordinator that is far behind, and nobody can have run the
-            // command.
+            // The base revision came from a coordinator that is far behind, and no attempt can have
+            // been executed. Retry with this coordinator's revision.
             long base = stub.hello(HelloRequest.getDefaultInstance()).getRevision();
             if (base <= id.getBaseRevision()) {
               throw failure;
@@ -139,7 +160,9 @@ public final class ClusterClient implements AutoCloseable {
         });
   }
 
-  /** A command that is only to be tried: whatever is heard of it, nothing was done. */
+  /**
+   * Sends a validate-only command. It changes nothing, so it is retried like a read.
+   */
   public <T> T trial(BiFunction<AdminServiceBlockingStub, RequestId, T> request) {
     RequestId id = nextId();
     return ask(Kind.READ, stub -> request.apply(stub, id));
@@ -156,38 +179,44 @@ public final class ClusterClient implements AutoCloseable {
         .build();
   }
 
-  /** A command without an id: not repeated once it may have happened. */
+  /**
+   * Sends a command that has no request id. It is not retried once it may have been executed.
+   */
   public <T> T once(Function<AdminServiceBlockingStub, T> request) {
     hello();
     return ask(Kind.ONCE, request);
   }
 
-  /** A coordinator's greeting, whoever answers first. */
+  /**
+   * Returns the Hello response of the first coordinator that responds.
+   */
   public HelloResponse hello() {
     return ask(Kind.LOCAL_READ, stub -> stub.hello(HelloRequest.getDefaultInstance()));
   }
 
   /**
-   * Those of the given addresses at which a coordinator answers now. Takes little more than a
-   * second at most.
+   * Returns those of the given addresses at which a coordinator responds. This blocks for little more than one second at most.
    */
   public List<String> answering(Collection<String> addresses) {
     return List.copyOf(greetings(addresses).keySet());
   }
 
-  /** The same, with what each says of itself. */
+  /**
+   * Returns the Hello responses of the coordinators that respond at the given addresses, by address.
+   */
   public SortedMap<String, HelloResponse> greetings(Collection<String> addresses) {
     return new CoordinatorProbe(channels).at(addresses);
   }
 
-  /** What the coordinator there has applied; -1 where it does not answer within a second. */
+  /**
+   * Returns the revision that the coordinator at an address has applied, or -1 if it does not respond within one second.
+   */
   public long revisionAt(String address) {
     return new CoordinatorProbe(channels).at(address).map(HelloResponse::getRevision).orElse(-1L);
   }
 
   /**
-   * Whether the leader knows of no such group. Takes a second at most for each coordinator that
-   * doesn't answer; false where nobody can say.
+   * Returns true if the leader confirms that the group does not exist, and false if the group exists or no leader responds. This blocks for up to one second for each unresponsive coordinator.
    */
   public boolean lacksGroup(String name) {
     GetGroupRequest request = GetGroupRequest.newBuilder().setName(name).build();
@@ -208,12 +237,16 @@ public final class ClusterClient implements AutoCloseable {
     return false;
   }
 
-  /** Follows the cluster's events; see {@link EventStream}. */
+  /**
+   * Returns a new stream of the cluster's events.
+   */
   public EventStream events() {
     return new EventStream(route, channels, this::hello, this::oldestRevision, notices, timeout);
   }
 
-  /** Follows a group's picture; see {@link GroupViewStream}. */
+  /**
+   * Returns a new stream of a group's view and its changes.
+   */
   public GroupViewStream picture() {
     return new GroupViewStream(route, channels, notices, timeout);
   }
@@ -271,7 +304,9 @@ public final class ClusterClient implements AutoCloseable {
     }
   }
 
-  /** False when there is no time for another attempt. */
+  /**
+   * Backs off if every coordinator has been tried. Returns false if there is no time left for another attempt.
+   */
   private boolean pause(Deadline deadline) {
     if (!allowsAttempt(deadline)) {
       return false;
@@ -304,22 +339,18 @@ public final class ClusterClient implements AutoCloseable {
     if (last.silent() && there.contains(last.by().toString())) {
       return new CommandFailure(
           ExitCode.OUTCOME_OPEN,
-          last.by() + " did not answer in time, though it is there; allow it more: --timeout 1m");
+          last.by() + " is reachable, but the request timed out; allow more time, for example with --timeout 1m");
     }
     return new CommandFailure(
         ExitCode.NO_LEADER,
-        "coordinators answer, but none leads (no quorum?); look at: baton status --local");
+        "coordinators are reachable, but there is no leader (quorum may be lost); for details, run: baton status --local");
   }
 
   private CommandFailure unreachable(CallFailure last) {
     String all = route.known().stream().map(Endpoint::toString).collect(Collectors.joining(", "));
     return new CommandFailure(
         ExitCode.UNREACHABLE,
-        "no coordinator answers at "
-            + all
-            + " ("
-            + last.message()
-            + "); start one (baton server) or name others with -e or BATON_ENDPOINTS");
+        "no coordinator is reachable at " + all + " (" + last.message() + "); start one with baton server, or specify other endpoints with -e or BATON_ENDPOINTS");
   }
 
   public static CommandFailure interrupted() {

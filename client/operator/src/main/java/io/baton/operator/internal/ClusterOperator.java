@@ -30,7 +30,9 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 
-/** An operator that asks by a {@link ClusterClient}, which is of one thread. */
+/**
+ * Implements {@link Operator} with a {@link ClusterClient}. That client is not thread-safe, so a shared operator keeps one for each thread.
+ */
 public final class ClusterOperator implements Operator {
   private final Supplier<ClusterClient> clients;
   private final String name;
@@ -40,12 +42,16 @@ public final class ClusterOperator implements Operator {
     this.name = name;
   }
 
-  /** For the thread of that client. */
+  /**
+   * Returns an operator that uses the given client. Only the client's thread may call it.
+   */
   public static Operator over(ClusterClient cluster, String name) {
     return new ClusterOperator(() -> cluster, name);
   }
 
-  /** For any thread: each has a client of its own, over the same connections. */
+  /**
+   * Returns a thread-safe operator. Each calling thread gets its own client, and the clients share their connections.
+   */
   public static Operator shared(
       List<Endpoint> endpoints,
       Credentials credentials,
@@ -178,7 +184,7 @@ public final class ClusterOperator implements Operator {
     new GroupStore(clients.get(), signed(Actor.getDefaultInstance()))
         .apply(wanted, mode, (group, result) -> results.put(group.getName(), result));
     requireNoRefusal(
-        results, mode == GroupStore.Mode.TRY ? "nothing was changed" : "the others were applied");
+        results, mode == GroupStore.Mode.TRY ? "nothing was changed" : "the other groups were applied");
     return Collections.unmodifiableMap(results);
   }
 

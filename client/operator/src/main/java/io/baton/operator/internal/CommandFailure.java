@@ -7,7 +7,9 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Ends a run: what names the cause and the next step, mostly one line, and the exit code. */
+/**
+ * The failure of a CLI subcommand or an admin call. It carries the exit code, and a message (usually one line) that states the cause and the next step.
+ */
 public final class CommandFailure extends OperatorException {
   private final transient @Nullable Refusal refusal;
   private final transient List<String> lines;
@@ -21,34 +23,45 @@ public final class CommandFailure extends OperatorException {
     this.unknownRequest = unknownRequest;
   }
 
-  /** A failure whose message is printed as one line. */
+  /**
+   * Creates a failure whose message is printed as one line.
+   */
   public CommandFailure(ExitCode code, String message) {
     this(code, List.of(message));
   }
 
-  /** A coordinator's refusal, in words for who gave the field as an option. */
+  /**
+   * Creates a failure for a coordinator's rejection.
+   * @param message the text to print, which refers to CLI flags instead of request fields
+   * @param refusal the rejection as the coordinator sent it
+   */
   public CommandFailure(ExitCode code, String message, Refusal refusal) {
     this(code, List.of(message), refusal, false);
   }
 
-  /** Whoever was asked is too old for the request, or no coordinator. */
+  /**
+   * Creates the failure for a server that does not support the request, because it is too old or is not a coordinator.
+   */
   public static CommandFailure ofUnknownRequest(String message) {
     return new CommandFailure(ExitCode.FAILED, List.of(message), null, true);
   }
 
   /**
-   * A coordinator's own words.
-   *
-   * @param field of the request, by its name on the wire; empty where none is to blame
+   * A rejection as the coordinator sent it.
+   * @param field the name of the offending request field in the gRPC API, or empty if no field is at fault
    */
   public record Refusal(String field, String message) {}
 
-  /** Several mistakes, a line each. */
+  /**
+   * Creates a failure with several errors, which are printed one per line.
+   */
   public CommandFailure(ExitCode code, List<String> mistakes) {
     this(code, mistakes, null, false);
   }
 
-  /** The same with something more to know at its end. */
+  /**
+   * Returns a failure with the same exit code, and with the text appended to the last line.
+   */
   public CommandFailure adding(String more) {
     List<String> longer = new ArrayList<>(lines);
     longer.set(longer.size() - 1, longer.get(longer.size() - 1) + "; " + more);
@@ -59,17 +72,23 @@ public final class CommandFailure extends OperatorException {
     return text.replaceAll("\\s*\\R\\s*", " ");
   }
 
-  /** Whether whoever was asked does not know such a request. */
+  /**
+   * Returns whether the server does not support the request.
+   */
   public boolean isUnknownRequest() {
     return unknownRequest;
   }
 
-  /** What a coordinator refused; empty where it was no refusal. */
+  /**
+   * Returns the coordinator's rejection, or empty if the failure has another cause.
+   */
   public Optional<Refusal> refusal() {
     return Optional.ofNullable(refusal);
   }
 
-  /** What to print. */
+  /**
+   * Returns the lines to print.
+   */
   public List<String> lines() {
     return lines;
   }

@@ -14,11 +14,15 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 
-/** Greets coordinators where they are said to be, and gives each a second. Thread-safe. */
+/**
+ * Checks whether coordinators respond at given addresses, by sending a Hello request with a timeout of one second. This record is thread-safe.
+ */
 record CoordinatorProbe(ChannelPool channels) {
   static final Duration PATIENCE = Duration.ofSeconds(1);
 
-  /** Of those that answer, by address. All are asked at once. */
+  /**
+   * Probes all addresses in parallel, and returns the responses that arrived, by address.
+   */
   SortedMap<String, HelloResponse> at(Collection<String> addresses) {
     Map<String, HelloResponse> answers = new ConcurrentHashMap<>();
     List<Thread> threads =

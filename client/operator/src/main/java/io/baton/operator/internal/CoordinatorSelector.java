@@ -6,8 +6,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides which coordinator to ask next: the leader where one was named, otherwise one endpoint
- * after the other. Pure; one thread.
+ * Selects the coordinator for the next attempt: the leader if a hint has named one, and otherwise each endpoint in turn. This class does no I/O and is not thread-safe.
  */
 final class CoordinatorSelector {
   private final List<Endpoint> endpoints;
@@ -20,22 +19,30 @@ final class CoordinatorSelector {
     this.endpoints = new ArrayList<>(endpoints);
   }
 
-  /** Everybody this client knows of: those it was given, and leaders that were named to it. */
+  /**
+   * Returns all known endpoints: the configured ones, and the leaders that hints have named.
+   */
   List<Endpoint> known() {
     return List.copyOf(endpoints);
   }
 
-  /** Whom to ask for what only the leader answers. */
+  /**
+   * Returns the endpoint for a request that only the leader serves.
+   */
   Endpoint leaderOrAny() {
     return leader != null ? leader : any();
   }
 
-  /** Whom to ask for what everybody answers. */
+  /**
+   * Returns the endpoint for a request that any coordinator serves.
+   */
   Endpoint any() {
     return endpoints.get(position);
   }
 
-  /** A coordinator named the leader, or (empty address) knows of none. */
+  /**
+   * Records a not-leader response. The hint's address is empty if that coordinator has no known leader.
+   */
   void told(Endpoint by, LeaderAddress hint) {
     failuresInARow++;
     Endpoint named = parse(hint);
@@ -51,23 +58,31 @@ final class CoordinatorSelector {
     }
   }
 
-  /** A coordinator did not answer. */
+  /**
+   * Records that a coordinator did not respond.
+   */
   void unreachable(Endpoint endpoint) {
     failuresInARow++;
     unusable(endpoint);
   }
 
-  /** A coordinator asks for patience. */
+  /**
+   * Records a temporary error, after which the same coordinator is tried again.
+   */
   void stay() {
     failuresInARow++;
   }
 
-  /** A coordinator answered as asked. */
+  /**
+   * Records a successful response.
+   */
   void answered() {
     failuresInARow = 0;
   }
 
-  /** Whether everybody was tried in vain, so that it is time to wait a little. */
+  /**
+   * Returns whether every endpoint has just been tried without success, so that the caller should back off.
+   */
   boolean exhausted() {
     return failuresInARow > 0 && failuresInARow % (endpoints.size() + 1) == 0;
   }
@@ -77,7 +92,8 @@ final class CoordinatorSelector {
     if (led) {
       leader = null;
     }
-    // Whoever named a leader that is none may be wrong for long: ask somebody else next.
+    // A coordinator that named the wrong leader may stay wrong for a long time, so try a different
+    // one next.
     if (led || endpoint.equals(any())) {
       position = (position + 1) % endpoints.size();
     }

@@ -3,20 +3,25 @@ package io.baton.operator.internal;
 import java.time.Duration;
 
 /**
- * A moment on this process's monotonic clock.
- *
- * @param nanos as {@link System#nanoTime} counts
+ * A point in time on this process's monotonic clock.
+ * @param nanos a value on the scale of {@link System#nanoTime}
  */
 public record Deadline(long nanos) {
-  /** Further than this, nanoseconds would overflow. */
+  /**
+   * Longer durations are capped at this value, so that nanoseconds do not overflow.
+   */
   private static final Duration LONGEST = Duration.ofDays(36_500);
 
-  /** So far from now. */
+  /**
+   * Returns the deadline that is the given time from now.
+   */
   public static Deadline in(Duration time) {
     return new Deadline(System.nanoTime()).plus(time);
   }
 
-  /** So much later. */
+  /**
+   * Returns a deadline that is later by the given time.
+   */
   Deadline plus(Duration time) {
     return new Deadline(nanos + (time.compareTo(LONGEST) < 0 ? time : LONGEST).toNanos());
   }
@@ -26,22 +31,30 @@ public record Deadline(long nanos) {
     return other.nanos - nanos > 0 ? other : this;
   }
 
-  /** Time left; zero once it has passed. */
+  /**
+   * Returns the remaining time, or zero if the deadline has passed.
+   */
   public Duration left() {
     return Duration.ofNanos(Math.max(0, nanos - System.nanoTime()));
   }
 
-  /** Time since this moment; zero if it is in the future. */
+  /**
+   * Returns the time since the deadline, or zero if it is in the future.
+   */
   Duration elapsed() {
     return Duration.ofNanos(Math.max(0, System.nanoTime() - nanos));
   }
 
-  /** Whether none is left. */
+  /**
+   * Returns whether the deadline has passed.
+   */
   public boolean passed() {
     return nanos - System.nanoTime() <= 0;
   }
 
-  /** Waits so long, but no longer than until then; blocks. */
+  /**
+   * Sleeps for the given time, but not beyond the deadline.
+   */
   public void pause(Duration time) {
     try {
       Thread.sleep(leftAtMost(time).toMillis());
@@ -50,7 +63,9 @@ public record Deadline(long nanos) {
     }
   }
 
-  /** Time left, but no more than a limit. */
+  /**
+   * Returns the remaining time, capped at the given limit.
+   */
   Duration leftAtMost(Duration limit) {
     Duration left = left();
     return left.compareTo(limit) < 0 ? left : limit;

@@ -24,9 +24,8 @@ final class DrainHistory {
   private long next;
 
   /**
-   * Starts after the drain's own revision.
-   *
-   * @param group empty for all groups
+   * Creates a reader that starts after the drain's own revision.
+   * @param group the group's name, or an empty string for all groups
    */
   DrainHistory(String group, long drainRevision) {
     this.group = group;

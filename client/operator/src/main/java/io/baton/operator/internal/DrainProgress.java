@@ -8,7 +8,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** Produces the messages of a drain that is being awaited. Belongs to the waiting thread. */
+/**
+ * Produces the progress and error messages while a caller waits for a drain. Only the waiting thread uses it.
+ */
 public final class DrainProgress {
   private final DrainRequest order;
   private final Consumer<String> progress;
@@ -21,7 +23,7 @@ public final class DrainProgress {
   }
 
   /**
-   * The command that addresses this drain, to which {@code --force} or {@code --abort} is added.
+   * Returns the command line that addresses this drain, to which {@code --force} or {@code --abort} can be appended.
    */
   public static String command(DrainRequest order) {
     return "baton drain "
@@ -49,10 +51,7 @@ public final class DrainProgress {
   CommandFailure timedOut(RemainingLeases left, Duration patience) {
     List<String> lines = new ArrayList<>();
     lines.add(
-        name()
-            + " is not empty after "
-            + TimeFormats.setting(patience.toMillis())
-            + "; the drain goes on. What is left:");
+        name() + " still holds leases after " + TimeFormats.setting(patience.toMillis()) + "; the drain continues. Remaining holders:");
     lines.addAll(left.lines(System.currentTimeMillis()));
     if (!left.releasing().isEmpty()) {
       lines.add(ReleaseDescriptions.options(command(order)));
@@ -64,14 +63,7 @@ public final class DrainProgress {
     return new CommandFailure(
         ExitCode.FAILED,
         List.of(
-            name()
-                + " is not empty: the handover of "
-                + abort.getGroup()
-                + " was aborted "
-                + StopEvents.abortedBy(abort)
-                + "; "
-                + abort.getMember()
-                + " keeps the role, under a new epoch if it had begun to stop",
+            name() + " still holds leases: the handover of " + abort.getGroup() + " was aborted " + StopEvents.abortedBy(abort) + "; " + abort.getMember() + " keeps the role, under a new epoch if it had begun to stop",
             "to try again: " + command(order)));
   }
 

@@ -5,16 +5,14 @@ import io.baton.tls.CoordinatorAddresses;
 import java.util.List;
 
 /**
- * Where a coordinator's API listens.
- *
- * @param host a name or an address; an IPv6 address without its brackets
- * @param port 1 to 65535
+ * The address of a coordinator's gRPC API.
+ * @param host a host name or an IP address; an IPv6 address has no brackets
+ * @param port the port, from 1 to 65535
  */
 public record Endpoint(String host, int port) {
   /**
-   * Reads what {@code -e} and BATON_ENDPOINTS hold, as an agent would.
-   *
-   * @throws CommandFailure where one of them is not an address
+   * Parses the value of {@code -e} or {@code BATON_ENDPOINTS}, by the same rules as the agent.
+   * @throws CommandFailure if the list is empty, or an address is invalid
    */
   public static List<Endpoint> parseList(String text) {
     if (text.replace(',', ' ').isBlank()) {
@@ -29,14 +27,13 @@ public record Endpoint(String host, int port) {
   }
 
   /**
-   * Reads one address.
-   *
-   * @throws CommandFailure where it is not one
+   * Parses a single address.
+   * @throws CommandFailure if the text is not exactly one valid address
    */
   public static Endpoint parse(String text) {
     List<Endpoint> all = parseList(text);
     if (all.size() != 1) {
-      throw new CommandFailure(ExitCode.USAGE, "'" + text + "' is more than one address");
+      throw new CommandFailure(ExitCode.USAGE, "expected a single address, but got '" + text + "'");
     }
     return all.get(0);
   }

@@ -12,7 +12,9 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The contract's names without what tells them apart on the wire. */
+/**
+ * Formats the enum values of the gRPC API for display, without their type prefixes such as {@code CAUSE_}.
+ */
 public final class EnumNames {
   private EnumNames() {}
 
@@ -20,13 +22,17 @@ public final class EnumNames {
     return strip(cause.name(), "CAUSE_");
   }
 
-  /** The cause of that name, however it is spelt; empty: there is none. */
+  /**
+   * Parses the name of a cause. Case, the prefix, and hyphens in place of underscores are ignored. Returns empty if there is no such cause.
+   */
   public static Optional<Cause> cause(String text) {
     String word = strip(text.strip().toUpperCase(Locale.ROOT).replace('-', '_'), "CAUSE_");
     return known().filter(cause -> of(cause).equals(word)).findFirst();
   }
 
-  /** All of them. */
+  /**
+   * Returns the names of all causes, separated by commas.
+   */
   public static String causes() {
     return known().map(EnumNames::of).collect(Collectors.joining(", "));
   }
@@ -56,12 +62,16 @@ public final class EnumNames {
     return strip(mode.name(), "MODE_").toLowerCase(Locale.ROOT).replace('_', '-');
   }
 
-  /** A number that is no number when it is 0. */
+  /**
+   * Formats a number, or returns an empty string if it is 0.
+   */
   public static String orEmpty(long number) {
     return number == 0 ? "" : Long.toString(number);
   }
 
-  /** What others wrote must not move the cursor of a terminal. */
+  /**
+   * Replaces control characters with spaces, so that untrusted text cannot move the cursor of a terminal.
+   */
   public static String printable(String text) {
     return text.codePoints().anyMatch(Character::isISOControl)
         ? text.replaceAll("\\p{Cntrl}+", " ")

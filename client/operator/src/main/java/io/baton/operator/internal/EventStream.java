@@ -13,7 +13,9 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Every event from a revision on, once and in order. One thread; blocks. */
+/**
+ * Delivers every event from a given revision on, exactly once and in order. This class blocks, and is not thread-safe.
+ */
 public final class EventStream extends WatchStream<WatchResponse> {
   private final Supplier<HelloResponse> hello;
   private final LongSupplier oldestRevision;
@@ -35,14 +37,13 @@ public final class EventStream extends WatchStream<WatchResponse> {
   }
 
   /**
-   * Delivers events until the sink has enough or the time is up.
-   *
-   * @param fromRevision the first to deliver; 0: only what happens from now on
-   * @param ofGroup empty: of the whole cluster
-   * @param until null: for ever
-   * @param sink takes an event; false ends it
-   * @return whether the sink has enough; false: the time is up
-   * @throws CommandFailure where history does not reach back that far, or nobody answers any more
+   * Delivers events until the sink returns false or the deadline passes.
+   * @param fromRevision the first revision to deliver, or 0 for new events only
+   * @param ofGroup the group's name, or an empty string for the whole cluster
+   * @param until the deadline, or null for none
+   * @param sink receives each event, and returns false to stop
+   * @return true if the sink stopped the stream, or false if the deadline passed
+   * @throws CommandFailure if the requested history has been compacted, or no coordinator serves the watch
    */
   public boolean follow(
       long fromRevision, String ofGroup, @Nullable Deadline until, Predicate<Event> sink) {
@@ -84,12 +85,7 @@ public final class EventStream extends WatchStream<WatchResponse> {
     long oldest = oldestRevision.getAsLong();
     throw new CommandFailure(
         ExitCode.FAILED,
-        "COMPACTED: the history from revision "
-            + next
-            + " on is no longer complete; the oldest kept is "
-            + oldest
-            + ": use --from-revision "
-            + oldest);
+        "COMPACTED: the history from revision " + next + " is no longer complete; the oldest retained revision is " + oldest + ", so use --from-revision " + oldest);
   }
 
   @Override

@@ -8,10 +8,9 @@ import io.baton.proto.v1.OnDemoteDeadline;
 import java.util.Collection;
 
 /**
- * What a cluster supports, according to its leader.
- *
+ * The feature levels of a cluster, as reported by its leader.
  * @param current the cluster's feature level
- * @param latest the highest feature level that the leader knows
+ * @param latest the highest feature level that the leader supports
  */
 public record FeatureLevels(int current, int latest) {
   private static final int RELEASE_REQUESTS = 3;
@@ -49,7 +48,9 @@ public record FeatureLevels(int current, int latest) {
     return current >= RELEASE_REQUESTS;
   }
 
-  /** The explanation and the remedy for a cluster without release requests. */
+  /**
+   * Returns the explanation and the remedy for a cluster that does not support release requests.
+   */
   String releaseRequestsMissing() {
     return "feature level "
         + RELEASE_REQUESTS

@@ -19,12 +19,16 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 
-/** Groups as the cluster stores them; blocks as {@link ClusterClient} does. */
+/**
+ * Reads and writes the groups that the cluster stores. Its methods block and fail like those of {@link ClusterClient}.
+ */
 public final class GroupStore {
   private static final String WHOLE_SPECS = "whole-specs";
   private static final String APPLY_GROUPS = "apply-groups";
 
-  /** Of a request; coordinators take 500 groups and 256 KB. */
+  /**
+   * The maximum number of groups in one request. Coordinators accept up to 500 groups and 256 KB.
+   */
   private static final int MOST_GROUPS = 250;
 
   private static final int MOST_BYTES = 150_000;
@@ -32,13 +36,17 @@ public final class GroupStore {
   private final ClusterClient cluster;
   private final Actor actor;
 
-  /** Stores in the name of an actor. */
+  /**
+   * Creates a store whose changes are attributed to the given actor.
+   */
   public GroupStore(ClusterClient cluster, Actor actor) {
     this.cluster = cluster;
     this.actor = actor;
   }
 
-  /** The group as it is now; empty where there is none. */
+  /**
+   * Returns the current state of a group, or empty if the group does not exist.
+   */
   public Optional<Group> find(String name) {
     GetGroupRequest request = GetGroupRequest.newBuilder().setName(name).build();
     try {
@@ -51,7 +59,9 @@ public final class GroupStore {
     }
   }
 
-  /** All groups as they are now, by name. */
+  /**
+   * Returns the current state of all groups, by name.
+   */
   public Map<String, Group> all() {
     Map<String, Group> all = new HashMap<>();
     Pagination.all(
@@ -64,19 +74,24 @@ public final class GroupStore {
     return all;
   }
 
-  /** Whether anything is stored. */
+  /**
+   * Determines whether {@code apply} changes anything.
+   */
   public enum Mode {
-    /** Says what would become of each group, whatever revision is named. */
+    /**
+     * Validates each group and reports what the result would be. The expected revision is ignored.
+     */
     TRY,
-    /** Stores each group, unless somebody has changed it since that revision. */
+    /**
+     * Stores each group, unless it has changed since the expected revision.
+     */
     STORE
   }
 
   /**
-   * Makes groups what they are to be, or says what would come of it.
-   *
-   * @param known takes each group's result, in their order, as soon as it is known
-   * @throws CommandFailure nobody answers; what {@code known} has not taken may not be done
+   * Creates or updates groups, or only reports what the result would be.
+   * @param known receives each group's result as soon as it is available, in the order of {@code groups}
+   * @throws CommandFailure if a request fails; groups whose results were not delivered may not have been applied
    */
   public void apply(
       List<GroupToApply> groups, Mode mode, BiConsumer<GroupToApply, AppliedGroup> known) {
@@ -96,7 +111,9 @@ public final class GroupStore {
     }
   }
 
-  /** How a run ends whose group was refused so. */
+  /**
+   * Returns the exit code for a group that was rejected with the given error.
+   */
   public static ExitCode code(ErrorDetail refusal) {
     return switch (refusal.getCode()) {
       case ERROR_CODE_INVALID -> ExitCode.USAGE;
@@ -120,7 +137,8 @@ public final class GroupStore {
       if (!failure.isUnknownRequest()) {
         throw failure;
       }
-      // While a cluster is upgraded, the leader may be older than who has said hello.
+      // During a rolling upgrade, the leader may be older than the coordinator that responded to
+      // Hello.
       LegacyGroupUpdates each = new LegacyGroupUpdates(this, cluster, actor, mode);
       return part.stream().map(each::apply).toList();
     }
@@ -149,16 +167,14 @@ public final class GroupStore {
     return parts;
   }
 
-  /** An older coordinator would not see that a spec is only to be tried, or replaced as a whole. */
+  /**
+   * Rejects coordinators that are too old. They would ignore the request fields that mark a spec as validate-only or as a full replacement.
+   */
   private static void insistOnWholeSpecs(HelloResponse hello) {
     if (!hello.getFeaturesList().contains(WHOLE_SPECS)) {
       throw new CommandFailure(
           ExitCode.FAILED,
-          "coordinator "
-              + hello.getCoordinatorId()
-              + " is of version "
-              + hello.getVersion()
-              + ", which takes no specs from files: upgrade the coordinators first");
+          "coordinator " + hello.getCoordinatorId() + " runs version " + hello.getVersion() + ", which does not support applying specs from files; upgrade the coordinators first");
     }
   }
 }

@@ -7,14 +7,18 @@ import java.time.Duration;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
-/** A group's picture, and then what changes in it. One thread; blocks. */
+/**
+ * Delivers a snapshot of a group's view, followed by its changes. This class blocks, and is not thread-safe.
+ */
 public final class GroupViewStream extends WatchStream<WatchGroupResponse> {
   private String group = "";
   private Predicate<WatchGroupResponse> wantsMore = message -> false;
   private String clusterId = "";
   private long next;
 
-  /** The highest revision that was delivered. */
+  /**
+   * The highest revision delivered so far.
+   */
   private long highest;
 
   GroupViewStream(
@@ -23,11 +27,10 @@ public final class GroupViewStream extends WatchStream<WatchGroupResponse> {
   }
 
   /**
-   * Delivers messages until the sink has enough.
-   *
-   * @param fromRevision the first change to deliver; 0: begins with a snapshot
-   * @param sink takes a message; false ends it
-   * @throws CommandFailure nobody answers any more
+   * Delivers messages until the sink returns false.
+   * @param fromRevision the revision of the first change to deliver, or 0 to start with a snapshot
+   * @param sink receives each message, and returns false to stop
+   * @throws CommandFailure if no coordinator serves the watch
    */
   public void follow(long fromRevision, String ofGroup, Predicate<WatchGroupResponse> sink) {
     next = fromRevision;
@@ -47,7 +50,9 @@ public final class GroupViewStream extends WatchStream<WatchGroupResponse> {
     return new WatchCall<>(endpoint, over.to(endpoint), WatchServiceStub::watchGroup, request);
   }
 
-  /** A snapshot of an older moment would follow what is newer. */
+  /**
+   * Detects a snapshot that is older than a message that was already delivered.
+   */
   @Override
   boolean isBehind(WatchGroupResponse message) {
     return message.getSnapshot().getBegins() && message.getRevision() < highest;
@@ -67,17 +72,17 @@ public final class GroupViewStream extends WatchStream<WatchGroupResponse> {
 
   @Override
   void compacted() {
-    notice("the history from revision " + next + " on is no longer complete: a new snapshot");
+    notice("the history from revision " + next + " is no longer complete; restarting from a new snapshot");
     next = 0;
   }
 
   @Override
   String resuming() {
-    return next == 0 ? "beginning anew" : "resuming from revision " + next;
+    return next == 0 ? "restarting from a new snapshot" : "resuming from revision " + next;
   }
 
   @Override
   String advice() {
-    return "begin anew later";
+    return "restart the watch later";
   }
 }

@@ -17,7 +17,9 @@ import io.baton.proto.v1.SwitchoverRequest;
 import io.baton.proto.v1.SwitchoverResponse;
 import java.util.Optional;
 
-/** Forces and aborts pending handovers. Blocks, and belongs to the thread of its client. */
+/**
+ * Forces and aborts pending handovers. Its methods block, and only the thread that owns the client may call them.
+ */
 final class HandoverControl {
   private final ClusterClient cluster;
 
@@ -36,7 +38,9 @@ final class HandoverControl {
     return FeatureLevels.of(cluster).hasReleaseRequests();
   }
 
-  /** Fails with the remedy if the cluster never has pending handovers to force or abort. */
+  /**
+   * Throws, with the remedy in the message, if the cluster's feature level has no pending handovers to force or abort.
+   */
   void requireSupport(String verb) {
     FeatureLevels levels = FeatureLevels.of(cluster);
     if (!levels.hasReleaseRequests()) {
@@ -76,7 +80,8 @@ final class HandoverControl {
     }
     SlotName.Builder slot =
         SlotName.newBuilder().setGroup(order.getGroup()).setSlot(order.getSlot());
-    // The holder may have stopped since the read. The events after the read tell either outcome.
+    // The holder may have stopped since the read. In either case, the events after the read show
+    // the outcome.
     var unused = force(HandoverSelector.newBuilder().setSlot(slot).build(), order.getActor());
     Lease lease = pending.get();
     return Optional.of(

@@ -11,26 +11,38 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Follows one switchover by its events, from the order, or from the revocation where nothing has to
- * be waited for, to the first lease that started, and tells it. Times are the coordinators' wall
- * clock, for people. Pure; one thread.
+ * Tracks one switchover through its history events, and formats a progress line for each. Tracking starts when the switchover is planned or, if it needs no waiting, when the holder is asked to step down. It ends when the first new lease has started. Times come from the coordinators' wall clock, and are for display only. This class does no I/O and is not thread-safe.
  */
 public final class HandoverTracker {
-  /** How it stands. */
+  /**
+   * The phase of the switchover.
+   */
   public enum State {
-    /** Ordered: it begins when somebody is a candidate for it. */
+    /**
+     * The switchover is accepted, and begins when a suitable member is a candidate.
+     */
     WAITING,
     /** The holder is finishing its work, and its lease is still valid. */
     RELEASING,
-    /** Under way. */
+    /**
+     * The old lease is revoked or has ended, and no new lease has started yet.
+     */
     RUNNING,
-    /** Somebody else is active. */
+    /**
+     * A new lease has started.
+     */
     DONE,
-    /** The order came to nothing; {@link #why} says what happened instead. */
+    /**
+     * The switchover never began; {@link #why} returns the reason.
+     */
     NOT_BEGUN,
-    /** The release request was withdrawn; {@link #why} says by whom. */
+    /**
+     * The release request was withdrawn; {@link #why} returns who or what withdrew it.
+     */
     ABORTED,
-    /** The group is being deleted, so nobody will be. */
+    /**
+     * The group is being deleted, so no member will become active.
+     */
     GROUP_DELETED
   }
 
@@ -49,42 +61,53 @@ public final class HandoverTracker {
   private State state = State.RUNNING;
 
   /**
-   * A handover of which nothing was seen yet.
-   *
-   * @param order what was asked for
-   * @param oldEpoch the epoch of the lease that is to be handed on
+   * Creates a tracker that has not seen any event yet.
+   * @param order the switchover request
+   * @param oldEpoch the epoch of the lease that is being handed over
    */
   public HandoverTracker(SwitchoverRequest order, long oldEpoch) {
     this.order = order;
     this.oldEpoch = oldEpoch;
   }
 
-  /** How it stands. */
+  /**
+   * Returns the current phase.
+   */
   public State state() {
     return state;
   }
 
-  /** Whether more is to come. */
+  /**
+   * Returns whether the switchover is still in progress.
+   */
   public boolean isOpen() {
     return state == State.WAITING || state == State.RELEASING || state == State.RUNNING;
   }
 
-  /** Present once the former holder has stopped, unless it stopped cleanly. */
+  /**
+   * Returns the former holder's forced stop, or empty if it stopped cleanly or has not stopped yet.
+   */
   Optional<ForcedStop> forcedStop() {
     return forcedStop;
   }
 
-  /** Who is active now; empty while nobody is. */
+  /**
+   * Returns the new active member, or an empty string if the switchover is not done.
+   */
   public String active() {
     return state == State.DONE ? holder : "";
   }
 
-  /** Why the handover did not begin or was aborted; empty in any other state. */
+  /**
+   * Returns why the handover did not begin or was aborted, or an empty string in any other state.
+   */
   public String why() {
     return why;
   }
 
-  /** Takes the next event; a line for people, or null where it says nothing about this handover. */
+  /**
+   * Applies the next event. Returns a progress line, or null if the event has nothing to report about this handover.
+   */
   public @Nullable String on(Event event) {
     if (!event.getGroup().equals(order.getGroup()) || !isOpen()) {
       return null;
@@ -118,22 +141,24 @@ public final class HandoverTracker {
     };
   }
 
-  // ------------------------------------------------------------------ before it begins
+  // ------------------------------------------------------------------ before the handover
 
   private @Nullable String planned(Event event) {
     if (event.getEpoch() != oldEpoch) {
       return null;
     }
     if (state == State.WAITING) {
-      return notBegun(event, "another order took its place" + to(event) + by(event));
+      return notBegun(event, "it was replaced by another switchover" + to(event) + by(event));
     }
     state = State.WAITING;
     plannedAt = event.getAtMillis();
-    String whom = order.getTo().isEmpty() ? "somebody" : order.getTo();
-    return line(event, "waits up to " + patience() + " until " + whom + " is a candidate");
+    String whom = order.getTo().isEmpty() ? "any member" : order.getTo();
+    return line(event, "waiting up to " + patience() + " for " + whom + " to become a candidate");
   }
 
-  /** A new process in a member's place is no loss. */
+  /**
+   * Returns whether the target member has left. A new incarnation that replaces the member does not count.
+   */
   private boolean isLossOfTarget(Event event) {
     return event.getType().equals("MEMBER_GONE")
         && event.getMember().equals(order.getTo())
@@ -141,14 +166,11 @@ public final class HandoverTracker {
         && event.getCause() != Cause.CAUSE_PROVEN_DEAD;
   }
 
-  /** The cluster keeps the order: whoever is back in time is still its target. */
+  /**
+   * Describes the loss of the target. The cluster keeps the switchover, so it still begins if the member returns in time.
+   */
   private String gone(Event event) {
-    return order.getTo()
-        + " is gone ("
-        + EnumNames.of(event.getCause())
-        + "); if it is back within "
-        + patience()
-        + " of the order, the handover may still begin";
+    return order.getTo() + " is gone (" + EnumNames.of(event.getCause()) + "); the handover may still begin if it returns within " + patience() + " of the request";
   }
 
   private String dropped(Event event) {
@@ -156,11 +178,8 @@ public final class HandoverTracker {
       return "it was aborted " + StopEvents.abortedBy(event);
     }
     return event.getCause() == Cause.CAUSE_DEADLINE_PASSED
-        ? (order.getTo().isEmpty() ? "nobody was a" : order.getTo() + " was no")
-            + " candidate within "
-            + patience()
-            + ", so the order was dropped"
-        : "the order was dropped: " + EnumNames.of(event.getCause());
+        ? (order.getTo().isEmpty() ? "no member became a" : order.getTo() + " did not become a") + " candidate within " + patience() + ", so the switchover was dropped"
+        : "the switchover was dropped: " + EnumNames.of(event.getCause());
   }
 
   private boolean isOfThisOrder(Event event) {
@@ -188,7 +207,7 @@ public final class HandoverTracker {
     return event.getActor().getName().isEmpty() ? "" : ", by " + event.getActor().getName();
   }
 
-  // ------------------------------------------------------------------ from then on
+  // ------------------------------------------------------------------ during the handover
 
   private @Nullable String revoked(Event event) {
     if (event.getEpoch() != oldEpoch) {
@@ -219,7 +238,9 @@ public final class HandoverTracker {
         : begin(event, State.RELEASING, "asked to finish and step down");
   }
 
-  /** While the order waits for a candidate, the abort concerns an earlier handover. */
+  /**
+   * Handles an abort. While this switchover is waiting for a candidate, an abort belongs to an earlier handover and is ignored.
+   */
   private @Nullable String aborted(Event event) {
     if (state == State.WAITING) {
       return null;
@@ -234,10 +255,7 @@ public final class HandoverTracker {
     if (waited && !isOfThisOrder(event)) {
       return notBegun(
           event,
-          event.getMember()
-              + " was told to step down meanwhile: "
-              + EnumNames.of(event.getCause())
-              + to(event));
+          event.getMember() + " was told to step down in the meantime: " + EnumNames.of(event.getCause()) + to(event));
     }
     state = next;
     begunAt = event.getAtMillis();
@@ -247,7 +265,7 @@ public final class HandoverTracker {
   private String ended(Event event) {
     if (state == State.WAITING) {
       return notBegun(
-          event, event.getMember() + "'s lease ended meanwhile: " + EnumNames.of(event.getCause()));
+          event, event.getMember() + "'s lease ended in the meantime: " + EnumNames.of(event.getCause()));
     }
     boolean first = event.getEpoch() == oldEpoch;
     if (first) {
@@ -261,7 +279,7 @@ public final class HandoverTracker {
 
   private static String ending(Event ended) {
     if (ended.getCause() != Cause.CAUSE_STOPPED && !StopEvents.isClean(ended)) {
-      return "lease ended without its word: " + EnumNames.of(ended.getCause());
+      return "lease ended without a stop report: " + EnumNames.of(ended.getCause());
     }
     return StopEvents.isForced(ended)
         ? "stopped by force, lease released"
@@ -285,55 +303,52 @@ public final class HandoverTracker {
     return line(event, "reported ACTIVE", startedAt - grantedAt);
   }
 
-  /** Under which the new active holds its lease; 0: nobody was granted one yet. */
+  /**
+   * Returns the epoch of the new lease, or 0 if none has been granted yet.
+   */
   public long epoch() {
     return epoch;
   }
 
-  /** From the order to step down until the new active has started. */
+  /**
+   * Returns the time from the request to step down until the new lease started.
+   */
   public long tookMillis() {
     return startedAt - begunAt;
   }
 
-  /** How much of that nobody was active. */
+  /**
+   * Returns the time during the handover in which no member was active.
+   */
   public long freeMillis() {
     return startedAt - endedAt;
   }
 
-  // ------------------------------------------------------------------ lines
+  // ------------------------------------------------------------------ formatting
 
-  /** The last line, once it is done. */
+  /**
+   * Returns the summary line of a completed switchover.
+   */
   public static String summary(SwitchoverRequest order, Switchover.Result result) {
-    return result
-            .forcedStop()
-            .map(
-                stop ->
-                    "Forced: "
-                        + stop.member()
-                        + " did not stop cleanly ("
-                        + stop.reason()
-                        + "). Handed over in ")
-            .orElse("Done in ")
-        + TimeFormats.span(result.took().toMillis())
-        + ". "
-        + (order.getSlot() == 0 ? "Without" : "Slot " + order.getSlot() + " without")
-        + " an active: "
-        + TimeFormats.span(result.withoutActive().toMillis())
-        + ".";
+    return result.forcedStop().map(stop -> "Forced: " + stop.member() + " did not stop cleanly (" + stop.reason() + "). Handed over in ").orElse("Done in ") + TimeFormats.span(result.took().toMillis()) + ". " + (order.getSlot() == 0 ? "Time" : "Time of slot " + order.getSlot()) + " without an active member: " + TimeFormats.span(result.withoutActive().toMillis()) + ".";
   }
 
-  /** What is handed over. */
+  /**
+   * Returns the name of the group that is handed over, with the slot unless it is slot 0.
+   */
   public static String where(SwitchoverRequest order) {
     return (order.getSlot() == 0 ? "" : "slot " + order.getSlot() + " of ") + order.getGroup();
   }
 
-  /** The command that follows it. */
+  /**
+   * Returns the command line that watches this handover.
+   */
   public static String watch(SwitchoverRequest order, SwitchoverResponse begun) {
     return "baton watch " + order.getGroup() + " --from-revision " + begun.getRevision();
   }
 
   /**
-   * The command that addresses this handover, to which {@code --force} or {@code --abort} is added.
+   * Returns the command line that addresses this handover, to which {@code --force} or {@code --abort} can be appended.
    */
   public static String command(SwitchoverRequest order, SwitchoverResponse begun) {
     return "baton switchover "

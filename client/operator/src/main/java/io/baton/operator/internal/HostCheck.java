@@ -8,9 +8,7 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * Checks that a host drain covers every lease holder that might run on the host. The coordinators
- * compare host names exactly, so this class also maps what an operator types to the name that the
- * members report. Pure.
+ * Checks that a host drain covers every lease holder that might run on the host. The coordinators compare host names exactly, so this class also maps what an operator types to the name that the members report. It does no I/O.
  */
 public final class HostCheck {
   private static final int MAX_NAMES = 10;
@@ -35,10 +33,7 @@ public final class HostCheck {
     if (matches.size() > 1) {
       throw refuse(
           host,
-          "members report several names that may mean it ("
-              + some(matches)
-              + "). Give all members of one machine the same host name, or drain each name that"
-              + " belongs to it");
+          "members report several names that may refer to it (" + some(matches) + "). Give all members of one machine the same host name, or drain each name that belongs to it");
     }
     requireHoldersReportHosts(host, members);
     return matches.get(0);
@@ -62,7 +57,9 @@ public final class HostCheck {
     }
   }
 
-  /** The distinct host names that present members report, sorted. */
+  /**
+   * Returns the distinct host names that present members report, in sorted order.
+   */
   public static List<String> reportedHosts(List<Member> members) {
     return members.stream()
         .filter(HostCheck::isPresent)
@@ -84,7 +81,9 @@ public final class HostCheck {
     return known.stream().filter(name -> mayBeSameHost(wanted, canonical(name))).toList();
   }
 
-  /** Two qualified names in different domains are different hosts. */
+  /**
+   * Returns whether the names are equal, or one is the short form of the other. Two qualified names in different domains are different hosts.
+   */
   private static boolean mayBeSameHost(String one, String other) {
     return one.equals(other) || one.equals(shortName(other)) || other.equals(shortName(one));
   }

@@ -14,7 +14,9 @@ import io.baton.proto.v1.UpdateGroupRequest;
 import java.util.Optional;
 import java.util.function.BiFunction;
 
-/** What coordinators of version 0.1 take instead of many groups at once. */
+/**
+ * Applies groups one at a time, for coordinators of version 0.1, which do not support the batch request.
+ */
 final class LegacyGroupUpdates {
   private final GroupStore store;
   private final ClusterClient cluster;

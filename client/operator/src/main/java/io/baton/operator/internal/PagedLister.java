@@ -16,9 +16,13 @@ import io.baton.proto.v1.Member;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Everything of a kind, however many answers it takes; blocks as the client does. */
+/**
+ * Lists all objects of a kind by reading as many pages as necessary. Its methods block and fail like those of {@link ClusterClient}.
+ */
 public final class PagedLister {
-  /** Groups in the answer to a request for the status; the others are not counted there. */
+  /**
+   * The maximum number of groups in a status response. The response does not report how many groups it omits.
+   */
   private static final int GROUPS_ANSWERED = 1_000;
 
   private final ClusterClient cluster;
@@ -29,13 +33,17 @@ public final class PagedLister {
     this.local = local;
   }
 
-  /** The status with every group and member. Several answers show no one moment. */
+  /**
+   * Returns the status with all groups and members. If that takes several requests, the result is not a consistent snapshot.
+   */
   public GetStatusResponse status() {
     GetStatusRequest request = GetStatusRequest.newBuilder().setLocal(local).build();
     return completed(cluster.read(local, stub -> stub.getStatus(request)));
   }
 
-  /** The same from its first answer; asks nothing where that has all. */
+  /**
+   * Adds the omitted groups and members to a status response. It sends no request if the response is complete.
+   */
   public GetStatusResponse completed(GetStatusResponse first) {
     GetStatusResponse.Builder status = first.toBuilder();
     if (status.getGroupsCount() >= GROUPS_ANSWERED) {
@@ -60,7 +68,9 @@ public final class PagedLister {
     return all;
   }
 
-  /** Leases; of all groups where none is named. */
+  /**
+   * Returns the leases of a group, or of all groups if the name is empty.
+   */
   public List<Lease> leases(String group) {
     List<Lease> all = new ArrayList<>();
     Pagination.all(
@@ -74,7 +84,9 @@ public final class PagedLister {
     return all;
   }
 
-  /** Who holds the locks of a group or waits for them; of all groups where none is named. */
+  /**
+   * Returns the lock holders and waiters of a group, or of all groups if the name is empty.
+   */
   public ListLocksResponse locks(String group) {
     ListLocksResponse.Builder all = ListLocksResponse.newBuilder();
     Pagination.all(
@@ -88,7 +100,9 @@ public final class PagedLister {
     return all.clearNext().build();
   }
 
-  /** Members, present and gone; of all groups where none is named. */
+  /**
+   * Returns the present and departed members of a group, or of all groups if the name is empty.
+   */
   public List<Member> members(String group) {
     List<Member> all = new ArrayList<>();
     Pagination.all(

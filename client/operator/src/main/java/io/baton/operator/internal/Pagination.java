@@ -3,15 +3,15 @@ package io.baton.operator.internal;
 import io.baton.proto.v1.Page;
 import java.util.function.Function;
 
-/** Reads a list to its end, page by page. */
+/**
+ * Reads all pages of a paginated list.
+ */
 public final class Pagination {
   private Pagination() {}
 
   /**
-   * Reads all pages.
-   *
-   * @param read reads one page, keeps what is in it, and returns the token of the next; empty: that
-   *     was the last
+   * Calls the function once for each page.
+   * @param read reads one page, stores its items, and returns the token of the next page, or an empty string after the last page
    */
   public static void all(Function<Page, String> read) {
     String token = "";

@@ -13,8 +13,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * Reports what a switchover is waiting for while the holder finishes its work. No events arrive in
- * that phase, so the monitor reads the lease now and then. Belongs to the waiting thread.
+ * Reports what a switchover is waiting for while the holder finishes its work. No events arrive in that phase, so the monitor polls the lease. Only the waiting thread uses it.
  */
 final class ReleaseMonitor {
   private final ClusterClient cluster;
@@ -81,7 +80,9 @@ final class ReleaseMonitor {
     steps.accept(new Step(handover.line(nowMillis, lease.getMember(), text), false));
   }
 
-  /** A failed read only skips one report; the event stream decides how the handover ends. */
+  /**
+   * Reads the group. A failed read only skips one report, because the event stream determines the outcome of the handover.
+   */
   private Group readGroup() {
     GetGroupRequest request =
         GetGroupRequest.newBuilder().setName(order.getGroup()).setLocal(true).build();

@@ -9,12 +9,18 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** Leases that a drain is to take yet, by their holders, each with what it waits for. Pure. */
+/**
+ * The leases that drained members still hold, grouped by holder, with descriptions of what each is waiting for. This class does no I/O.
+ */
 public final class RemainingLeases {
-  /** More lines than these are a number. */
+  /**
+   * The maximum number of holders to list by name.
+   */
   private static final int NAMED = 20;
 
-  /** None. */
+  /**
+   * The empty set of leases.
+   */
   public static final RemainingLeases NONE = new RemainingLeases(new TreeMap<>());
 
   private final SortedMap<String, List<Lease>> byHolder;
@@ -23,7 +29,9 @@ public final class RemainingLeases {
     this.byHolder = byHolder;
   }
 
-  /** Those of members that are drained. */
+  /**
+   * Groups the leases of drained members by holder.
+   */
   public static RemainingLeases of(List<Lease> leases) {
     return new RemainingLeases(
         leases.stream()
@@ -34,27 +42,37 @@ public final class RemainingLeases {
                     Collectors.toList())));
   }
 
-  /** A member by its full name, for people. */
+  /**
+   * Returns the display name of a member, for example {@code pay-1 of payments}.
+   */
   public static String holder(String group, String member) {
     return member + " of " + group;
   }
 
-  /** Whether the drain is done. */
+  /**
+   * Returns whether no lease remains, which means that the drain is complete.
+   */
   public boolean isEmpty() {
     return byHolder.isEmpty();
   }
 
-  /** How many leases. */
+  /**
+   * Returns the number of leases.
+   */
   public int count() {
     return byHolder.values().stream().mapToInt(List::size).sum();
   }
 
-  /** The members that hold them, as {@link #holder} names them. */
+  /**
+   * Returns the holders, in the format of {@link #holder}.
+   */
   Set<String> holders() {
     return byHolder.keySet();
   }
 
-  /** The leases whose holders are finishing their work. */
+  /**
+   * Returns the leases whose holders are finishing their work.
+   */
   List<Lease> releasing() {
     return byHolder.values().stream()
         .flatMap(List::stream)
@@ -62,7 +80,9 @@ public final class RemainingLeases {
         .toList();
   }
 
-  /** One line for each holder that is finishing its work, with the deadline that applies. */
+  /**
+   * Returns one line for each holder that is finishing its work, with the deadline that applies.
+   */
   List<String> releaseLines(long nowMillis) {
     return byHolder.entrySet().stream()
         .filter(entry -> entry.getValue().stream().anyMatch(ReleaseDescriptions::isPending))
@@ -71,15 +91,19 @@ public final class RemainingLeases {
         .toList();
   }
 
-  /** What to say of progress; nothing where the holders are the same. */
+  /**
+   * Returns a progress line if the set of holders has changed, and otherwise an empty list.
+   */
   public List<String> since(RemainingLeases before) {
     if (byHolder.keySet().equals(before.byHolder.keySet())) {
       return List.of();
     }
-    return List.of("waits for " + String.join(", ", byHolder.keySet()));
+    return List.of("waiting for " + String.join(", ", byHolder.keySet()));
   }
 
-  /** One line a holder: what it waits for, and where to look. */
+  /**
+   * Returns one line for each holder, which states what the holder is waiting for and how to investigate.
+   */
   public List<String> lines(long nowMillis) {
     List<String> lines = new ArrayList<>();
     byHolder.forEach(
@@ -88,7 +112,7 @@ public final class RemainingLeases {
       return lines;
     }
     List<String> first = new ArrayList<>(lines.subList(0, NAMED));
-    first.add("  and " + (lines.size() - NAMED) + " more: baton leases");
+    first.add("  and " + (lines.size() - NAMED) + " more; to list all, run: baton leases");
     return first;
   }
 
@@ -104,13 +128,11 @@ public final class RemainingLeases {
     }
     Lease first = leases.get(0);
     if (!first.getDrainWaitsFor().isEmpty()) {
-      return ": its turn comes after group " + first.getDrainWaitsFor();
+      return ": waiting for group " + first.getDrainWaitsFor() + " to be drained first";
     }
     if (first.getRevokedAtRevision() != 0) {
-      return ": was told to stop, and has not yet";
+      return ": its lease is revoked, but it has not stopped yet";
     }
-    return ": nobody can take over yet; see why: baton explain "
-        + first.getGroup()
-        + (first.getSlot() == 0 ? "" : " --slot " + first.getSlot());
+    return ": no member can take over yet; for details, run: baton explain " + first.getGroup() + (first.getSlot() == 0 ? "" : " --slot " + first.getSlot());
   }
 }

@@ -87,7 +87,9 @@ final class RunningDrain implements Drain {
     }
   }
 
-  /** The leader ends a pending release at its deadline, and a forced stop takes one more TTL. */
+  /**
+   * Extends the deadline while the drain makes progress. The leader ends a pending release at its deadline, and a forced stop takes one more TTL.
+   */
   private static Deadline extended(
       Deadline deadline, Duration patience, RemainingLeases before, RemainingLeases left) {
     OptionalLong ttlMillis = left.releasing().stream().mapToLong(Lease::getTtlMillis).max();
@@ -96,14 +98,16 @@ final class RunningDrain implements Drain {
         : deadline;
   }
 
-  /** Coordinators may be between two leaders: the order stands, and they are asked again. */
+  /**
+   * Reads the remaining leases, and retries until the deadline if the cluster does not respond. The drain stays in effect during a leader election.
+   */
   private RemainingLeases leftOnceAnswered(Deadline deadline) {
     while (true) {
       try {
         return left(new PagedLister(clients.get(), false));
       } catch (CommandFailure failure) {
         if (deadline.passed() || !NO_ANSWER.contains(failure.code())) {
-          throw failure.adding("the drain was ordered, and goes on");
+          throw failure.adding("the drain was accepted and continues");
         }
         deadline.pause(PAUSE);
       }
@@ -138,7 +142,7 @@ final class RunningDrain implements Drain {
       return all.leases(order.getMember().getGroup());
     } catch (CommandFailure failure) {
       if (failure.code() == ExitCode.NOT_FOUND) {
-        return List.of(); // The group was deleted meanwhile.
+        return List.of(); // The group was deleted in the meantime.
       }
       throw failure;
     }

@@ -11,7 +11,9 @@ import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-/** Follows a switchover by the history, and judges how it has ended. */
+/**
+ * Follows a switchover through the history events, and turns its outcome into a result or an error.
+ */
 record RunningSwitchover(
     Supplier<ClusterClient> clients,
     SwitchoverRequest order,
@@ -96,7 +98,7 @@ record RunningSwitchover(
     String to = order.getTo();
     int slot = order.getSlot();
     if (handover.state() == HandoverTracker.State.GROUP_DELETED) {
-      throw new CommandFailure(ExitCode.FAILED, "group " + group + " was deleted meanwhile");
+      throw new CommandFailure(ExitCode.FAILED, "group " + group + " was deleted during the switchover");
     }
     if (handover.state() == HandoverTracker.State.ABORTED) {
       throw new CommandFailure(
@@ -112,25 +114,14 @@ record RunningSwitchover(
     if (handover.state() == HandoverTracker.State.NOT_BEGUN) {
       throw new CommandFailure(
           ExitCode.FAILED,
-          "the switchover of "
-              + HandoverTracker.where(order)
-              + " did not begin: "
-              + handover.why()
-              + "; see what is there: baton explain "
-              + group
-              + (slot == 0 ? "" : " --slot " + slot));
+          "the switchover of " + HandoverTracker.where(order) + " did not begin: " + handover.why() + "; for details, run: baton explain " + group + (slot == 0 ? "" : " --slot " + slot));
     }
     boolean asAsked =
         to.isEmpty() ? !handover.active().equals(begun.getFrom()) : handover.active().equals(to);
     if (!asAsked) {
       throw new CommandFailure(
           ExitCode.FAILED,
-          handover.active()
-              + " is active"
-              + (slot == 0 ? "" : " in slot " + slot)
-              + (to.isEmpty() ? " again" : ", not " + to)
-              + "; see why: baton history "
-              + group);
+          handover.active() + " is active" + (slot == 0 ? "" : " in slot " + slot) + (to.isEmpty() ? " again" : ", not " + to) + "; for details, run: baton history " + group);
     }
   }
 }

@@ -7,11 +7,15 @@ import io.baton.proto.v1.StopKind;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Interprets the history events that tell how a planned handover ended. Pure. */
+/**
+ * Interprets the history events that record how a planned handover ended. This class does no I/O.
+ */
 public final class StopEvents {
   private StopEvents() {}
 
-  /** How the holder stopped, according to a LEASE_ENDED event. */
+  /**
+   * Returns how the holder stopped, according to a LEASE_ENDED event.
+   */
   public static StopKind kind(Event ended) {
     if (isForced(ended)) {
       return StopKind.STOP_KIND_FORCED;
@@ -29,8 +33,7 @@ public final class StopEvents {
   }
 
   /**
-   * What ended the wait for the holder, according to a LEASE_REVOKED event: the name of a cause, or
-   * empty if no release was pending.
+   * Returns what ended the wait for the holder, according to a LEASE_REVOKED event: the name of a cause, or an empty string if no release was pending.
    */
   static String trigger(Event revoked) {
     return revoked.getDetailsOrDefault("trigger", "");
@@ -75,13 +78,17 @@ public final class StopEvents {
     };
   }
 
-  /** Whether a drain gives up on a lease after this LEASE_RELEASE_ABORTED event. */
+  /**
+   * Returns whether a drain gives up on a lease after this LEASE_RELEASE_ABORTED event.
+   */
   static boolean endsDrain(Event aborted) {
     String reason = aborted.getDetailsOrDefault("reason", "");
     return !reason.equals("no_successor") && !reason.equals("spec_changed");
   }
 
-  /** Says who or what caused a LEASE_RELEASE_ABORTED event, to follow the word "aborted". */
+  /**
+   * Describes who or what caused a LEASE_RELEASE_ABORTED event, as a phrase that follows the word "aborted".
+   */
   static String abortedBy(Event aborted) {
     return switch (aborted.getDetailsOrDefault("reason", "")) {
       case "deadline" ->

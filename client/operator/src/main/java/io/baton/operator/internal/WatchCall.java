@@ -13,25 +13,33 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One stream of a watch. The next batch is asked for when the one before was taken, so the queue
- * holds two items at most: a batch and the end.
- *
- * @param <Q> what is asked
- * @param <R> a batch
+ * One streaming gRPC call of a watch. The next batch is requested only after the previous one has been consumed, so the queue holds at most two items: a batch and the end of the stream.
+ * @param <Q> the request type
+ * @param <R> the response type, which is one batch
  */
 final class WatchCall<Q, R> implements AutoCloseable {
-  /** What arrives. */
+  /**
+   * An item that the stream has received.
+   */
   sealed interface Item<R> {}
 
-  /** Some news, or none: a heartbeat. */
+  /**
+   * A batch of updates. An empty batch is a heartbeat.
+   */
   record Batch<R>(R response) implements Item<R> {}
 
-  /** Nothing more will come. */
+  /**
+   * The end of the stream.
+   */
   record End<R>(CallFailure failure) implements Item<R> {}
 
-  /** Which of the watches it is. */
+  /**
+   * The gRPC watch method to call.
+   */
   interface Method<Q, R> {
-    /** Begins it. */
+    /**
+     * Starts the call.
+     */
     void call(WatchServiceGrpc.WatchServiceStub stub, Q request, StreamObserver<R> receiver);
   }
 
@@ -48,7 +56,9 @@ final class WatchCall<Q, R> implements AutoCloseable {
     return endpoint;
   }
 
-  /** The next item; null when none came in time. */
+  /**
+   * Returns the next item, or null if none arrives within the timeout.
+   */
   @Nullable Item<R> poll(Duration patience) {
     try {
       Item<R> item = items.poll(patience.toNanos(), TimeUnit.NANOSECONDS);
@@ -66,7 +76,9 @@ final class WatchCall<Q, R> implements AutoCloseable {
     receiver.cancel();
   }
 
-  /** Called on gRPC's threads. */
+  /**
+   * Queues the responses. gRPC calls it on its own threads.
+   */
   private final class Receiver implements ClientResponseObserver<Q, R> {
     private volatile @Nullable ClientCallStreamObserver<Q> call;
 
@@ -112,7 +124,7 @@ final class WatchCall<Q, R> implements AutoCloseable {
           new End<>(
               CallFailure.of(
                   endpoint,
-                  Status.UNAVAILABLE.withDescription("it closed the stream"),
+                  Status.UNAVAILABLE.withDescription("the coordinator closed the stream"),
                   null,
                   true)));
     }

@@ -7,16 +7,16 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A watch that goes on whichever coordinators live: a stream that breaks, or is silent for longer
- * than three heartbeats, is opened again elsewhere where it was. One thread; blocks.
- *
- * @param <R> a batch of what arrives
+ * A watch that survives coordinator failures. If its stream breaks or misses three heartbeats, the watch reopens it on another coordinator at the same position. This class blocks, and is not thread-safe.
+ * @param <R> the response type, which is one batch
  */
 abstract class WatchStream<R> {
   private static final Duration PAUSE = Duration.ofMillis(100);
   private static final Duration SILENCE = Duration.ofSeconds(3);
 
-  /** Once there was contact, losing it is more likely to be temporary. */
+  /**
+   * The minimum time to keep reconnecting after a stream has worked. It is longer than the usual request timeout, because such an outage is more likely to be temporary.
+   */
   private static final Duration PATIENCE = Duration.ofMinutes(1);
 
   private final CoordinatorSelector route;
@@ -26,7 +26,9 @@ abstract class WatchStream<R> {
   private Deadline contactBy;
   private @Nullable Deadline until;
 
-  /** Something came since the last loss. */
+  /**
+   * Whether a batch has arrived since the last stream was lost.
+   */
   private boolean alive;
 
   WatchStream(
@@ -38,34 +40,47 @@ abstract class WatchStream<R> {
     this.contactBy = Deadline.in(timeout);
   }
 
-  /** Opens a stream where the last one was. */
+  /**
+   * Opens a stream that continues where the previous one stopped.
+   */
   abstract WatchCall<?, R> open(Endpoint endpoint, ChannelPool over);
 
-  /** Whether who sends this does not know yet what was delivered before: another may. */
+  /**
+   * Returns whether the sending coordinator lags behind what was already delivered. If so, the watch tries another one.
+   */
   boolean isBehind(R batch) {
     return false;
   }
 
-  /** What has arrived; false: it is enough. */
+  /**
+   * Processes a batch. Returns false to end the watch.
+   */
   abstract boolean take(R batch);
 
   /**
-   * History does not reach back to where it was: goes on otherwise, or throws {@link
-   * CommandFailure}.
+   * Handles the error that the history at the current position has been compacted. An implementation either moves its position or throws {@link CommandFailure}.
    */
   abstract void compacted();
 
-  /** Where it goes on, for people: "resuming from revision 7". */
+  /**
+   * Describes where the watch continues, for example "resuming from revision 7".
+   */
   abstract String resuming();
 
-  /** What to do if nobody serves it any more, for people. */
+  /**
+   * Describes what the user can do if no coordinator serves the watch.
+   */
   abstract String advice();
 
   final void notice(String line) {
     notices.accept(line);
   }
 
-  /** Until there is enough (true) or the time is up (false); null: for ever. */
+  /**
+   * Runs the watch.
+   * @param end the deadline, or null for none
+   * @return true if the consumer ended the watch, or false if the deadline passed
+   */
   final boolean run(@Nullable Deadline end) {
     until = end;
     contactBy = Deadline.in(timeout);
@@ -85,14 +100,16 @@ abstract class WatchStream<R> {
     until = until == null ? null : until.orLater(end);
   }
 
-  /** True: it is enough. False: this stream is of no more use. */
+  /**
+   * Delivers the batches of one stream. Returns true if the consumer ended the watch, or false if the stream is unusable or the deadline passed.
+   */
   private boolean deliver(WatchCall<?, R> call) {
     while (true) {
       Duration patience = until == null ? SILENCE : until.leftAtMost(SILENCE);
       WatchCall.Item<R> item = call.poll(patience);
       if (item instanceof WatchCall.Batch<R> batch) {
         if (isBehind(batch.response())) {
-          lost(call.endpoint(), "it is behind");
+          lost(call.endpoint(), "it lags behind the revisions already received");
           return false;
         }
         contactBy = Deadline.in(timeout.compareTo(PATIENCE) > 0 ? timeout : PATIENCE);
@@ -123,10 +140,10 @@ abstract class WatchStream<R> {
   private void lost(Endpoint endpoint, String cause) {
     if (contactBy.passed()) {
       throw new CommandFailure(
-          ExitCode.UNREACHABLE, "no coordinator serves the watch (" + cause + "); " + advice());
+          ExitCode.UNREACHABLE, "no coordinator can serve the watch (" + cause + "); " + advice());
     }
     if (alive) {
-      notice("lost " + endpoint + " (" + cause + "), " + resuming());
+      notice("lost the watch on " + endpoint + " (" + cause + "); " + resuming());
     }
     alive = false;
     route.unreachable(endpoint);

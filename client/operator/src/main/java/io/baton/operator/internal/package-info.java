@@ -1,4 +1,6 @@
-/** The way to the cluster, which the command shares. No promise holds for these classes. */
+/**
+ * The implementation of the admin client, which the CLI also uses. These classes are not public API, and can change in any release.
+ */
 @NullMarked
 package io.baton.operator.internal;
 

@@ -6,9 +6,7 @@ import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Whether a command that has ended is started again here, and when: so many times within a while,
- * at once and then after pauses that double. Beyond that another member is to try, and this one
- * stays away for a time that doubles, too. Pure; times are nanoseconds of one clock.
+ * Decides whether and when a command that has exited is restarted on this member. It allows a limited number of restarts within a time window: the first immediately, and the others after delays that double. Beyond that limit the member gives up, so that another member can try, and is not a candidate for a backoff period that also doubles. This class does no I/O. All times are nanoseconds of the same clock.
  */
 final class RestartPolicy {
   private static final long FIRST_PAUSE = TimeUnit.SECONDS.toNanos(1);
@@ -21,16 +19,17 @@ final class RestartPolicy {
   private long gaveUpAt = Long.MIN_VALUE;
 
   /**
-   * None was needed yet.
-   *
-   * @param most within the window; 0: never
+   * Creates a policy with no recorded restarts.
+   * @param most the maximum number of restarts within the window, or 0 to never restart
    */
   RestartPolicy(int most, long window) {
     this.most = most;
     this.window = window;
   }
 
-  /** It has ended: how long to wait before the next start; empty: there is none here. */
+  /**
+   * Records that the command has exited. Returns the delay before the restart, or empty if the restart limit is reached.
+   */
   OptionalLong next(long now) {
     while (!restarts.isEmpty() && now - restarts.peekFirst() > window) {
       restarts.removeFirst();
@@ -43,7 +42,9 @@ final class RestartPolicy {
     return OptionalLong.of(pause);
   }
 
-  /** It was given up here: how long this member stays away. */
+  /**
+   * Records that this member has given up. Returns how long it must not be a candidate.
+   */
   long absence(long now) {
     boolean again = gaveUpAt != Long.MIN_VALUE && now - gaveUpAt <= window + absence;
     absence = again ? Math.min(2 * absence, LONGEST_PAUSE) : FIRST_PAUSE;

@@ -16,17 +16,20 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tells systemd how its service does: that it is ready, what it is at, and that it lives. The JDK
- * can't open the socket for that, of datagrams with a path; Netty's native transport can.
+ * Sends sd_notify messages to systemd: readiness, status text and watchdog keepalives. It uses Netty's native transport, because the JDK does not support Unix domain datagram sockets.
  */
 final class SystemdNotifier implements AutoCloseable {
-  /** Where systemd listens; not set for whoever was not asked. */
+  /**
+   * The environment variable that names systemd's socket. It is unset if systemd does not expect notifications.
+   */
   static final String SOCKET = "NOTIFY_SOCKET";
 
   private final @Nullable Socket socket;
   private final String problem;
 
-  /** For the socket that the environment names; where it names none, nobody is told. */
+  /**
+   * Connects to the socket that the environment names. If it names none, notifications are discarded.
+   */
   SystemdNotifier(Map<String, String> environment) {
     String path = environment.getOrDefault(SOCKET, "");
     Socket opened = null;
@@ -34,18 +37,22 @@ final class SystemdNotifier implements AutoCloseable {
     try {
       opened = path.isEmpty() ? null : new Socket(path);
     } catch (Exception | LinkageError e) {
-      why = "systemd can't be told how the service does: " + e.getMessage();
+      why = "cannot send notifications to systemd: " + e.getMessage();
     }
     socket = opened;
     problem = why;
   }
 
-  /** Why nobody is told though somebody asked; empty: all is well. */
+  /**
+   * Returns why the configured socket could not be opened, or an empty string if there was no error.
+   */
   String problem() {
     return problem;
   }
 
-  /** One or more lines of sd_notify's, such as {@code READY=1}. Doesn't block. */
+  /**
+   * Sends one or more sd_notify lines, such as {@code READY=1}, without blocking.
+   */
   void say(String state) {
     if (socket != null) {
       var unused =
@@ -60,7 +67,9 @@ final class SystemdNotifier implements AutoCloseable {
     }
   }
 
-  /** Its classes are loaded only where it is wanted. */
+  /**
+   * Wraps the Netty channel, so that Netty's classes are loaded only if there is a socket.
+   */
   private static final class Socket {
     private final MultiThreadIoEventLoopGroup thread =
         new MultiThreadIoEventLoopGroup(
@@ -77,7 +86,8 @@ final class SystemdNotifier implements AutoCloseable {
     }
 
     Socket(String path) {
-      // A name that is no path begins with a zero, which an environment can't hold.
+      // The name of an abstract socket begins with a NUL byte. An environment variable cannot
+      // contain one, so systemd writes '@' instead.
       String name = path.startsWith("@") ? "\0" + path.substring(1) : path;
       channel =
           new Bootstrap()

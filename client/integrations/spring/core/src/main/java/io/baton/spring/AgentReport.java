@@ -6,7 +6,9 @@ import io.baton.spring.internal.Groups;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/** What the actuator shows of the agent. It reads local state, and never calls a coordinator. */
+/**
+ * Provides the agent's details for the Actuator endpoints. It reads local state, and never calls a coordinator.
+ */
 public final class AgentReport {
   private final Agent agent;
   private final Groups groups;

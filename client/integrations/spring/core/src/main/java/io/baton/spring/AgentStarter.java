@@ -4,14 +4,20 @@ import io.baton.agent.Agent;
 import io.baton.agent.AgentBuilder;
 import io.baton.agent.RoleListener;
 
-/** A bean of this type starts the agent: to add checks, say, or through a bridge. */
+/**
+ * Customizes how the agent is started. Declare a bean of this type to add health checks, for example, or to start the agent through a bridge.
+ *
+ * <pre>{@code
+ * AgentStarter starter = (builder, listener) -> builder.zone(lookUpZone()).listener(listener).start();
+ * }</pre>
+ */
 @FunctionalInterface
 public interface AgentStarter {
   /**
-   * Starts it.
-   *
-   * @param builder has what the properties say
-   * @param listener has to become the agent's: it calls the application
+   * Starts the agent.
+   * @param builder a builder that is already configured from the {@code baton} properties
+   * @param listener the listener that calls the application's role methods; the implementation must register it with the agent
+   * @return the started agent
    */
   Agent start(AgentBuilder builder, RoleListener listener);
 }

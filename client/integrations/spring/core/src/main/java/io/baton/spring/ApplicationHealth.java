@@ -2,13 +2,15 @@ package io.baton.spring;
 
 import java.util.Optional;
 
-/** What the actuator says of the application. The starters have it for their version of Boot. */
+/**
+ * Reads the application's health from Actuator. Each starter provides an implementation for its version of Spring Boot.
+ */
 @FunctionalInterface
 public interface ApplicationHealth {
   /**
-   * The status of an indicator or a group, such as {@code UP}; empty where there is none.
-   *
-   * @param path as below {@code /actuator/health}
+   * Returns the status of a health indicator or a health group.
+   * @param path the path segments below {@code /actuator/health}
+   * @return the status code, such as {@code UP}, or empty if nothing exists at that path
    */
   Optional<String> status(String... path);
 }

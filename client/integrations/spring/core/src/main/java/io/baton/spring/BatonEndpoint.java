@@ -4,7 +4,9 @@ import java.util.Map;
 import org.springframework.boot.actuate.endpoint.annotation.Endpoint;
 import org.springframework.boot.actuate.endpoint.annotation.ReadOperation;
 
-/** {@code /actuator/baton}. */
+/**
+ * The Actuator endpoint {@code /actuator/baton}, which shows the state of the agent.
+ */
 @Endpoint(id = "baton")
 public final class BatonEndpoint {
   private final AgentReport report;
@@ -13,7 +15,9 @@ public final class BatonEndpoint {
     this.report = report;
   }
 
-  /** See {@link AgentReport#details}. */
+  /**
+   * Returns the agent's details, as described at {@link AgentReport#details}.
+   */
   @ReadOperation
   public Map<String, Object> baton() {
     return report.details();

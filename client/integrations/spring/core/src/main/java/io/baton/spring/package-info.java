@@ -1,4 +1,6 @@
-/** An agent in a Spring Boot application; what is the same for Boot 3.5 and 4. */
+/**
+ * Runs a Baton agent in a Spring Boot application. This package is shared by the starters for Spring Boot 3.5 and 4.
+ */
 @NullMarked
 package io.baton.spring;
 

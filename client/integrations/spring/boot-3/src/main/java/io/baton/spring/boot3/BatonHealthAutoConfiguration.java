@@ -13,14 +13,18 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.context.annotation.Bean;
 
-/** Joins the agent and the actuator's health, both ways. */
+/**
+ * Integrates the agent with Actuator health. It exposes the agent as a health indicator, and makes the application's health available to the agent.
+ */
 @AutoConfiguration(after = BatonAutoConfiguration.class)
 @ConditionalOnClass({HealthIndicator.class, HealthEndpoint.class})
 @ConditionalOnBean(AgentReport.class)
 public final class BatonHealthAutoConfiguration {
   BatonHealthAutoConfiguration() {}
 
-  /** Always UP: no restart helps against being passive, or against coordinators that are away. */
+  /**
+   * Creates an indicator that is always UP, because a restart helps neither a passive instance nor one that cannot reach the coordinators.
+   */
   @Bean
   HealthIndicator batonHealthIndicator(AgentReport report) {
     return () -> Health.up().withDetails(report.details()).build();

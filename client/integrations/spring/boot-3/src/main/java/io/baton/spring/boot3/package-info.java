@@ -1,4 +1,6 @@
-/** Health, by the types of Spring Boot 3.5. */
+/**
+ * Actuator health integration for Spring Boot 3.5.
+ */
 @NullMarked
 package io.baton.spring.boot3;
 

@@ -1,4 +1,6 @@
-/** Health, by the types of Spring Boot 4. */
+/**
+ * Actuator health integration for Spring Boot 4.
+ */
 @NullMarked
 package io.baton.spring.boot4;
 
