@@ -5,7 +5,9 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.util.Properties;
 
-/** The version of this build. */
+/**
+ * Reads the version of this build from a classpath resource.
+ */
 final class BuildVersion {
   private static final String RESOURCE = "version.properties";
 

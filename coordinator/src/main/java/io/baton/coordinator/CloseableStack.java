@@ -5,7 +5,9 @@ import java.util.Deque;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** What was opened, to be closed in the opposite order, whatever fails on the way. Thread-safe. */
+/**
+ * Closes resources in the reverse of the order in which they were added. If one fails to close, the error is logged and the others are still closed. Thread-safe.
+ */
 final class CloseableStack implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(CloseableStack.class);
 
@@ -22,7 +24,7 @@ final class CloseableStack implements AutoCloseable {
       try {
         opened.pop().close();
       } catch (Exception e) {
-        LOG.warn("could not close: {}", e.toString());
+        LOG.warn("failed to close a resource: {}", e.toString());
       }
     }
   }

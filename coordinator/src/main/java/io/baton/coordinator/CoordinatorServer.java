@@ -59,8 +59,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One coordinator, put together: the disk, the log, the node on its core thread, and the ports in
- * front of it.
+ * Assembles and runs one coordinator: its data directory, Raft log, core thread and network servers.
  */
 final class CoordinatorServer {
   private static final Logger LOG = LoggerFactory.getLogger(CoordinatorServer.class);
@@ -91,10 +90,8 @@ final class CoordinatorServer {
   }
 
   /**
-   * Starts everything; blocks until this coordinator serves, which on a first start takes as long
-   * as the others do.
-   *
-   * @throws IOException it can't start; the message says why
+   * Starts all components and blocks until this coordinator is serving. On the first start, this includes waiting for the other coordinators to come up.
+   * @throws IOException if startup fails; the message gives the reason
    */
   void start() throws IOException, InterruptedException {
     TrustSettings trust = config.readTrust();
@@ -108,7 +105,7 @@ final class CoordinatorServer {
     RocksStore store =
         resources.add(in(data, () -> new RocksStore(data.resolve("store"), disk, faults)));
     if (!directory.restoredFrom().isEmpty() && store.newest().isEmpty()) {
-      throw new UnusableDirectoryException("the restore into " + data + " broke off: run it again");
+      throw new UnusableDirectoryException("the restore into " + data + " did not finish; run it again");
     }
     Ticker ticker = System::nanoTime;
     CoreThread core =
@@ -116,7 +113,7 @@ final class CoordinatorServer {
             config.advanced().coreQueue(),
             ticker,
             broken -> {
-              throw faults.fatal("the core thread", broken);
+              throw faults.fatal("the core thread failed", broken);
             });
     resources.add(core::stop);
     PeerClients peers = resources.add(new PeerClients(raft, trust));
@@ -236,15 +233,14 @@ final class CoordinatorServer {
   }
 
   /**
-   * Stops in good order: refuses new work, hands leadership on, and closes. Blocks for some two
-   * seconds at most, and for what Ratis takes.
+   * Shuts down gracefully: rejects new work, transfers leadership and closes all components. Blocks for up to about two seconds for the transfer, plus the time that Ratis needs to close.
    */
   void stop() {
     handover.run();
     resources.close();
   }
 
-  // ------------------------------------------------------------------ parts
+  // ------------------------------------------------------------------ startup helpers
 
   private DiskSpaceGuard.Bounds bounds() {
     return new DiskSpaceGuard.Bounds(
@@ -288,17 +284,23 @@ final class CoordinatorServer {
                 readiness::obstacle));
   }
 
-  /** Reads and writes a directory. */
+  /**
+   * A startup step that accesses a directory and returns a result.
+   */
   private interface Work<T> {
     T run() throws IOException;
   }
 
-  /** The same without a result. */
+  /**
+   * A startup step that accesses a directory and has no result.
+   */
   private interface StartAction {
     void run() throws IOException;
   }
 
-  /** Whoever refuses says where and why; the system often leaves out one of them. */
+  /**
+   * Runs a step and makes sure that an I/O error names both the path and the reason, because the JDK often omits one of them. Unusable-directory and bind errors already name both.
+   */
   private static <T> T in(Path directory, Work<T> work) throws IOException {
     try {
       return work.run();
@@ -318,7 +320,9 @@ final class CoordinatorServer {
         });
   }
 
-  /** Opens a port. */
+  /**
+   * Starts a server on an address.
+   */
   private interface Opening<T> {
     T at(InetSocketAddress address) throws IOException;
   }
@@ -329,7 +333,7 @@ final class CoordinatorServer {
     } catch (IOException | IllegalArgumentException e) {
       Throwable cause = e.getCause() == null ? e : e.getCause();
       throw new IOException(
-          "the " + name + " port " + bind + " can't be opened: " + cause.getMessage(), e);
+          "cannot open the " + name + " port " + bind + ": " + cause.getMessage(), e);
     }
   }
 
@@ -337,18 +341,18 @@ final class CoordinatorServer {
     return CompletableFuture.supplyAsync(work, core).join();
   }
 
-  // ------------------------------------------------------------------ the end
+  // ------------------------------------------------------------------ shutdown
 
   private static void handOver(CoordinatorCore node, CoreThread core, RatisLog log) {
     core.execute(node::drain);
     if (log.status().role() != LogStatus.RaftRole.LEADER) {
       return;
     }
-    LOG.info("stops, and hands leadership on");
+    LOG.info("shutting down; transferring leadership");
     try {
-      // What is in flight settles first: a transfer under writes often fails.
+      // Let in-flight writes finish first, because a transfer often fails during writes.
       TimeUnit.MILLISECONDS.sleep(SETTLE_MILLIS);
-      log.transferLeadership("stops");
+      log.transferLeadership("shutting down");
       long deadline = System.nanoTime() + HANDOVER_NANOS;
       while (isLeader(log) && !alone(log) && System.nanoTime() < deadline) {
         TimeUnit.MILLISECONDS.sleep(10);

@@ -11,11 +11,8 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The one thread that owns the state and the service: runs what is queued, in order, and the tick
- * when it is due. Clients' work is bounded; the log's and the ends of streams are not, since they
- * must not be lost and their sources bound them.
- *
- * <p>Whatever is thrown on it is a broken invariant and ends the process.
+ * The single thread that owns the replicated state and the service layer. It runs queued tasks in order, and runs the tick when it is due. The number of queued client tasks is bounded. Tasks from the Raft log and stream-close notifications are not bounded here, because they must not be lost and their sources already limit them.
+ * <p>Any exception on this thread is treated as a broken invariant and stops the process.
  */
 final class CoreThread implements CoreQueue {
   private static final long TICK_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
@@ -37,9 +34,8 @@ final class CoreThread implements CoreQueue {
 
   /**
    * Starts the thread.
-   *
-   * @param maxClients clients' work that may wait
-   * @param broken called with what was thrown; the thread ends then
+   * @param maxClients the maximum number of queued client tasks
+   * @param broken receives any uncaught exception, after which the thread exits
    */
   CoreThread(int maxClients, Ticker ticker, Consumer<Throwable> broken) {
     this.maxClients = maxClients;
@@ -49,7 +45,9 @@ final class CoreThread implements CoreQueue {
     thread.start();
   }
 
-  /** From now on runs {@code tick} whenever it is due, and every 50 ms at least. */
+  /**
+   * Schedules {@code tick} to run whenever it is due, and at least every 50 ms.
+   */
   void drive(Runnable tick, LongSupplier nextTickNanos) {
     execute(() -> driven = new Driven(tick, nextTickNanos));
   }
@@ -74,7 +72,9 @@ final class CoreThread implements CoreQueue {
     return true;
   }
 
-  /** How many pieces of clients' work it has done. Any thread. */
+  /**
+   * Returns the number of client tasks completed so far. May be called from any thread.
+   */
   long served() {
     return served.get();
   }
@@ -92,7 +92,7 @@ final class CoreThread implements CoreQueue {
         if (work != null) {
           work.run();
         }
-        // Looking at the clock takes as long as some of the work.
+        // Reading the clock costs as much as some tasks, so do not read it after every task.
         if (runs++ % RUNS_A_LOOK == 0 && isPast(due(ticked))) {
           ticked = ticker.nanos();
           tick();
@@ -103,7 +103,9 @@ final class CoreThread implements CoreQueue {
     }
   }
 
-  /** The clock is read after what is due has been asked for: that may be "now". */
+  /**
+   * Returns whether the given time has been reached. The clock must be read after the due time has been computed, because the due time may be "now".
+   */
   private boolean isPast(long nanos) {
     return ticker.nanos() - nanos >= 0;
   }
@@ -114,7 +116,9 @@ final class CoreThread implements CoreQueue {
     }
   }
 
-  /** Not before a millisecond has passed, lest a tick that can do nothing yet spins. */
+  /**
+   * Returns when the next tick is due. Ticks are at least 1 ms apart, so that a tick that cannot make progress yet does not spin.
+   */
   private long due(long tickedNanos) {
     long latest = tickedNanos + TICK_NANOS;
     if (driven == null) {
@@ -124,7 +128,9 @@ final class CoreThread implements CoreQueue {
     return Math.min(latest, wanted);
   }
 
-  /** Ends after what runs now; waits for it for at most a second. Not on the core thread. */
+  /**
+   * Stops the thread after the current task, and waits up to one second for it to exit. Must not be called on the core thread.
+   */
   void stop() {
     stopped = true;
     execute(() -> {});

@@ -17,7 +17,9 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 
-/** What the log's side asks of the node, in the shape it asks for it. */
+/**
+ * Adapts {@link CoordinatorApi} to the callbacks that the Raft layer needs.
+ */
 final class CoreThreadQueries {
   private final CoordinatorApi api;
   private final CoreQueue core;
@@ -27,7 +29,9 @@ final class CoreThreadQueries {
     this.core = core;
   }
 
-  /** Submits a coordinator's own command; fails where it is refused. Any thread. */
+  /**
+   * Submits a command that the coordinator itself issues. The future fails if the request is refused. May be called from any thread.
+   */
   CompletableFuture<Outcome> submit(Command command, Actor actor) {
     CompletableFuture<Outcome> outcome = new CompletableFuture<>();
     core.execute(
@@ -35,7 +39,9 @@ final class CoreThreadQueries {
     return outcome;
   }
 
-  /** What the applied state knows of a coordinator; fails where too much waits. Any thread. */
+  /**
+   * Looks up a coordinator in the applied state. The future fails if the core thread's queue is full. May be called from any thread.
+   */
   CompletableFuture<CoordinatorRegistry.Entry> registryEntry(String id) {
     CompletableFuture<CoordinatorRegistry.Entry> entry = new CompletableFuture<>();
     boolean taken =
@@ -50,7 +56,9 @@ final class CoreThreadQueries {
         Optional.ofNullable(view.state().coordinators().get(id)));
   }
 
-  /** Another coordinator has applied that revision. Any thread. */
+  /**
+   * Checks the revision that another coordinator has applied, to detect a rolled-back data directory. May be called from any thread.
+   */
   void witnessed(String coordinator, String clusterId, long revision) {
     core.execute(
         () ->
@@ -62,7 +70,9 @@ final class CoreThreadQueries {
                 ResponseHandler.into(new CompletableFuture<>())));
   }
 
-  /** The whole state, for a snapshot. Core thread. */
+  /**
+   * Returns all entities of the state, for a snapshot. Must be called on the core thread.
+   */
   Stream<Entity> entities() {
     CompletableFuture<Stream<Entity>> entities = new CompletableFuture<>();
     api.read(false, view -> view.state().unorderedEntities(), ResponseHandler.into(entities));

@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 
 /** The address, configuration and temporary directory of {@code baton server --dev}. */
 final class DevMode {
-  static final String BANNER = "NOT HIGHLY AVAILABLE: one coordinator, for trying things out";
+  static final String BANNER = "NOT HIGHLY AVAILABLE: a single coordinator, for development only";
 
   static final String DEFAULT_API = "127.0.0.1:7000";
   static final String FALLBACK_API = "127.0.0.1:7010";
@@ -30,8 +30,7 @@ final class DevMode {
   private DevMode() {}
 
   /**
-   * Returns where to listen without {@code --api}. macOS runs AirPlay Receiver on port 7000. If the
-   * next port is occupied too, another coordinator is running, and the start must fail as usual.
+   * Returns the address to listen on if {@code --api} is not given. macOS runs AirPlay Receiver on port 7000. If the next port is occupied too, another coordinator is running, and startup must fail as usual.
    */
   static String defaultApi(String osName, IntPredicate isFree) {
     boolean airPlay =
@@ -39,7 +38,9 @@ final class DevMode {
     return airPlay ? FALLBACK_API : DEFAULT_API;
   }
 
-  /** Whether a server can listen on that port of the loopback address. */
+  /**
+   * Returns whether a server can listen on the given port of the loopback address.
+   */
   static boolean isFree(int port) {
     try (ServerSocket socket = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
       return socket.isBound();
@@ -48,7 +49,9 @@ final class DevMode {
     }
   }
 
-  /** Adds the remedy if a start failed because a port is occupied. */
+  /**
+   * Adds advice to the message if startup failed because a port is occupied.
+   */
   static IOException withRemedy(IOException failure) {
     for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
       if (cause instanceof BindException) {
@@ -62,7 +65,9 @@ final class DevMode {
     return failure;
   }
 
-  /** The configuration of a cluster of one, as a file would hold it. */
+  /**
+   * Returns the YAML configuration of a single-coordinator cluster.
+   */
   static String configuration(String api) throws UsageException {
     Matcher form = API.matcher(api);
     if (!form.matches() || Integer.parseInt(form.group(2)) > 65_533) {
@@ -83,7 +88,9 @@ final class DevMode {
     return Files.createTempDirectory("baton-dev-");
   }
 
-  /** Best effort: what can't be deleted is left to the system. */
+  /**
+   * Deletes a directory tree on a best-effort basis. Files that cannot be deleted are left for the operating system to clean up.
+   */
   static void delete(Path directory) {
     try (Stream<Path> files = Files.walk(directory)) {
       List<Path> leavesFirst = files.sorted(Comparator.reverseOrder()).toList();

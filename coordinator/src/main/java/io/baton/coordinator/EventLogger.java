@@ -13,9 +13,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Writes what happens to the log, one line each, as {@code key=value} pairs. Nobody reads hundreds
- * a second, and the core thread would write little else: beyond some the rest is in history alone.
- * The core thread owns it.
+ * Logs each history event as one line of {@code key=value} pairs. Logging is limited to 200 events per second, because the core thread would otherwise do little else under load. Events over the limit appear only in the history. Owned by the core thread.
  */
 final class EventLogger implements EventJournal {
   private static final Logger LOG = LoggerFactory.getLogger("baton");
@@ -41,7 +39,7 @@ final class EventLogger implements EventJournal {
       Map<String, Object> fields = fields(event);
       LOG.atInfo().addKeyValue("change", fields).log(line(fields));
     } else if (written == A_SECOND + 1) {
-      LOG.info("more changes follow at once, from rev={} on: see baton events", event.revision());
+      LOG.info("event logging is throttled from rev={} for up to one second; see 'baton history'", event.revision());
     }
   }
 
@@ -50,7 +48,9 @@ final class EventLogger implements EventJournal {
     LOG.info(line);
   }
 
-  /** What it has, in the order of a line. Its time is the leader's, and the same in every log. */
+  /**
+   * Returns the event's non-empty fields in the order in which they are logged. The timestamp comes from the leader, so it is the same in every coordinator's log.
+   */
   static Map<String, Object> fields(HistoryEvent event) {
     Map<String, Object> fields = new LinkedHashMap<>();
     fields.put("event", event.type().name());
@@ -77,7 +77,9 @@ final class EventLogger implements EventJournal {
     return line.toString();
   }
 
-  /** What others wrote must neither end the line nor look like a pair of ours. */
+  /**
+   * Quotes and escapes a value if needed, so that client input cannot break the line or forge a {@code key=value} pair.
+   */
   private static String quoted(String value) {
     boolean plain = value.chars().allMatch(c -> c > ' ' && c < 127 && c != '"' && c != '=');
     return plain

@@ -5,8 +5,7 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Ends the process with a clear last line: a coordinator is serving or dead. Other threads go on
- * until the very end, but what they log is not printed any more.
+ * Halts the process after a fatal error, so that a coordinator never keeps running in a broken state. The cause is printed as the last line. Other threads run until the halt, but their log output is discarded.
  */
 final class HaltingFaultHandler implements FaultHandler {
   private static final long LAST_WORDS_MILLIS = 1_000;
@@ -23,7 +22,9 @@ final class HaltingFaultHandler implements FaultHandler {
     return new IllegalStateException(what, cause);
   }
 
-  /** A reader of stderr that has stalled must not keep a dead process alive. */
+  /**
+   * Halts after a delay from another thread, in case writing to stderr blocks.
+   */
   private static void haltSoon() {
     Thread halt =
         new Thread(

@@ -10,15 +10,15 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 
 /**
- * Has old objects collected while there is nothing to do. The serial collector looks at them only
- * when the heap is full: an idle coordinator would keep all the memory that it ever had, and pause
- * in a busy moment instead.
+ * Triggers a full GC when the coordinator is idle. The serial collector collects the old generation only when it is full. Without this class, an idle coordinator would keep its peak memory usage, and would pause at a busy moment instead.
  */
 final class IdleGarbageCollector implements AutoCloseable {
   private static final long LOOK_MILLIS = 1_000;
   private static final String SERIAL = "Tenured Gen";
 
-  /** A larger heap may hold so much that lives that a collection takes seconds. */
+  /**
+   * Larger heaps may hold so much live data that a full GC takes seconds.
+   */
   private static final long LARGEST_HEAP = 1L << 30;
 
   private final MemoryPoolMXBean old;
@@ -40,9 +40,8 @@ final class IdleGarbageCollector implements AutoCloseable {
   }
 
   /**
-   * Looks every second from now on, if this process has that collector and a small heap.
-   *
-   * @param leads whether this coordinator leads: then a pause may cost an election
+   * Starts checking once per second. Does nothing unless the JVM uses the serial collector with a small heap.
+   * @param leads whether this coordinator is the leader, in which case a pause may cause an election
    */
   static AutoCloseable start(BooleanSupplier leads) {
     for (MemoryPoolMXBean pool : ManagementFactory.getMemoryPoolMXBeans()) {

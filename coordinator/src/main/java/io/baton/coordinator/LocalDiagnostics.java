@@ -13,7 +13,9 @@ import java.util.Locale;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
-/** Puts the checkup together from the disk, the peers and the configuration. Thread-safe. */
+/**
+ * Collects this coordinator's data for {@code baton doctor}: disk latency, peer connectivity and configuration. Thread-safe.
+ */
 final class LocalDiagnostics implements Diagnostics {
   private static final Duration REST = Duration.ofSeconds(5);
   private static final long STALLED_MILLIS = 3_000;

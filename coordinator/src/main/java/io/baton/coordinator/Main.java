@@ -26,8 +26,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * {@code baton server}. Whatever goes wrong ends the process with a clear last line: 2 for a
- * configuration that can't be used, 1 for anything else.
+ * The entry point of {@code baton server}. On any error, the process prints the cause as its last line and exits with status 2 for invalid arguments or configuration, or with status 1 otherwise.
  */
 public final class Main {
   private static final Logger LOG = LoggerFactory.getLogger(Main.class);
@@ -40,7 +39,9 @@ public final class Main {
 
   private Main() {}
 
-  /** Runs until it is told to stop. */
+  /**
+   * Starts the server, which runs until the process is signaled to stop.
+   */
   public static void main(String[] arguments) {
     GrpcLogBridge.install();
     Thread.setDefaultUncaughtExceptionHandler(Main::broken);
@@ -51,12 +52,12 @@ public final class Main {
     } catch (InvalidSettingsException e) {
       end(MISUSED, String.join("\n", e.mistakes()));
     } catch (IOException e) {
-      end(FAILED, "baton: can't start: " + e.getMessage());
+      end(FAILED, "baton: cannot start: " + e.getMessage());
     } catch (InterruptedException e) {
       end(FAILED, "baton: interrupted");
     } catch (Throwable e) {
-      LOG.error("can't start", e);
-      end(FAILED, "baton: can't start: " + e);
+      LOG.error("startup failed", e);
+      end(FAILED, "baton: cannot start: " + e);
     }
   }
 
@@ -77,7 +78,9 @@ public final class Main {
 
   // ------------------------------------------------------------------ configuration
 
-  /** What a start would take for true. */
+  /**
+   * Validates the TLS settings, and prints the effective configuration and any warnings.
+   */
   private static void check(ConfigLoader.LoadedConfig loaded) throws IOException {
     var unused = loaded.config().readTrust();
     loaded.effective().forEach(System.out::println);
@@ -95,7 +98,7 @@ public final class Main {
       return load(file, text, arguments.flags());
     } catch (IOException e) {
       throw new UsageException(
-          "the configuration can't be read: " + FileErrors.at(Path.of(file), e));
+          "cannot read the configuration: " + FileErrors.at(Path.of(file), e));
     }
   }
 
@@ -119,9 +122,7 @@ public final class Main {
       return DevMode.temporaryDirectory();
     } catch (IOException e) {
       throw new IOException(
-          "no directory for --dev: "
-              + FileErrors.at(Path.of(System.getProperty("java.io.tmpdir")), e)
-              + "; --node.data-dir=DIRECTORY names another place",
+          "cannot create a temporary directory for --dev: " + FileErrors.at(Path.of(System.getProperty("java.io.tmpdir")), e) + "; choose another location with --node.data-dir=DIRECTORY",
           e);
     }
   }
@@ -155,12 +156,12 @@ public final class Main {
     }
   }
 
-  // ------------------------------------------------------------------ life
+  // ------------------------------------------------------------------ lifecycle
 
   private static void serve(ConfigLoader.LoadedConfig loaded, ServerMode mode, Runnable afterwards)
       throws IOException, InterruptedException {
     ServerConfig config = loaded.config();
-    // With another provider of SLF4J the levels are that one's own business.
+    // If SLF4J is bound to a provider other than Logback, that provider controls the levels.
     LoggerContext logback =
         LoggerFactory.getILoggerFactory() instanceof LoggerContext ours
             ? ours
@@ -169,7 +170,7 @@ public final class Main {
     loaded.effective().forEach(line -> LOG.info("config {}", line));
     loaded.warnings().forEach(LOG::warn);
     if (config.exposed()) {
-      LOG.warn("insecure: others can reach the ports, and nothing protects them");
+      LOG.warn("insecure: the ports are reachable from other hosts, and are not protected by TLS");
     }
     CoordinatorServer server =
         new CoordinatorServer(
@@ -199,7 +200,9 @@ public final class Main {
     }
   }
 
-  /** SIGTERM, or Ctrl-C. A close that hangs loses nothing: the log is the truth. */
+  /**
+   * Runs as the shutdown hook, on SIGTERM or Ctrl-C. Halting after a close that hangs loses no data, because the Raft log is the source of truth.
+   */
   private static void stop(CoordinatorServer server, Runnable afterwards) {
     stopping = true;
     Thread closing = new Thread(server::stop, "baton-close");
@@ -215,8 +218,7 @@ public final class Main {
   }
 
   /**
-   * The last line is the cause; nothing may follow it. A start that fails because it is being
-   * stopped is no failure.
+   * Prints the cause as the last line of output and halts. Does nothing during shutdown, because a startup that fails due to the shutdown is not an error.
    */
   private static void end(int code, String lastLine) {
     if (stopping) {
@@ -227,16 +229,20 @@ public final class Main {
     Runtime.getRuntime().halt(code);
   }
 
-  /** A thread that ended by itself leaves its work undone: better a restart. */
+  /**
+   * Halts the process after an uncaught exception. The thread's work would remain undone, so a restart is safer than continuing.
+   */
   private static void broken(Thread thread, Throwable cause) {
     if (stopping) {
-      LOG.warn("thread {} broke off while stopping", thread.getName(), cause);
+      LOG.warn("thread {} failed during shutdown", thread.getName(), cause);
       return;
     }
-    throw new HaltingFaultHandler().fatal("thread " + thread.getName(), cause);
+    throw new HaltingFaultHandler().fatal("thread " + thread.getName() + " failed", cause);
   }
 
-  /** Writes out what was logged; what is logged from now on is dropped. */
+  /**
+   * Flushes and stops the logging system. Later log messages are dropped.
+   */
   static void flushLog() {
     if (LoggerFactory.getILoggerFactory() instanceof LoggerContext logback) {
       logback.stop();

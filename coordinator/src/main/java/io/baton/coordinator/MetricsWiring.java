@@ -25,11 +25,15 @@ import java.time.Instant;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Puts tallies between the parts of a coordinator, and makes the page that shows them. */
+/**
+ * Wraps the coordinator's components with counters, and builds the {@code /metrics} page.
+ */
 final class MetricsWiring {
   private static final Logger LOG = LoggerFactory.getLogger(MetricsWiring.class);
 
-  /** Well within the ten seconds for which Prometheus waits. */
+  /**
+   * Well below Prometheus's default scrape timeout of ten seconds.
+   */
   private static final Duration PATIENCE = Duration.ofSeconds(3);
 
   private final ServerConfig config;
@@ -38,7 +42,9 @@ final class MetricsWiring {
   private final HandoverCounters handovers;
   private volatile Instant backedUp = Instant.EPOCH;
 
-  /** Before the log is started. */
+  /**
+   * Creates the counters. Must be called before the Raft log is started.
+   */
   MetricsWiring(ServerConfig config, RatisLog log, Ticker ticker) {
     this.config = config;
     this.log = log;
@@ -55,12 +61,16 @@ final class MetricsWiring {
     return tally.counting(node);
   }
 
-  /** Takes the journal's news. */
+  /**
+   * Updates the handover counters for a history event.
+   */
   void changed(HistoryEvent event) {
     handovers.count(event);
   }
 
-  /** The state of that moment is in a backup. Any thread. */
+  /**
+   * Records that the state as of the given time is backed up. May be called from any thread.
+   */
   void backedUp(Instant at) {
     backedUp = at;
   }
@@ -76,16 +86,16 @@ final class MetricsWiring {
                 () -> RocksStats.of(store),
                 System::currentTimeMillis,
                 meters -> describe(meters, credentials))),
-        failure -> LOG.warn("the metrics can't be read", failure));
+        failure -> LOG.warn("failed to collect metrics", failure));
   }
 
   private void describe(MeterGroup meters, Credentials credentials) {
     meters
         .part("name", config.cluster(), "id", config.node().id())
-        .gauge("baton_coordinator_info", "The cluster's name, and this coordinator's id.", () -> 1);
+        .gauge("baton_coordinator_info", "The cluster name and this coordinator's id.", () -> 1);
     File data = RaftWiring.of(config).directory().toFile();
     meters.gauge(
-        "baton_disk_free_bytes", "Free space where the data directory is.", data::getUsableSpace);
+        "baton_disk_free_bytes", "Free space on the file system of the data directory.", data::getUsableSpace);
     CertificateExpiryGauge.describe(credentials, meters);
     config.backup().ifPresent(backup -> describe(meters, backup));
   }
@@ -93,11 +103,11 @@ final class MetricsWiring {
   private void describe(MeterGroup meters, BackupConfig backup) {
     meters.gauge(
         "baton_backup_timestamp_seconds",
-        "The last moment whose state is known to be in a backup; 0: none.",
+        "The latest time at which the state was known to be backed up, or 0 if there is no backup.",
         () -> backedUp.getEpochSecond());
     meters.gauge(
         "baton_backup_interval_seconds",
-        "How often a backup is due.",
+        "The configured interval between backups.",
         () -> backup.interval().toMillis() / 1000.0);
   }
 }

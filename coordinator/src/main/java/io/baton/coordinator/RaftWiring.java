@@ -10,9 +10,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/** The configuration in the words of the log, which knows nothing of files and flags. */
+/**
+ * Converts the server configuration to a {@link RaftConfig}, so that the Raft layer does not depend on configuration files and flags.
+ */
 final class RaftWiring {
-  /** A restart applies again what came after the snapshot: so much takes it one or two seconds. */
+  /**
+   * Limits the log that a restart replays after the snapshot. Replaying this many bytes takes one or two seconds.
+   */
   private static final long MOST_REPLAYED = 4 << 20;
 
   private RaftWiring() {}
@@ -50,7 +54,9 @@ final class RaftWiring {
         (int) snapshots.segmentBytes());
   }
 
-  /** All that the configuration lists; their directories are the founding's to fill in. */
+  /**
+   * Returns all configured coordinators. Their directory ids are empty, and are filled in at bootstrap.
+   */
   static List<CoordinatorInfo> coordinators(ServerConfig config) {
     return config.coordinators().stream().map(RaftWiring::coordinator).toList();
   }

@@ -30,18 +30,17 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * What {@code baton snapshot verify}, {@code snapshot restore} and {@code recover} do to files. The
- * command finds it by its name, and so knows no class of the server.
- *
- * <p>Arguments: the action, the backup file, and those of {@code baton server}. An action that
- * begins with {@code plan-} says what the other would do, and changes nothing.
+ * Implements the file operations of {@code baton snapshot verify}, {@code baton snapshot restore} and {@code baton recover}. The CLI looks this tool up by name, so it does not depend on any server class.
+ * <p>The arguments are the action, the backup file, and then the arguments of {@code baton server}. An action that starts with {@code plan-} is a dry run: it prints what would happen and changes nothing.
  */
 public final class RecoveryTool implements ToolProvider {
   private static final int FAILED = 1;
   private static final int MISUSED = 2;
   private static final int REFUSED = 5;
 
-  /** For the service loader. */
+  /**
+   * Creates the tool. Called by the service loader.
+   */
   public RecoveryTool() {}
 
   @Override
@@ -101,32 +100,25 @@ public final class RecoveryTool implements ToolProvider {
     BackupFormatter.contents(backup).forEach(out::println);
     BackupFormatter.consequences(backup, Instant.now().getEpochSecond()).forEach(out::println);
     out.println(
-        "Directory: "
-            + data
-            + ", of "
-            + config.node().id()
-            + (DataDirectory.holdsData(data) ? "; what it holds is moved aside" : ""));
+        "Directory: " + data + " (coordinator " + config.node().id() + ")" + (DataDirectory.holdsData(data) ? "; its current contents will be moved aside" : ""));
   }
 
-  /** Two clusters of one id would each have an active. */
+  /**
+   * Checks that the backup can be restored with this configuration. In particular, the original cluster must be stopped, because two clusters with the same id would each have an active member.
+   */
   private static void requireFit(Backup backup, ServerConfig config) throws IOException {
     if (!backup.clusterName().equals(config.cluster())) {
       throw new UnusableDirectoryException(
-          "the backup is of cluster "
-              + backup.clusterName()
-              + ", the configuration of "
-              + config.cluster());
+          "the backup is from cluster " + backup.clusterName() + ", but the configuration is for cluster " + config.cluster());
     }
     TrustSettings trust = config.readTrust();
     if (backup.state().access().enforced() && !trust.requiresProof()) {
       throw new UnusableDirectoryException(
-          "access control is on in this cluster, and the configuration does not require TLS: give"
-              + " it tls.ca, tls.cert and tls.key first. A new authority will do: baton certs"
-              + " init");
+          "access control is enabled in the backup, but the configuration does not require TLS. Set tls.ca, tls.cert and tls.key first. You can use a new CA: baton certs init");
     }
     Path data = config.node().dataDir();
     if (DataDirectory.holdsData(data) && !DataDirectory.wasUsed(data)) {
-      throw new UnusableDirectoryException(data + " holds files, and is no data directory");
+      throw new UnusableDirectoryException(data + " is not empty and is not a Baton data directory");
     }
     Map<String, String> known = new TreeMap<>();
     Stream.concat(
@@ -138,10 +130,7 @@ public final class RecoveryTool implements ToolProvider {
       List<String> running = peers.serving(backup.state().cluster().id(), known);
       if (!running.isEmpty()) {
         throw new UnusableDirectoryException(
-            "this cluster still runs at "
-                + String.join(", ", running)
-                + ": stop all of its coordinators first. While a majority has its disks, baton"
-                + " coordinator replace loses nothing");
+            "this cluster is still running at " + String.join(", ", running) + "; stop all of its coordinators first. If a majority still have their disks, use 'baton coordinator replace' instead, which loses no data");
       }
     }
   }
@@ -151,18 +140,13 @@ public final class RecoveryTool implements ToolProvider {
     requireFit(backup, config);
     Path data = config.node().dataDir();
     if (DataDirectory.holdsData(data)) {
-      out.println("What was there is in " + DataDirectory.setAside(data) + ".");
+      out.println("Moved the previous contents to " + DataDirectory.setAside(data) + ".");
     }
     BackupRestorer.restore(backup, data, config.node().id());
     out.println(
-        config.node().id()
-            + " is restored. Each of "
-            + config.coordinators().stream()
-                .map(CoordinatorEntry::id)
-                .collect(Collectors.joining(", "))
-            + " needs this same file:");
+        "Restored " + config.node().id() + ". Restore the same file on every coordinator (" + config.coordinators().stream().map(CoordinatorEntry::id).collect(Collectors.joining(", ")) + "):");
     out.println("  baton snapshot restore " + file + " --config FILE");
-    out.println("Then start them all. Never start a coordinator from an older directory again.");
+    out.println("Then start all of them. Never start a coordinator from an older data directory again.");
   }
 
   private static void recover(Path file, ServerConfig config, PrintWriter out) throws IOException {
@@ -176,13 +160,11 @@ public final class RecoveryTool implements ToolProvider {
     Path data = config.node().dataDir();
     if (Files.exists(file) || file.startsWith(data)) {
       throw new UnusableDirectoryException(
-          file
-              + " exists already, or lies in the data directory: name another with --to. If a"
-              + " recovery broke off after it was written, go on by baton snapshot restore");
+          file + " already exists or is inside the data directory; choose another file with --to. If an interrupted recovery wrote this file, continue with 'baton snapshot restore'");
     }
     if (!DataDirectory.wasUsed(data)) {
       throw new UnusableDirectoryException(
-          data + " is no data directory: run this where a disk is left");
+          data + " is not a Baton data directory; run this command on a coordinator whose disk survived");
     }
     FileChannel lock = DataDirectory.lock(data);
     try (lock) {

@@ -6,12 +6,11 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The command line of {@code baton server}.
- *
- * @param config null: none was named
- * @param devApi where a development server listens
+ * The parsed command line of {@code baton server}.
+ * @param config the path of the configuration file, or null if none was given
+ * @param devApi the API address of a development server
  * @param apiGiven whether {@code devApi} was set with {@code --api}
- * @param flags configuration by key, without the dashes
+ * @param flags the configuration overrides by key, without the leading dashes
  */
 record ServerArguments(
     boolean help,
@@ -28,26 +27,31 @@ record ServerArguments(
              baton server --check --config FILE
              baton server --dev [--api HOST:PORT]
 
-        --config FILE   the cluster's configuration, the same file on every node
-        --check         says what is wrong with the configuration, or what it comes to, and starts nothing
-        --KEY=VALUE     sets a key of the file, for example --node.id=n1; a flag counts before the
-                        environment (BATON_NODE_ID), which counts before the file
-        --dev           one coordinator in a temporary directory, for development: groups are created
-                        on first join, and agents follow a restart
-        --api HOST:PORT where a --dev server listens (127.0.0.1:7000); HTTP and Raft take the next
-                        two ports. On macOS it is 127.0.0.1:7010 if AirPlay occupies port 7000
-        --version       prints the version
-        --help          prints this
+        --config FILE   the cluster configuration; use the same file on every node
+        --check         validate the configuration, print the effective settings and exit
+        --KEY=VALUE     set a configuration key, for example --node.id=n1; flags override the
+                        environment (BATON_NODE_ID), which overrides the file
+        --dev           run one coordinator in a temporary directory, for development; groups
+                        are created on first join, and agents rejoin after a restart
+        --api HOST:PORT the API address of a --dev server; HTTP and Raft use the next two ports
+                        (default: 127.0.0.1:7000, or 127.0.0.1:7010 on macOS if AirPlay
+                        occupies port 7000)
+        --version       print the version
+        --help          print this help
       """;
 
-  /** A command line that makes no sense; the message says why. */
+  /**
+   * Thrown if the command line is invalid.
+   */
   static final class UsageException extends Exception {
     UsageException(String message) {
       super(message);
     }
   }
 
-  /** Reads the arguments after {@code server}, which may be among them as the first. */
+  /**
+   * Parses the arguments. A leading {@code server} argument is ignored.
+   */
   static ServerArguments parse(List<String> arguments) throws UsageException {
     Parser parser = new Parser();
     int first = !arguments.isEmpty() && arguments.get(0).equals("server") ? 1 : 0;
@@ -69,10 +73,12 @@ record ServerArguments(
     private @Nullable String api;
     private final Map<String, String> flags = new LinkedHashMap<>();
 
-    /** Takes one argument; whether it took the next, too, as its value. */
+    /**
+     * Parses one argument, and returns whether it also consumed the next one as its value.
+     */
     boolean takesNext(String argument, @Nullable String next) throws UsageException {
       if (!argument.startsWith("--") || argument.length() == 2) {
-        throw new UsageException("'" + argument + "' is no flag");
+        throw new UsageException("unexpected argument '" + argument + "'");
       }
       int equals = argument.indexOf('=');
       String name = equals < 0 ? argument.substring(2) : argument.substring(2, equals);
@@ -111,13 +117,13 @@ record ServerArguments(
     ServerArguments parsed() throws UsageException {
       boolean asks = help || version;
       if (!asks && dev == (config != null)) {
-        throw new UsageException("say either --config FILE or --dev");
+        throw new UsageException("specify either --config FILE or --dev");
       }
       if (!asks && check && dev) {
-        throw new UsageException("--check goes with --config: --dev needs no configuration");
+        throw new UsageException("--check requires --config and cannot be used with --dev");
       }
       if (api != null && !dev) {
-        throw new UsageException("--api goes with --dev; otherwise the file says where to listen");
+        throw new UsageException("--api requires --dev; otherwise, set the addresses in the configuration file");
       }
       return new ServerArguments(
           help,

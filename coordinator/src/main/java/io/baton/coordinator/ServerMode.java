@@ -1,22 +1,34 @@
 package io.baton.coordinator;
 
-/** How the server was started. Only the command line decides this, never stored data. */
+/**
+ * The mode in which the server was started. It depends only on the command line, never on stored data.
+ */
 enum ServerMode {
-  /** {@code --config}. */
+  /**
+   * Started with {@code --config}.
+   */
   CONFIGURED,
 
-  /** {@code --dev} with a data directory, which keeps the cluster and its id over a restart. */
+  /**
+   * Started with {@code --dev} and a data directory, so the cluster and its id survive a restart.
+   */
   DEV_PERSISTENT,
 
-  /** {@code --dev} in a temporary directory: each start founds a new cluster. */
+  /**
+   * Started with {@code --dev} in a temporary directory, so each start bootstraps a new cluster.
+   */
   DEV_TEMPORARY;
 
-  /** Whether a join creates its group. */
+  /**
+   * Returns whether joining an unknown group creates it.
+   */
   boolean createsGroups() {
     return this != CONFIGURED;
   }
 
-  /** Whether the cluster ends with the process, so that its agents may join the next one. */
+  /**
+   * Returns whether the cluster ends with the process, so that its agents may join the next one.
+   */
   boolean isTemporary() {
     return this == DEV_TEMPORARY;
   }

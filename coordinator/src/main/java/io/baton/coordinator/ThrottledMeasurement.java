@@ -8,8 +8,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A measurement that anybody may ask for, and nobody can have made often: who asks while it runs,
- * or during the rest after it, gets the same result. Thread-safe.
+ * Limits how often an expensive measurement runs, however often it is requested. Callers share the same result while the measurement is running, and for a minimum interval afterwards. Thread-safe.
  */
 final class ThrottledMeasurement<T> {
   private final long restNanos;
@@ -24,7 +23,9 @@ final class ThrottledMeasurement<T> {
     this.executor = executor;
   }
 
-  /** The result, in a future of the caller's own. */
+  /**
+   * Returns the current result, and starts a new measurement if one is due. Each caller gets its own copy of the future.
+   */
   synchronized CompletableFuture<T> of(Supplier<T> measuring) {
     if (last == null || (last.isDone() && ticker.nanos() - endedNanos >= restNanos)) {
       last = CompletableFuture.supplyAsync(() -> measure(measuring), executor);

@@ -5,11 +5,10 @@ import io.baton.coordinator.state.model.HistoryEvent;
 import java.util.List;
 
 /**
- * What a backup file holds.
- *
- * @param atMillis the last moment of which it knows, for people
- * @param history the events that last, ascending
- * @param checksum of the file, in hex
+ * The contents of a backup file.
+ * @param atMillis the time up to which the backup is known to be current; for display only
+ * @param history the retained events, in ascending revision order
+ * @param checksum the file's checksum, in hexadecimal
  */
 public record Backup(
     String clusterName,

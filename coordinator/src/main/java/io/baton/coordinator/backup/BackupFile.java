@@ -27,17 +27,19 @@ import java.util.zip.GZIPInputStream;
 import java.util.zip.GZIPOutputStream;
 
 /**
- * The form of a backup: a line that names the format, a gzip stream, and the SHA-256 of both. The
- * stream holds the cluster's name, a time, then entities and then events as storage encodes them,
- * each behind its length; a length of 0 ends either list.
+ * Reads and writes backup files. A file consists of a line that names the format, a gzip stream, and the SHA-256 of both. The stream contains the cluster name, a timestamp, the entities and then the events. Entities and events use their storage encoding with a length prefix, and a length of 0 terminates each list.
  */
 public final class BackupFile {
   private static final byte[] HEAD = "baton backup 1\n".getBytes(UTF_8);
   private static final int CHECKSUM_BYTES = 32;
 
-  /** Where lasting events are read. */
+  /**
+   * A paged source of retained events.
+   */
   interface Pages {
-    /** Some from that revision on; none: there are no more. */
+    /**
+     * Returns the next page, starting at the given revision, or an empty list if there are no more events.
+     */
     List<HistoryEvent> from(long revision) throws IOException;
   }
 
@@ -47,12 +49,16 @@ public final class BackupFile {
 
   private BackupFile() {}
 
-  /** What is kept of a state: answers to retries are void after a restore. */
+  /**
+   * Returns the entities to back up. Stored responses for retries are omitted, because they are invalid after a restore.
+   */
   static List<Entity> entities(ClusterState state) {
     return state.unorderedEntities().filter(entity -> !(entity instanceof StoredResponse)).toList();
   }
 
-  /** Leaves the stream open. */
+  /**
+   * Writes a backup to the stream, and leaves the stream open.
+   */
   static void write(
       OutputStream file, String clusterName, long atMillis, List<Entity> entities, Pages history)
       throws IOException {
@@ -89,19 +95,18 @@ public final class BackupFile {
   }
 
   /**
-   * Reads all of it.
-   *
-   * @throws IOException it is no backup, or not whole
+   * Parses and verifies a backup.
+   * @throws IOException if the bytes are not a backup, or are corrupt or truncated
    */
   public static Backup read(byte[] file) throws IOException {
     int end = file.length - CHECKSUM_BYTES;
     if (end < HEAD.length || !Arrays.equals(file, 0, HEAD.length, HEAD, 0, HEAD.length)) {
-      throw new CorruptDataException("is no backup of Baton, or one of a newer version");
+      throw new CorruptDataException("not a Baton backup, or written by a newer version");
     }
     MessageDigest digest = Tokens.sha256();
     digest.update(file, 0, end);
     if (!Arrays.equals(digest.digest(), Arrays.copyOfRange(file, end, file.length))) {
-      throw new CorruptDataException("is damaged or cut short: its checksum does not fit");
+      throw new CorruptDataException("the backup is corrupt or truncated: checksum mismatch");
     }
     try (DataInputStream in =
         new DataInputStream(
@@ -129,11 +134,11 @@ public final class BackupFile {
     try {
       ClusterState state = ClusterState.restore(entities.stream());
       if (state.cluster().id().isEmpty()) {
-        throw new CorruptDataException("holds no cluster");
+        throw new CorruptDataException("the backup contains no cluster");
       }
       return state;
     } catch (IllegalStateException e) {
-      throw new CorruptDataException("holds parts that don't fit together: " + e.getMessage());
+      throw new CorruptDataException("the backup contains inconsistent state: " + e.getMessage());
     }
   }
 }

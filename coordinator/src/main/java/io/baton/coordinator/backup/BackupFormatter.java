@@ -13,14 +13,18 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
-/** What a backup holds, and what a restore of it does, for people. Pure. */
+/**
+ * Describes the contents of a backup, and the effects of restoring it, in human-readable lines. Does no I/O.
+ */
 public final class BackupFormatter {
   private static final int NAMED = 10;
   private static final int LAST_EVENTS = 3;
 
   private BackupFormatter() {}
 
-  /** What is in it. */
+  /**
+   * Returns a summary of the backup's contents.
+   */
   public static List<String> contents(Backup backup) {
     ClusterState state = backup.state();
     List<String> lines = new ArrayList<>();
@@ -50,7 +54,9 @@ public final class BackupFormatter {
     return lines;
   }
 
-  /** What is lost by a restore, and what happens after it. */
+  /**
+   * Returns a description of what a restore loses and what happens after it.
+   */
   public static List<String> consequences(Backup backup, long unixSeconds) {
     ClusterState state = backup.state();
     long leases =
@@ -60,31 +66,22 @@ public final class BackupFormatter {
             .count();
     List<String> lines = new ArrayList<>();
     lines.add(
-        "Lost:      every change after revision "
-            + state.revision()
-            + "; of history, the events that do not last");
+        "Lost:      all changes after revision " + state.revision() + ", and all events outside the retained history");
     lines.add(
-        "Dropped:   "
-            + state.sessions().size()
-            + " sessions and "
-            + leases
-            + " leases; agents that run join again");
+        "Dropped:   " + state.sessions().size() + " sessions and " + leases + " leases; running agents will rejoin");
     lines.add(
-        "Epochs:    go on above " + StateRestorer.firstRevision(state.revision(), unixSeconds));
+        "Epochs:    continue above " + StateRestorer.firstRevision(state.revision(), unixSeconds));
     if (StateRestorer.isBehind(unixSeconds, state.revision())) {
       lines.add(
-          "Clock:     is behind that of an earlier restore: set it right, or epochs may repeat");
+          "Clock:     is behind the time of an earlier restore; correct it, or epochs may repeat");
     }
     lines.add(
-        "Grants:    none for " + StateRestorer.holdMillis(state) / 1000.0 + " s after the start");
+        "Grants:    none for " + StateRestorer.holdMillis(state) / 1000.0 + " s after startup");
     groups(state, group -> StateRestorer.needsPause(state, group))
         .ifPresent(
             names ->
                 lines.add(
-                    "Paused:    "
-                        + names
-                        + ", whose actives may work on; when they have stopped: baton resume"
-                        + " GROUP"));
+                    "Paused:    " + names + ", whose active members may still be working; once they have stopped, run: baton resume GROUP"));
     groups(
             state,
             group ->
@@ -93,11 +90,9 @@ public final class BackupFormatter {
         .ifPresent(
             names ->
                 lines.add(
-                    "Waiting:   "
-                        + names
-                        + ", where failover is not automatic: baton failover GROUP"));
+                    "Waiting:   " + names + ", in which failover is not automatic; run: baton failover GROUP"));
     if (state.cluster().featureLevel() < FeatureLevel.SECOND) {
-      lines.add("Level:     is raised to " + FeatureLevel.SECOND);
+      lines.add("Level:     will be raised to " + FeatureLevel.SECOND);
     }
     return lines;
   }

@@ -16,17 +16,20 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Makes a data directory begin with a backup. The state stands in a snapshot, with the log behind
- * it, so that a coordinator which is added later is sent that state as it would be any other.
+ * Initializes a data directory from a backup. The state is written as a snapshot that precedes the log, so a coordinator that is added later receives it through the normal snapshot transfer.
  */
 public final class BackupRestorer {
-  /** No process is stopped: whoever has asked is told. */
+  /**
+   * A fault handler that returns the error for the caller to throw, instead of halting the process.
+   */
   static final FaultHandler THROWING =
       (what, cause) -> new IllegalStateException(cause == null ? what : cause.getMessage(), cause);
 
   private BackupRestorer() {}
 
-  /** Into a directory without data. */
+  /**
+   * Restores a backup into a directory that contains no data.
+   */
   public static void restore(Backup backup, Path path, String coordinator) throws IOException {
     ClusterState seed = StateRestorer.seed(backup.state());
     Map<Entity.Key, Optional<Entity>> chronicles = new HashMap<>();
@@ -38,7 +41,7 @@ public final class BackupRestorer {
         var unused = store.reload();
         store.write(1, 1, chronicles, List.of(), backup.history(), seed.revision());
         if (store.draft(seed.entities()).flatMap(SnapshotStore.Draft::publish).isEmpty()) {
-          throw new IOException(path + " has no room for the state");
+          throw new IOException("not enough disk space in " + path + " for the restored state");
         }
       }
     }

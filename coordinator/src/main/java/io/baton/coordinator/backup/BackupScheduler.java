@@ -22,9 +22,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Writes a backup into a directory now and then, if anything has changed, and deletes its oldest.
- * Files tell when the last one was, so restarts neither hasten nor hinder the next. One that fails
- * harms nobody: it is logged, and tried again. A thread of its own owns it.
+ * Periodically writes a backup to a directory if the state has changed, and deletes the oldest backups. The time of the last backup is taken from the file names, so restarts do not affect the schedule. A failed backup is logged and retried. All work runs on a dedicated thread.
  */
 public final class BackupScheduler implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(BackupScheduler.class);
@@ -39,14 +37,19 @@ public final class BackupScheduler implements AutoCloseable {
       Executors.newSingleThreadScheduledExecutor(work -> new Thread(work, "baton-backup"));
   private long savedRevision;
 
-  /** Its files' names begin with {@code prefix}; it touches no others. */
+  /**
+   * Creates a scheduler whose file names start with {@code prefix}. It never touches other files.
+   */
   public BackupScheduler(BackupConfig config, String prefix, OnlineBackupSource backups) {
     this.config = config;
     this.prefix = prefix;
     this.backups = backups;
   }
 
-  /** Begins to look at the clock; tells the last moment whose state is in a backup. */
+  /**
+   * Starts the schedule.
+   * @param backedUp receives the latest time at which the state is known to be backed up
+   */
   public void start(Consumer<Instant> backedUp) {
     long millis = Math.min(LONGEST_LOOK_MILLIS, config.interval().toMillis());
     var unused =
@@ -57,14 +60,18 @@ public final class BackupScheduler implements AutoCloseable {
     try {
       saveIfDue(Instant.now()).ifPresent(backedUp);
     } catch (IOException | RuntimeException e) {
-      LOG.warn("no backup was written to {}: {}", config.directory(), e.toString());
+      LOG.warn("failed to write a backup to {}: {}", config.directory(), e.toString());
     }
   }
 
-  /** The last moment whose state is in a backup now; empty: there is no cluster yet. */
+  /**
+   * Writes a backup if one is due and the state has changed.
+   * @return the latest time at which the state is known to be backed up, or empty if the cluster has not been bootstrapped yet
+   */
   Optional<Instant> saveIfDue(Instant now) throws IOException {
     String cluster = backups.clusterId();
-    // A cluster that is founded in the place of a lost one must not delete that one's backups.
+    // Include the cluster id, so that a new cluster that replaces a lost one does not delete the
+    // old cluster's backups.
     String stem = prefix + cluster.replaceFirst("-.*", "") + "-";
     List<Path> older = own(stem);
     Path file = file(stem, now);
@@ -93,7 +100,9 @@ public final class BackupScheduler implements AutoCloseable {
     return config.directory().resolve(stem + TIME.format(at) + ".backup");
   }
 
-  /** The newest first. */
+  /**
+   * Returns the backup files with the given name prefix, newest first.
+   */
   private List<Path> own(String stem) throws IOException {
     if (!Files.exists(config.directory())) {
       return List.of();

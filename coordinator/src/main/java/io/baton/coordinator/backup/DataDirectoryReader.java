@@ -19,8 +19,7 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
- * All that can be read from the directory of a stopped coordinator: its newest snapshot that is
- * whole, and the log from there to its end or its first damage. The directory is not changed.
+ * Salvages the state from the data directory of a stopped coordinator. It loads the newest intact snapshot, and replays the log up to its end or the first corrupt entry. The directory is not modified.
  */
 public final class DataDirectoryReader {
   private static final int PAGE = 1_000;
@@ -30,13 +29,18 @@ public final class DataDirectoryReader {
   private long atMillis;
   private long term;
 
-  /** {@code damage} is told what can't be read, in words. */
+  /**
+   * Creates a reader.
+   * @param damage receives a description of each part that cannot be read
+   */
   public DataDirectoryReader(RaftConfig config, Consumer<String> damage) {
     this.config = config;
     this.damage = damage;
   }
 
-  /** The bytes of a backup file. The same directory gives the same bytes. */
+  /**
+   * Returns the salvaged state as the bytes of a backup file. The same directory always yields the same bytes.
+   */
   public byte[] salvage() throws IOException {
     Path scratch = Files.createTempDirectory("baton-recover-");
     try (DiskSpaceGuard disk = DiskSpaceGuard.of(scratch, DiskSpaceGuard.Bounds.DEFAULT)) {
@@ -57,12 +61,16 @@ public final class DataDirectoryReader {
     }
   }
 
-  /** Of the last entry that was salvaged: the disk with the highest knows best. */
+  /**
+   * Returns the term of the last salvaged entry. Among several disks, the one with the highest term is the most up to date.
+   */
   public long term() {
     return term;
   }
 
-  /** The newest first. */
+  /**
+   * Returns the snapshot directories, newest first.
+   */
   private List<Path> snapshots() throws IOException {
     Path directory = config.directory().resolve("store/snapshots");
     if (!Files.isDirectory(directory)) {
@@ -76,7 +84,9 @@ public final class DataDirectoryReader {
     }
   }
 
-  /** A store with that snapshot alone. */
+  /**
+   * Creates a store directory under {@code scratch} that contains only a copy of the given snapshot.
+   */
   private static Path copy(Path snapshot, Path scratch) throws IOException {
     Path store = scratch.resolve(name(snapshot));
     Path copy = Files.createDirectories(store.resolve("snapshots").resolve(name(snapshot)));
@@ -116,7 +126,7 @@ public final class DataDirectoryReader {
         .ifPresent(damage);
     if (state.cluster().id().isEmpty()) {
       throw new IOException(
-          "nothing of a cluster can be read in " + config.directory() + ": restore a backup");
+          "no readable cluster state in " + config.directory() + "; restore a backup instead");
     }
     ByteArrayOutputStream file = new ByteArrayOutputStream();
     BackupFile.write(

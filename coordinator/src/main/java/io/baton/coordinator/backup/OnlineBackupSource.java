@@ -15,7 +15,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
 /**
- * Backups of a coordinator that runs. History is read page by page, so that nobody waits for it.
+ * Takes backups of a running coordinator. The history is read in pages, so that the core thread is never blocked for long.
  */
 public final class OnlineBackupSource implements BackupSource {
   private static final int PAGE = 500;
@@ -25,7 +25,9 @@ public final class OnlineBackupSource implements BackupSource {
   private final CoordinatorApi api;
   private final Executor core;
 
-  /** Of the coordinator whose core thread that is. */
+  /**
+   * Creates a source that reads the state through {@code api} on the core thread.
+   */
   public OnlineBackupSource(String clusterName, CoordinatorApi api, Executor core) {
     this.clusterName = clusterName;
     this.api = api;
@@ -59,12 +61,16 @@ public final class OnlineBackupSource implements BackupSource {
     };
   }
 
-  /** Of what is applied here. Blocks; not on the core thread. */
+  /**
+   * Captures the locally applied state. Blocks, so it must not be called on the core thread.
+   */
   BackupSource.Frozen freezeNow() throws IOException {
     return read(this::freeze);
   }
 
-  /** Empty while there is no cluster. Blocks; not on the core thread. */
+  /**
+   * Returns the cluster id, or an empty string before bootstrap. Blocks, so it must not be called on the core thread.
+   */
   String clusterId() throws IOException {
     return read(view -> view.state().cluster().id());
   }
@@ -75,7 +81,7 @@ public final class OnlineBackupSource implements BackupSource {
     try {
       return answer.orTimeout(PATIENCE_SECONDS, TimeUnit.SECONDS).join();
     } catch (CompletionException e) {
-      throw new IOException("the state can't be read now", e);
+      throw new IOException("cannot read the cluster state at the moment", e);
     }
   }
 }

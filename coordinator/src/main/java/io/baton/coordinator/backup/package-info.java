@@ -1,6 +1,5 @@
 /**
- * The way back: backup files, restores, and what is left on the last disk. Stands above the
- * adapters.
+ * Disaster recovery: backup files, restores, and salvaging the state from the last surviving disk. This package builds on the Raft and storage adapters.
  */
 @NullMarked
 package io.baton.coordinator.backup;

@@ -11,7 +11,9 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** Accounts in the image, and commands about them in the request that carries them. */
+/**
+ * Encodes and decodes the stored access control state, and access commands in log requests.
+ */
 record AccessCodec(LogRequest.Builder request)
     implements AccessCommand.Handler<LogRequest.Builder> {
   private static final EnumCodec<Account.Role, StoredAccount.Role> ROLE =
@@ -32,7 +34,9 @@ record AccessCodec(LogRequest.Builder request)
     return request.setEnforceAccess(command.enforced());
   }
 
-  /** The command, or null: it is of another family. */
+  /**
+   * Returns the request's access command, or null if it has another kind of command.
+   */
   static @Nullable Command decode(LogRequest request) throws CorruptDataException {
     return switch (request.getCommandCase()) {
       case GRANT_ACCESS -> new AccessCommand.GrantAccess(account(request.getGrantAccess()));

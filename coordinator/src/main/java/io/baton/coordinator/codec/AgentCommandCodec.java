@@ -17,7 +17,9 @@ import io.baton.disk.v1.StartedCommand;
 import io.baton.disk.v1.StoppedCommand;
 import org.jspecify.annotations.Nullable;
 
-/** Commands of agents, in the request that carries them. */
+/**
+ * Encodes and decodes agent commands in log requests.
+ */
 record AgentCommandCodec(LogRequest.Builder request)
     implements AgentCommand.Handler<LogRequest.Builder> {
 
@@ -146,7 +148,9 @@ record AgentCommandCodec(LogRequest.Builder request)
             .setRevision(command.revision()));
   }
 
-  /** The command, or null: it is of another family. */
+  /**
+   * Returns the request's agent command, or null if it has another kind of command.
+   */
   static @Nullable Command decode(LogRequest request) throws CorruptDataException {
     return switch (request.getCommandCase()) {
       case OPEN_SESSION -> new AgentCommand.OpenSession(request.getOpenSession().getAgent());

@@ -5,7 +5,9 @@ import io.baton.coordinator.state.model.PeerAgreement;
 import io.baton.coordinator.state.model.PeerList;
 import io.baton.disk.v1.AgreementImage;
 
-/** An agreement, as the image holds it. */
+/**
+ * Encodes and decodes the stored form of a {@link PeerAgreement}.
+ */
 final class AgreementCodec {
   private AgreementCodec() {}
 

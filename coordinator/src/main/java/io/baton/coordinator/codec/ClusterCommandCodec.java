@@ -11,7 +11,9 @@ import io.baton.disk.v1.RetireCoordinatorCommand;
 import io.baton.disk.v1.WitnessCommand;
 import org.jspecify.annotations.Nullable;
 
-/** Commands about the cluster itself, in the request that carries them. */
+/**
+ * Encodes and decodes cluster commands in log requests.
+ */
 record ClusterCommandCodec(LogRequest.Builder request)
     implements ClusterCommand.Handler<LogRequest.Builder> {
 
@@ -61,7 +63,9 @@ record ClusterCommandCodec(LogRequest.Builder request)
         WitnessCommand.newBuilder().setRevision(command.revision()).addAllGroups(command.groups()));
   }
 
-  /** The command, or null: it is of another family. */
+  /**
+   * Returns the request's cluster command, or null if it has another kind of command.
+   */
   static @Nullable Command decode(LogRequest request) throws CorruptDataException {
     return switch (request.getCommandCase()) {
       case FOUND -> {

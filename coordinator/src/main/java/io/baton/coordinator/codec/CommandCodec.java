@@ -5,7 +5,9 @@ import io.baton.disk.v1.LogRequest;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Leads each command to the codec of its family. */
+/**
+ * Dispatches each command to the codec for its family, such as agent or operator commands.
+ */
 final class CommandCodec {
   private static final List<Family> FAMILIES =
       List.of(
@@ -19,12 +21,16 @@ final class CommandCodec {
 
   private CommandCodec() {}
 
-  /** Reads the commands of a family. */
+  /**
+   * Decodes the commands of one family, and returns null for all others.
+   */
   private interface Family {
     @Nullable Command decode(LogRequest request) throws CorruptDataException;
   }
 
-  /** Puts a command into the request that carries it. */
+  /**
+   * Adds a command to a log request.
+   */
   static LogRequest.Builder encode(Command command, LogRequest.Builder request) {
     return command.accept(
         new Command.Handlers<>(
@@ -37,7 +43,9 @@ final class CommandCodec {
             new LockCodec(request)));
   }
 
-  /** Takes the command out of the request that carries it. */
+  /**
+   * Returns the command in a log request.
+   */
   static Command decode(LogRequest request) throws CorruptDataException {
     for (Family family : FAMILIES) {
       Command command = family.decode(request);
@@ -46,6 +54,6 @@ final class CommandCodec {
       }
     }
     throw new CorruptDataException(
-        "a request without a command that this version knows; a newer one wrote it?");
+        "log request has an unknown command; it may have been written by a newer version");
   }
 }

@@ -2,11 +2,15 @@ package io.baton.coordinator.codec;
 
 import java.io.IOException;
 
-/** Bytes from disk that no version of this program up to the present one can have written. */
+/**
+ * Thrown if stored bytes cannot be decoded, because they are corrupt or were written by a newer version.
+ */
 public final class CorruptDataException extends IOException {
   private static final long serialVersionUID = 1L;
 
-  /** Says what is wrong with them. */
+  /**
+   * Creates an exception whose message describes what is wrong with the data.
+   */
   public CorruptDataException(String message) {
     super(message);
   }

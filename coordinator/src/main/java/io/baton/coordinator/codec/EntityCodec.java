@@ -38,18 +38,21 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An entity as storage holds it. Equal entities are equal bytes, on every coordinator and in every
- * version of Java. Long, since both directions of each kind of entity stand side by side.
+ * Encodes and decodes the stored form of entities. Equal entities encode to equal bytes on every coordinator and in every Java version.
  */
 public final class EntityCodec {
   private EntityCodec() {}
 
-  /** The key's bytes, in whose unsigned order the image is read back. */
+  /**
+   * Encodes a key. Entities are read back from a snapshot in the unsigned order of these bytes.
+   */
   public static byte[] encodeKey(Entity.Key key) {
     return EntityKeyCodec.encode(key);
   }
 
-  /** The entity's bytes; they include all that its key is made of. */
+  /**
+   * Encodes an entity. The result includes all fields of the entity's key.
+   */
   public static byte[] encode(Entity entity) {
     EntityImage.Builder image = EntityImage.newBuilder();
     switch (entity.key().kind()) {
@@ -72,16 +75,15 @@ public final class EntityCodec {
   }
 
   /**
-   * The entity of these bytes.
-   *
-   * @throws CorruptDataException no version up to this one wrote them
+   * Decodes an entity.
+   * @throws CorruptDataException if the bytes are corrupt or were written by a newer version
    */
   public static Entity decode(byte[] bytes) throws CorruptDataException {
     EntityImage image;
     try {
       image = EntityImage.parseFrom(bytes);
     } catch (InvalidProtocolBufferException e) {
-      throw new CorruptDataException("not an entity", e);
+      throw new CorruptDataException("cannot parse a stored entity", e);
     }
     return switch (image.getEntityCase()) {
       case CLUSTER -> decode(image.getCluster());
@@ -100,7 +102,7 @@ public final class EntityCodec {
       case ACCESS -> AccessCodec.decode(image.getAccess());
       case CLAIM -> LockCodec.decode(image.getClaim());
       case LOCK_EPOCH -> new LockEpoch(image.getLockEpoch());
-      case ENTITY_NOT_SET -> throw new CorruptDataException("an entity of an unknown kind");
+      case ENTITY_NOT_SET -> throw new CorruptDataException("stored entity has an unknown kind");
     };
   }
 

@@ -6,8 +6,7 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 
 /**
- * An entity's key as bytes whose unsigned order is the order of the keys: the kind, the two texts,
- * each ended by bytes 0, 1 (a 0 within is followed by 0xFF), the number with its sign bit turned.
+ * Encodes an entity key so that unsigned byte order matches key order. The encoding is the kind, the two strings, and the number with its sign bit flipped. Each string is terminated by the bytes 0, 1, and a 0 byte within a string is followed by 0xFF.
  */
 final class EntityKeyCodec {
   private EntityKeyCodec() {}
@@ -32,7 +31,9 @@ final class EntityKeyCodec {
     out.write(1);
   }
 
-  /** Numbers are on disk: they stay. */
+  /**
+   * Returns the kind's number. These numbers are stored on disk and must never change.
+   */
   private static int kindNumber(Entity.Kind kind) {
     return switch (kind) {
       case CLUSTER -> 1;

@@ -4,9 +4,7 @@ import java.util.EnumMap;
 import java.util.Map;
 
 /**
- * Turns one of our enums into its counterpart on disk, whose constants are ours behind a prefix. A
- * constant without a counterpart fails the first use of the class, not the first write of the
- * constant.
+ * Maps a domain enum to the protobuf enum that is stored on disk, whose constants have the same names with a prefix. The constructor fails if a constant has no counterpart, so the mistake shows up at class initialization and not when that constant is first written.
  */
 final class EnumCodec<J extends Enum<J>, P extends Enum<P>> {
   private final Map<J, P> toProto;
@@ -25,7 +23,7 @@ final class EnumCodec<J extends Enum<J>, P extends Enum<P>> {
   P encode(J constant) {
     P proto = toProto.get(constant);
     if (proto == null) {
-      throw new IllegalArgumentException("no counterpart of " + constant);
+      throw new IllegalArgumentException("no protobuf constant for " + constant);
     }
     return proto;
   }

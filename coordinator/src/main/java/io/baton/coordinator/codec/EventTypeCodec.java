@@ -7,7 +7,9 @@ import io.baton.disk.v1.EventType;
 import java.util.EnumMap;
 import java.util.Map;
 
-/** What changed, as an event's image holds it: by number, or by name for what came later. */
+/**
+ * Encodes and decodes the type of a stored event. Types that have a protobuf constant are stored by number, and newer types by name.
+ */
 final class EventTypeCodec {
   private static final Map<HistoryEvent.Type, EventType> NUMBERED = numbered();
 
@@ -42,6 +44,6 @@ final class EventTypeCodec {
       }
     }
     throw new CorruptDataException(
-        "an event of unknown type " + image.getTypeValue() + image.getTypeName());
+        "stored event has unknown type " + image.getTypeValue() + image.getTypeName());
   }
 }

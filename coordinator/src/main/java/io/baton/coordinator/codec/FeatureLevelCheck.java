@@ -2,24 +2,20 @@ package io.baton.coordinator.codec;
 
 import io.baton.coordinator.state.spec.FeatureLevel;
 
-/** Refuses what was written by a feature level that this version does not know. */
+/**
+ * Rejects data that was written at a feature level that this version does not support.
+ */
 final class FeatureLevelCheck {
   private FeatureLevelCheck() {}
 
   /**
-   * Returns if this version knows the level.
-   *
-   * @param version the first that does, as far as the data says
+   * Throws if this version does not support the level.
+   * @param version the first Baton version that supports the level, or empty if the data does not name one
    */
   static void requireKnown(int level, String version) throws CorruptDataException {
     if (level > FeatureLevel.LATEST) {
       throw new CorruptDataException(
-          "this data is of feature level %d: start Baton %s here; this is %s, which knows level %d"
-              .formatted(
-                  level,
-                  version.isEmpty() ? "in a newer version" : version + " or later",
-                  FeatureLevel.version(FeatureLevel.LATEST),
-                  FeatureLevel.LATEST));
+          "this data has feature level %d and requires %s; this is Baton %s, which supports up to level %d".formatted(level, version.isEmpty() ? "a newer Baton version" : "Baton " + version + " or later", FeatureLevel.version(FeatureLevel.LATEST), FeatureLevel.LATEST));
     }
   }
 }

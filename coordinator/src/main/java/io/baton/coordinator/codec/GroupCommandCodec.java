@@ -8,7 +8,9 @@ import io.baton.disk.v1.LogRequest;
 import io.baton.disk.v1.UpdateGroupCommand;
 import org.jspecify.annotations.Nullable;
 
-/** Commands about groups, in the request that carries them. */
+/**
+ * Encodes and decodes group commands in log requests.
+ */
 record GroupCommandCodec(LogRequest.Builder request)
     implements GroupCommand.Handler<LogRequest.Builder> {
 
@@ -37,7 +39,9 @@ record GroupCommandCodec(LogRequest.Builder request)
             .setIfRevision(command.ifRevision()));
   }
 
-  /** The command, or null: it is of another family. */
+  /**
+   * Returns the request's group command, or null if it has another kind of command.
+   */
   static @Nullable Command decode(LogRequest request) throws CorruptDataException {
     return switch (request.getCommandCase()) {
       case CREATE_GROUP -> {

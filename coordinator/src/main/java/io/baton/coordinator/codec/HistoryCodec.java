@@ -12,19 +12,25 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 
-/** An event of the history as storage holds it. */
+/**
+ * Encodes and decodes the stored form of history events.
+ */
 public final class HistoryCodec {
   private static final EnumCodec<FailoverRule, io.baton.disk.v1.Rule> RULE =
       new EnumCodec<>(FailoverRule.class, io.baton.disk.v1.Rule.class, "RULE_");
 
   private HistoryCodec() {}
 
-  /** The key of the event at a revision, in unsigned order; revisions are never negative. */
+  /**
+   * Returns the storage key for a revision. Revisions are never negative, so unsigned byte order matches revision order.
+   */
   public static byte[] encodeKey(long revision) {
     return ByteBuffer.allocate(Long.BYTES).putLong(revision).array();
   }
 
-  /** The event's bytes. */
+  /**
+   * Encodes an event.
+   */
   public static byte[] encode(HistoryEvent event) {
     EventImage.Builder image =
         EventImage.newBuilder()
@@ -58,16 +64,15 @@ public final class HistoryCodec {
   }
 
   /**
-   * The event of these bytes.
-   *
-   * @throws CorruptDataException no version up to this one wrote them
+   * Decodes an event.
+   * @throws CorruptDataException if the bytes are corrupt or were written by a newer version
    */
   public static HistoryEvent decode(byte[] bytes) throws CorruptDataException {
     EventImage image;
     try {
       image = EventImage.parseFrom(bytes);
     } catch (InvalidProtocolBufferException e) {
-      throw new CorruptDataException("not an event", e);
+      throw new CorruptDataException("cannot parse a stored event", e);
     }
     List<Candidate> candidates = new ArrayList<>(image.getCandidatesCount());
     for (CandidateImage candidate : image.getCandidatesList()) {

@@ -15,7 +15,9 @@ import io.baton.disk.v1.TakeoverCommand;
 import io.baton.disk.v1.WaitOverCommand;
 import org.jspecify.annotations.Nullable;
 
-/** Commands of the leader's duties, in the request that carries them. */
+/**
+ * Encodes and decodes the commands of leader tasks in log requests.
+ */
 record LeaderCommandCodec(LogRequest.Builder request)
     implements LeaderCommand.Handler<LogRequest.Builder> {
 
@@ -114,7 +116,9 @@ record LeaderCommandCodec(LogRequest.Builder request)
             .setSpecRevision(command.specRevision()));
   }
 
-  /** The command, or null: it is of another family. */
+  /**
+   * Returns the request's leader command, or null if it has another kind of command.
+   */
   static @Nullable Command decode(LogRequest request) throws CorruptDataException {
     return switch (request.getCommandCase()) {
       case SUSPECT_SELF -> {

@@ -9,7 +9,9 @@ import io.baton.disk.v1.LogRequest;
 import io.baton.disk.v1.ReleaseCommand;
 import org.jspecify.annotations.Nullable;
 
-/** Commands of locks, in the request that carries them, and the image of a claim. */
+/**
+ * Encodes and decodes stored lock claims, and lock commands in log requests.
+ */
 record LockCodec(LogRequest.Builder request) implements LockCommand.Handler<LogRequest.Builder> {
   @Override
   public LogRequest.Builder acquire(LockCommand.Acquire command) {
@@ -40,7 +42,9 @@ record LockCodec(LogRequest.Builder request) implements LockCommand.Handler<LogR
     return request.setRested(command.epoch());
   }
 
-  /** The command, or null: it is of another family. */
+  /**
+   * Returns the request's lock command, or null if it has another kind of command.
+   */
   static @Nullable Command decode(LogRequest request) {
     return switch (request.getCommandCase()) {
       case ACQUIRE -> {
@@ -98,7 +102,7 @@ record LockCodec(LogRequest.Builder request) implements LockCommand.Handler<LogR
           case PHASE_HELD -> LockClaimState.Phase.HELD;
           case PHASE_RESTING -> LockClaimState.Phase.RESTING;
           case PHASE_UNSPECIFIED, UNRECOGNIZED ->
-              throw new CorruptDataException("a claim in an unknown phase");
+              throw new CorruptDataException("stored lock claim has an unknown phase");
         });
   }
 }

@@ -22,15 +22,21 @@ import java.util.TreeMap;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/** A round as a log entry holds it. */
+/**
+ * Converts between a round and the bytes of a Raft log entry.
+ */
 public final class LogCodec {
-  /** What it drops is missing in the size, which is quicker to see than to look into each part. */
+  /**
+   * Discards unknown fields, which makes the message smaller. Comparing sizes is a faster way to detect them than walking the message.
+   */
   private static final Parser<LogEntry> KNOWN_FIELDS =
       DiscardUnknownFieldsParser.wrap(LogEntry.parser());
 
   private LogCodec() {}
 
-  /** The bytes of a log entry. */
+  /**
+   * Encodes a round as a log entry.
+   */
   public static byte[] encode(Round round) {
     LogRound.Builder builder =
         LogRound.newBuilder()
@@ -55,16 +61,14 @@ public final class LogCodec {
   }
 
   /**
-   * The round of a log entry.
-   *
-   * @throws CorruptDataException the entry can't be understood; going on without it would part the
-   *     replicas
+   * Decodes the round in a log entry.
+   * @throws CorruptDataException if the entry cannot be fully decoded. The caller must not skip it, because the replicas would diverge
    */
   public static Round decode(byte[] bytes) throws CorruptDataException {
     LogEntry entry = parse(KNOWN_FIELDS, bytes);
     int level = entry.getFormat();
     if (level < FeatureLevel.FIRST) {
-      throw new CorruptDataException("a log entry of no feature level");
+      throw new CorruptDataException("log entry has no feature level");
     }
     FeatureLevelCheck.requireKnown(level, "");
     if (entry.getSerializedSize() != bytes.length) {
@@ -77,14 +81,14 @@ public final class LogCodec {
     try {
       return parser.parseFrom(bytes);
     } catch (InvalidProtocolBufferException e) {
-      throw new CorruptDataException("not a log entry", e);
+      throw new CorruptDataException("cannot parse a log entry", e);
     }
   }
 
   private static Round decode(LogRound round, int level) throws CorruptDataException {
     int count = round.getRenewalSessionsCount();
     if (round.getRenewalKeepalivesCount() != count) {
-      throw new CorruptDataException("renewals without keepalive numbers, or the reverse");
+      throw new CorruptDataException("log entry has different numbers of renewals and keepalive numbers");
     }
     List<Renewal> renewals = new ArrayList<>(count);
     for (int i = 0; i < count; i++) {
@@ -109,7 +113,7 @@ public final class LogCodec {
     for (RenewalProgress said : round.getProgressList()) {
       int place = said.getRenewal();
       if (place < 0 || place >= renewals.size()) {
-        throw new CorruptDataException("progress of a renewal that is not there");
+        throw new CorruptDataException("log entry has progress for a renewal that does not exist");
       }
       byPlace
           .computeIfAbsent(place, p -> new TreeMap<>())

@@ -15,7 +15,9 @@ import io.baton.disk.v1.RevokeCommand;
 import io.baton.disk.v1.SwitchoverCommand;
 import org.jspecify.annotations.Nullable;
 
-/** Commands of operators, in the request that carries them. */
+/**
+ * Encodes and decodes operator commands in log requests.
+ */
 record OperatorCommandCodec(LogRequest.Builder request)
     implements OperatorCommand.Handler<LogRequest.Builder> {
 
@@ -112,7 +114,9 @@ record OperatorCommandCodec(LogRequest.Builder request)
     };
   }
 
-  /** The command, or null: it is of another family. */
+  /**
+   * Returns the request's operator command, or null if it has another kind of command.
+   */
   static @Nullable Command decode(LogRequest request) throws CorruptDataException {
     return switch (request.getCommandCase()) {
       case SWITCHOVER -> {

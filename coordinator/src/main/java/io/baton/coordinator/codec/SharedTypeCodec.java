@@ -17,7 +17,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** The types that log and image share. */
+/**
+ * Encodes and decodes the types that appear in both log entries and snapshots.
+ */
 final class SharedTypeCodec {
   static final EnumCodec<GroupMode, io.baton.disk.v1.Mode> MODE =
       new EnumCodec<>(GroupMode.class, io.baton.disk.v1.Mode.class, "MODE_");
@@ -63,7 +65,9 @@ final class SharedTypeCodec {
     return new Actor(actor.getName(), actor.getReason());
   }
 
-  /** Sorted by key, so that equal maps are equal bytes. */
+  /**
+   * Encodes a map sorted by key, so that equal maps produce equal bytes.
+   */
   static List<Pair> encode(Map<String, String> map) {
     return new TreeMap<>(map)
         .entrySet().stream()
@@ -86,7 +90,9 @@ final class SharedTypeCodec {
         .build();
   }
 
-  /** What was written before there were sites says nothing. */
+  /**
+   * Decodes a member's location. Data written before this field existed yields an unknown location.
+   */
   static MemberLocation decode(boolean said, io.baton.disk.v1.Site site) {
     return said
         ? new MemberLocation(

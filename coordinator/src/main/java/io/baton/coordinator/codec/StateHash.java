@@ -8,13 +8,14 @@ import java.util.HexFormat;
 import java.util.stream.Stream;
 
 /**
- * The canonical hash of the state: SHA-256 over its entities in the order of their keys, each key
- * and value behind its length. Coordinators that have applied the same entry have the same hash.
+ * Computes the canonical hash of the state: SHA-256 over the entities in key order, with each key and value prefixed by its length. Coordinators that have applied the log up to the same entry have the same hash.
  */
 public final class StateHash {
   private StateHash() {}
 
-  /** The hash in lower-case hexadecimal. The entities must come in the order of their keys. */
+  /**
+   * Returns the hash in lowercase hexadecimal. The entities must be in key order.
+   */
   public static String of(Stream<Entity> entities) {
     MessageDigest digest = sha256();
     entities.forEachOrdered(
@@ -34,7 +35,7 @@ public final class StateHash {
     try {
       return MessageDigest.getInstance("SHA-256");
     } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("every Java has SHA-256", e);
+      throw new IllegalStateException("SHA-256 is not available", e);
     }
   }
 }

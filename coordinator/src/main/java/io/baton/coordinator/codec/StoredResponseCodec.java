@@ -4,7 +4,9 @@ import io.baton.coordinator.state.command.Outcome;
 import io.baton.coordinator.state.model.StoredResponse;
 import io.baton.disk.v1.AnswerImage;
 
-/** A stored answer as storage holds it. */
+/**
+ * Encodes and decodes the responses that are stored for retried requests.
+ */
 final class StoredResponseCodec {
   private StoredResponseCodec() {}
 
@@ -20,8 +22,8 @@ final class StoredResponseCodec {
     return encode(image, stored.answer().result()).build();
   }
 
-  // A chain, since Java 17 has no pattern switch; the round-trip test asks for every permitted
-  // result.
+  // Java 17 has no pattern matching for switch. The round-trip test covers every permitted result
+  // type.
   private static AnswerImage.Builder encode(AnswerImage.Builder image, Outcome.Result result) {
     if (result instanceof Outcome.Done) {
       return image.setDone(AnswerImage.Done.getDefaultInstance());
@@ -48,7 +50,7 @@ final class StoredResponseCodec {
     if (result instanceof Outcome.HandoversChanged changed) {
       return image.setHandoversChanged(changed.count());
     }
-    throw new IllegalArgumentException("no image of " + result);
+    throw new IllegalArgumentException("cannot encode result " + result);
   }
 
   static StoredResponse decode(AnswerImage image) throws CorruptDataException {
@@ -73,7 +75,7 @@ final class StoredResponseCodec {
             begun.getRevokedRevision(), begun.getFrom(), begun.getTo(), begun.getEpoch());
       }
       case HANDOVERS_CHANGED -> new Outcome.HandoversChanged(image.getHandoversChanged());
-      case RESULT_NOT_SET -> throw new CorruptDataException("an answer without a result");
+      case RESULT_NOT_SET -> throw new CorruptDataException("stored response has no result");
     };
   }
 }

@@ -20,7 +20,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** A group's spec, as log and image hold it. */
+/**
+ * Encodes and decodes a group spec, for both log entries and snapshots.
+ */
 final class StoredSpecCodec {
   private static final EnumCodec<FailoverPolicy.Kind, FailoverKind> KIND =
       new EnumCodec<>(FailoverPolicy.Kind.class, FailoverKind.class, "FAILOVER_KIND_");
@@ -109,7 +111,7 @@ final class StoredSpecCodec {
       }
     }
     throw new CorruptDataException(
-        "a group has setting " + name + ", which this version does not know; a newer one wrote it");
+        "group spec has unknown setting " + name + "; it was written by a newer version");
   }
 
   private static io.baton.disk.v1.GroupCheck encode(GroupCheck check) {

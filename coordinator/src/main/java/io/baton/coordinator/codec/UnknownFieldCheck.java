@@ -6,8 +6,7 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Refuses what a newer version wrote into a message of a known kind. To drop it would mean to
- * decide without it, and so differently.
+ * Rejects messages that contain fields added by a newer version. A coordinator that ignored such a field could make different decisions than the others.
  */
 final class UnknownFieldCheck {
   private UnknownFieldCheck() {}
@@ -15,10 +14,7 @@ final class UnknownFieldCheck {
   static void refuse(Message message) throws CorruptDataException {
     if (!message.getUnknownFields().asMap().isEmpty()) {
       throw new CorruptDataException(
-          "%s has field %d, which this version does not know; a newer one wrote it"
-              .formatted(
-                  message.getDescriptorForType().getName(),
-                  message.getUnknownFields().asMap().keySet().iterator().next()));
+          "%s has unknown field %d; it was written by a newer version".formatted(message.getDescriptorForType().getName(), message.getUnknownFields().asMap().keySet().iterator().next()));
     }
     for (Map.Entry<FieldDescriptor, Object> field : message.getAllFields().entrySet()) {
       if (field.getKey().getJavaType() == FieldDescriptor.JavaType.MESSAGE) {

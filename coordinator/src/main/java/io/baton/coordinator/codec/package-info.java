@@ -1,5 +1,5 @@
 /**
- * What is written to disk and read back for ever: log entries, the image of the state, its history.
+ * The on-disk encodings of log entries, snapshot entities and history events. All future versions must be able to read them.
  */
 @NullMarked
 package io.baton.coordinator.codec;

@@ -18,9 +18,7 @@ import java.util.UUID;
 import java.util.stream.Stream;
 
 /**
- * A coordinator's data directory: locked for one process, and marked with whose it is and what it
- * may be trusted with. It stands outside of what Ratis writes, which formats a missing directory
- * without a word (trap 9). Thread-safe.
+ * A coordinator's data directory. It is locked by one process, and has a marker file that records which coordinator owns it and whether it may have voted. The marker is kept outside Ratis's own directory, because Ratis silently formats that directory if it is missing (Ratis pitfall 9). Thread-safe.
  */
 public final class DataDirectory implements Closeable {
   private static final String MARKER = "baton.marker";
@@ -42,10 +40,9 @@ public final class DataDirectory implements Closeable {
   }
 
   /**
-   * Takes the directory, and marks it where it is empty.
-   *
-   * @throws UnusableDirectoryException it is in use, another's, or not one of ours
-   * @throws IOException it can't be read or written
+   * Locks the directory, and writes a new marker if it is empty.
+   * @throws UnusableDirectoryException if the directory is in use, belongs to another coordinator, or is not a Baton data directory
+   * @throws IOException if it cannot be read or written
    */
   public static DataDirectory open(Path path, String cluster, String coordinator)
       throws IOException {
@@ -59,19 +56,22 @@ public final class DataDirectory implements Closeable {
     }
   }
 
-  /** Whether anything is there that a restore would have to move. */
+  /**
+   * Returns whether the directory contains files that a restore would have to move aside.
+   */
   public static boolean holdsData(Path path) throws IOException {
     return Files.isDirectory(path) && !data(path).isEmpty();
   }
 
-  /** Whether a coordinator has ever worked there. */
+  /**
+   * Returns whether a coordinator has ever used the directory.
+   */
   public static boolean wasUsed(Path path) {
     return Files.exists(path.resolve(MARKER)) || Files.exists(path.resolve(LOCK));
   }
 
   /**
-   * Moves all data into a directory within it, which it returns; the marker first, so that half of
-   * it never starts.
+   * Moves all data into a new subdirectory and returns its path. The marker is moved first, so that a coordinator cannot start from a partly moved directory.
    */
   public static Path setAside(Path path) throws IOException {
     FileChannel lock = lock(path);
@@ -101,12 +101,14 @@ public final class DataDirectory implements Closeable {
   private static List<String> readOrigin(Path file) throws IOException {
     List<String> lines = Files.exists(file) ? Files.readAllLines(file) : List.of("", "");
     if (lines.size() != 2) {
-      throw new UnusableDirectoryException(file + " is damaged. " + rejoin());
+      throw new UnusableDirectoryException(file + " is corrupt. " + rejoin());
     }
     return lines;
   }
 
-  /** Keeps every coordinator out until it is closed, whatever the directory holds. */
+  /**
+   * Locks the directory, whatever it contains. No coordinator can open it until the returned channel is closed.
+   */
   public static FileChannel lock(Path path) throws IOException {
     FileChannel channel = FileChannel.open(path.resolve(LOCK), CREATE, WRITE);
     try {
@@ -114,7 +116,7 @@ public final class DataDirectory implements Closeable {
         return channel;
       }
     } catch (OverlappingFileLockException e) {
-      // Held by this very process.
+      // This process already holds the lock.
     }
     channel.close();
     throw new UnusableDirectoryException(path + " is in use by another process");
@@ -131,12 +133,11 @@ public final class DataDirectory implements Closeable {
       marker = DirectoryMarker.decode(Files.readAllBytes(file));
     } catch (IOException e) {
       throw new UnusableDirectoryException(
-          file + " can't be read (" + e.getMessage() + "). " + rejoin());
+          "cannot read " + file + " (" + e.getMessage() + "). " + rejoin());
     }
     if (!marker.cluster().equals(cluster) || !marker.coordinator().equals(coordinator)) {
       throw new UnusableDirectoryException(
-          "%s belongs to coordinator %s of cluster %s; this is coordinator %s of cluster %s"
-              .formatted(path, marker.coordinator(), marker.cluster(), coordinator, cluster));
+          "%s belongs to coordinator %s of cluster %s, but this is coordinator %s of cluster %s".formatted(path, marker.coordinator(), marker.cluster(), coordinator, cluster));
     }
     return marker;
   }
@@ -148,14 +149,7 @@ public final class DataDirectory implements Closeable {
           files.map(f -> String.valueOf(f.getFileName())).filter(name -> isData(name)).toList();
       if (!foreign.isEmpty()) {
         throw new UnusableDirectoryException(
-            path
-                + " has no "
-                + MARKER
-                + " but holds "
-                + foreign
-                + ": not a data directory of"
-                + " Baton, or one that lost its marker. "
-                + rejoin());
+            path + " contains " + foreign + " but no " + MARKER + "; it is not a Baton data directory, or its marker was lost. " + rejoin());
       }
     }
     DirectoryMarker marker =
@@ -170,49 +164,61 @@ public final class DataDirectory implements Closeable {
     return marker;
   }
 
-  /** What to do about a directory that can't be trusted any more. */
+  /**
+   * Returns instructions for replacing a coordinator whose directory can no longer be trusted.
+   */
   public static String rejoin() {
-    return "To rejoin: 'baton coordinator remove' this id, empty the directory, start under a new"
-        + " id, 'baton coordinator add' it.";
+    return "To rejoin, remove this id with 'baton coordinator remove', empty the directory, start the server with a new id, and add it with 'baton coordinator add'.";
   }
 
-  /** Where it is. */
+  /**
+   * Returns the directory's path.
+   */
   public Path path() {
     return path;
   }
 
-  /** What it is now. */
+  /**
+   * Returns the current marker.
+   */
   public DirectoryMarker marker() {
     return marker;
   }
 
   /**
-   * Makes an empty directory part of a Raft group, durably.
-   *
-   * @param founders empty where this one did not found
+   * Durably assigns an empty directory to a Raft group.
+   * @param founders the directory id of each founder by coordinator id, or an empty map if this coordinator joins an existing cluster
    */
   public synchronized void decide(UUID group, SortedMap<String, String> founders)
       throws IOException {
     become(marker.decided(group, founders));
   }
 
-  /** Notes, durably, that it begins with that backup of that cluster. */
+  /**
+   * Durably records the backup and the cluster that this directory is restored from.
+   */
   public synchronized void restoring(String checksum, String clusterId) throws IOException {
     DurableFiles.write(path.resolve(ORIGIN), (checksum + "\n" + clusterId + "\n").getBytes(UTF_8));
     origin = List.of(checksum, clusterId);
   }
 
-  /** The checksum of the backup that it began with; empty: it began empty. */
+  /**
+   * Returns the checksum of the backup that this directory was restored from, or an empty string if it was not restored.
+   */
   public String restoredFrom() {
     return origin.get(0);
   }
 
-  /** The id of that backup's cluster. */
+  /**
+   * Returns the cluster id of the restored backup, or an empty string if the directory was not restored.
+   */
   public String restoredCluster() {
     return origin.get(1);
   }
 
-  /** Notes, durably, that log and vote are there from now on. */
+  /**
+   * Durably records that the Raft log and vote file have been created, and must exist from now on.
+   */
   public synchronized void formatted() throws IOException {
     become(marker.formatted());
   }

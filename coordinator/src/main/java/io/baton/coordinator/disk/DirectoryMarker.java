@@ -10,12 +10,10 @@ import java.util.TreeMap;
 import java.util.UUID;
 
 /**
- * What a data directory is, in a file of its own.
- *
- * @param directory random; a directory that was emptied comes back with another
- * @param group the Raft group that its log is of, and its vote counts in; empty before the decision
- * @param founders directory by coordinator, as this one saw them when it took part in the founding;
- *     empty where it did not
+ * The identity and bootstrap phase of a data directory, stored in its marker file.
+ * @param directory a random id; a directory that is emptied gets a new one
+ * @param group the Raft group that the directory's log and vote belong to, or empty if it has not been assigned yet
+ * @param founders the directory id of each founder by coordinator id, as this coordinator saw them at bootstrap; empty if it did not take part in the bootstrap
  */
 public record DirectoryMarker(
     String cluster,
@@ -31,13 +29,21 @@ public record DirectoryMarker(
     founders = Collections.unmodifiableSortedMap(new TreeMap<>(founders));
   }
 
-  /** How far a directory has come; it only goes forward. */
+  /**
+   * The bootstrap phase of a directory. It only moves forward.
+   */
   public enum Phase {
-    /** Never voted, and nothing decided. */
+    /**
+     * The directory is not assigned to a Raft group, and has never voted.
+     */
     EMPTY,
-    /** Part of a cluster by decision; the log isn't formatted yet, so it never voted. */
+    /**
+     * The directory is assigned to a Raft group. Its log is not formatted yet, so it has never voted.
+     */
     DECIDED,
-    /** May have voted: its log and vote must be there. */
+    /**
+     * The directory may have voted, so its log and vote file must exist.
+     */
     MEMBER
   }
 
@@ -54,7 +60,7 @@ public record DirectoryMarker(
 
   private void require(Phase expected) {
     if (phase != expected) {
-      throw new IllegalStateException("a directory that is " + phase + ", not " + expected);
+      throw new IllegalStateException("data directory is in phase " + phase + ", expected " + expected);
     }
   }
 
@@ -79,11 +85,11 @@ public record DirectoryMarker(
     try {
       properties.load(new StringReader(new String(bytes, StandardCharsets.UTF_8)));
     } catch (IllegalArgumentException e) {
-      throw new IOException("a broken escape", e);
+      throw new IOException("malformed escape sequence", e);
     }
     if (!FORMAT.equals(properties.getProperty("format"))) {
       throw new IOException(
-          "format " + properties.getProperty("format") + "; this version reads " + FORMAT);
+          "unsupported format " + properties.getProperty("format") + "; this version reads format " + FORMAT);
     }
     SortedMap<String, String> founders = new TreeMap<>();
     for (String key : properties.stringPropertyNames()) {
@@ -111,7 +117,7 @@ public record DirectoryMarker(
   private static String value(Properties properties, String key) throws IOException {
     String value = properties.getProperty(key);
     if (value == null) {
-      throw new IOException("no " + key);
+      throw new IOException("missing key " + key);
     }
     return value;
   }

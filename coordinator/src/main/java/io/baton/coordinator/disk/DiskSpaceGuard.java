@@ -9,25 +9,36 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Free space, so that a full disk never reaches Ratis, which empties its own vote file then (trap
- * 7). Below the watermark the coordinator takes no more commands; below the floor it doesn't run.
+ * Monitors free disk space so that Ratis never hits a full disk, which would leave its vote file empty (Ratis pitfall 7). Below the watermark, the coordinator rejects new commands. Below the floor, it exits or refuses to start.
  */
 public final class DiskSpaceGuard implements AutoCloseable {
   private static final long CHECK_MILLIS = 250;
 
-  /** How much is left. */
+  /**
+   * The free space relative to the thresholds.
+   */
   public enum Level {
-    /** Enough. */
+    /**
+     * At or above the watermark.
+     */
     OK,
-    /** Below the watermark: nothing new is taken in. */
+    /**
+     * Below the watermark. New commands are rejected.
+     */
     READ_ONLY,
-    /** Below the floor: the process stops before a write fails. */
+    /**
+     * Below the floor. The process exits before a write can fail.
+     */
     FLOOR
   }
 
-  /** Bytes free below which each level begins. */
+  /**
+   * The free-space thresholds, in bytes.
+   */
   public record Bounds(long watermarkBytes, long floorBytes) {
-    /** 256 MB and 64 MB. */
+    /**
+     * A watermark of 256 MB and a floor of 64 MB.
+     */
     public static final Bounds DEFAULT = new Bounds(256L << 20, 64L << 20);
 
     public Bounds {
@@ -44,10 +55,14 @@ public final class DiskSpaceGuard implements AutoCloseable {
     }
   }
 
-  /** Free bytes where the data is. */
+  /**
+   * Measures the free space on the data directory's file system.
+   */
   @FunctionalInterface
   public interface Gauge {
-    /** Bytes that this process may still write. */
+    /**
+     * Returns the number of bytes that this process can still write.
+     */
     long freeBytes() throws IOException;
   }
 
@@ -62,32 +77,36 @@ public final class DiskSpaceGuard implements AutoCloseable {
           });
   private volatile long free = Long.MAX_VALUE;
 
-  /** Looks at a gauge; nothing is watched yet. */
+  /**
+   * Creates a guard. Monitoring does not start until {@link #watch} is called.
+   */
   public DiskSpaceGuard(Gauge gauge, Bounds bounds) {
     this.gauge = gauge;
     this.bounds = bounds;
   }
 
-  /** The space of the file system that holds a directory. */
+  /**
+   * Creates a guard for the file system that contains the directory.
+   */
   public static DiskSpaceGuard of(Path directory, Bounds bounds) {
     return new DiskSpaceGuard(() -> Files.getFileStore(directory).getUsableSpace(), bounds);
   }
 
   /**
-   * Looks once, before anything is written there.
-   *
-   * @throws UnusableDirectoryException there is less than the floor
+   * Checks the free space once. Call this before writing to the directory.
+   * @throws UnusableDirectoryException if the free space is below the floor
    */
   public void requireRoom(Path directory) throws IOException {
     free = gauge.freeBytes();
     if (level() == Level.FLOOR) {
       throw new UnusableDirectoryException(
-          "%s: %d MB are free and %d MB are the least to start with: make room first"
-              .formatted(directory, free >> 20, bounds.floorBytes() >> 20));
+          "%s: only %d MB are free, but startup requires %d MB; free up disk space first".formatted(directory, free >> 20, bounds.floorBytes() >> 20));
     }
   }
 
-  /** Goes on looking, on a thread of its own, four times a second. */
+  /**
+   * Starts checking the free space four times per second on a background thread.
+   */
   public void watch(FaultHandler faults) {
     var unused =
         thread.scheduleWithFixedDelay(() -> look(faults), 0, CHECK_MILLIS, TimeUnit.MILLISECONDS);
@@ -98,21 +117,24 @@ public final class DiskSpaceGuard implements AutoCloseable {
       free = gauge.freeBytes();
       if (level() == Level.FLOOR) {
         throw faults.fatal(
-            "disk: %d MB are free, the floor is %d MB"
-                .formatted(free >> 20, bounds.floorBytes() >> 20),
+            "disk: only %d MB are free, which is below the floor of %d MB".formatted(free >> 20, bounds.floorBytes() >> 20),
             null);
       }
     } catch (IOException e) {
-      throw faults.fatal("disk: free space can't be told", e);
+      throw faults.fatal("disk: cannot determine the free space", e);
     }
   }
 
-  /** The level at the last look. Any thread. */
+  /**
+   * Returns the level at the last check. May be called from any thread.
+   */
   public Level level() {
     return bounds.level(free);
   }
 
-  /** Whether so much more leaves the watermark free, by the last look. Any thread. */
+  /**
+   * Returns whether writing this many bytes would leave the free space at or above the watermark, according to the last check. May be called from any thread.
+   */
   public boolean hasRoomFor(long bytes) {
     return bounds.level(free - bytes) == Level.OK;
   }

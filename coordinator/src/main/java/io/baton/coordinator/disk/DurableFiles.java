@@ -18,14 +18,14 @@ import java.nio.file.attribute.BasicFileAttributes;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Files that survive a power cut: content first, then name, then the directory that holds the name.
- * A failed sync is never tried again: the kernel may have dropped the pages and answer well next
- * time.
+ * File operations that survive a power failure. The content is synced first, then the file is renamed, and then its directory is synced. A failed fsync is never retried, because the kernel may have dropped the dirty pages and would report success the next time.
  */
 public final class DurableFiles {
   private DurableFiles() {}
 
-  /** Replaces a file by these bytes, or leaves it as it was. */
+  /**
+   * Atomically replaces a file's content.
+   */
   public static void write(Path file, byte[] bytes) throws IOException {
     Path draft = file.resolveSibling(file.getFileName() + ".tmp");
     try (FileChannel channel = FileChannel.open(draft, CREATE, WRITE, TRUNCATE_EXISTING)) {
@@ -38,13 +38,17 @@ public final class DurableFiles {
     move(draft, file);
   }
 
-  /** Renames within one file system; the content must be durable already. */
+  /**
+   * Atomically and durably renames a file within one file system. The content must already be durable.
+   */
   public static void move(Path from, Path to) throws IOException {
     Files.move(from, to, ATOMIC_MOVE);
     sync(parent(to));
   }
 
-  /** Makes a file's content, or a directory's names, durable. */
+  /**
+   * Syncs a file's content or a directory's entries to disk.
+   */
   public static void sync(Path path) throws IOException {
     if (Files.isDirectory(path)) {
       Directories.sync(path);
@@ -56,8 +60,7 @@ public final class DurableFiles {
   }
 
   /**
-   * Makes every file below a directory durable, then the directories, then the directory's own
-   * name.
+   * Syncs every file and directory in a tree, bottom up, and then the root's parent directory.
    */
   public static void syncTree(Path root) throws IOException {
     Files.walkFileTree(
@@ -83,7 +86,9 @@ public final class DurableFiles {
     sync(parent(root));
   }
 
-  /** Creates a directory, and those above it, durably. */
+  /**
+   * Durably creates a directory and any missing parents.
+   */
   public static void createDirectory(Path directory) throws IOException {
     if (Files.isDirectory(directory)) {
       return;
@@ -94,7 +99,9 @@ public final class DurableFiles {
     sync(parent);
   }
 
-  /** Deletes a directory with all that is in it; none is no error. */
+  /**
+   * Deletes a directory recursively. Does nothing if it does not exist.
+   */
   public static void deleteTree(Path root) throws IOException {
     if (!Files.exists(root)) {
       return;

@@ -7,11 +7,15 @@ import java.nio.file.FileSystemException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 
-/** A failed read or write in words: where, and why. Java says one of them, rarely both. */
+/**
+ * Formats I/O errors with both the path and the reason. The JDK's messages usually have only one of them.
+ */
 public final class FileErrors {
   private FileErrors() {}
 
-  /** One line that names the place, or what in it made trouble. */
+  /**
+   * Returns a one-line message that names the path, or the affected file below it, and the reason.
+   */
   public static String at(Path place, IOException failure) {
     String why = why(failure);
     return why.contains(place.toString()) ? why : place + ": " + why;
@@ -27,13 +31,13 @@ public final class FileErrors {
 
   private static String reason(FileSystemException failure) {
     if (failure instanceof NoSuchFileException) {
-      return "there is no such file or directory";
+      return "no such file or directory";
     }
     if (failure instanceof AccessDeniedException) {
       return "permission denied";
     }
     return failure instanceof FileAlreadyExistsException
-        ? "it exists already, and is no directory"
+        ? "already exists and is not a directory"
         : failure.getClass().getSimpleName();
   }
 }

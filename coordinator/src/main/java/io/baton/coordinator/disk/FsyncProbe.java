@@ -16,19 +16,22 @@ import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Times a few small writes, each with its fsync, as the log makes them. Their file loses its name
- * when it is opened, so a crash leaves nothing in the data directory.
+ * Measures disk latency with a few small writes, each followed by an fsync, like those of the Raft log. The probe file is unlinked when it is opened, so a crash leaves nothing in the data directory.
  */
 public final class FsyncProbe {
   private static final int WRITES = 5;
   private static final int BYTES = 4 << 10;
 
-  /** A disk that is slow has shown it by then, and has the log to write. */
+  /**
+   * No more writes start after this time. A slow disk is evident by then, and the probe should not compete with the Raft log for longer.
+   */
   private static final long ENOUGH_NANOS = TimeUnit.SECONDS.toNanos(1);
 
   private FsyncProbe() {}
 
-  /** Blocks for as long as the disk does. */
+  /**
+   * Runs the probe in a directory. Blocks without a timeout if the disk stalls.
+   */
   public static Diagnostics.Disk in(Path directory) {
     try (FileChannel file =
         FileChannel.open(directory.resolve("baton.trial"), CREATE, WRITE, DELETE_ON_CLOSE)) {

@@ -2,11 +2,15 @@ package io.baton.coordinator.disk;
 
 import java.io.IOException;
 
-/** A data directory that a coordinator must not start from; the message says what to do. */
+/**
+ * Thrown if a coordinator must not start from a data directory.
+ */
 public final class UnusableDirectoryException extends IOException {
   private static final long serialVersionUID = 1L;
 
-  /** Says why, and what to do. */
+  /**
+   * Creates an exception whose message gives the reason and what the operator should do.
+   */
   public UnusableDirectoryException(String message) {
     super(message);
   }

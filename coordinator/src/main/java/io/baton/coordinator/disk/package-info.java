@@ -1,4 +1,6 @@
-/** The data directory: who owns it, what it may be trusted with, and how a file becomes durable. */
+/**
+ * The data directory: its lock and marker file, free-space monitoring, and durable file operations.
+ */
 @NullMarked
 package io.baton.coordinator.disk;
 

@@ -26,7 +26,9 @@ import java.util.concurrent.Executor;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
-/** A cluster of one on a free port of the loopback interface. Whoever makes it lets it tick. */
+/**
+ * A single-coordinator cluster that keeps its state in memory and listens on a free loopback port. The caller is responsible for calling the core's tick.
+ */
 public final class InMemoryCoordinator implements AutoCloseable {
   private static final String CLUSTER = "test";
   private static final String ID = "n1";
@@ -41,11 +43,10 @@ public final class InMemoryCoordinator implements AutoCloseable {
   private final ApiServer api;
 
   /**
-   * Founds a cluster, and serves it.
-   *
-   * @param core one thread, which owns the node
+   * Bootstraps the cluster and starts serving.
+   * @param core a single-threaded executor that acts as the core thread
    * @param level the cluster's feature level
-   * @param front what stands between the port and the node
+   * @param front wraps the core's API before it is passed to the gRPC server
    */
   public InMemoryCoordinator(
       Executor core, Ticker ticker, int level, UnaryOperator<CoordinatorApi> front)
@@ -99,12 +100,16 @@ public final class InMemoryCoordinator implements AutoCloseable {
         : List.of(found, new ClusterCommand.RaiseLevel(level, FeatureLevel.version(level)));
   }
 
-  /** Where it answers. */
+  /**
+   * Returns the API address as {@code host:port}.
+   */
   public String endpoint() {
     return LOOPBACK + ":" + api.port();
   }
 
-  /** Does something with the node, on its thread. */
+  /**
+   * Runs a function with the coordinator core, on the core thread.
+   */
   public <T> CompletableFuture<T> onNode(Function<CoordinatorCore, T> work) {
     return CompletableFuture.supplyAsync(() -> work.apply(node), core);
   }

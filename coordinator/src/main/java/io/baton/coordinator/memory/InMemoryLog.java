@@ -8,7 +8,9 @@ import java.util.List;
 import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
-/** A log that commits at once, and whose only node always leads. Owned by the core thread. */
+/**
+ * A single-node log that commits every proposal immediately and is always the leader. Owned by the core thread.
+ */
 final class InMemoryLog implements ReplicatedLog {
   private final String id;
   private final long term;
@@ -22,7 +24,9 @@ final class InMemoryLog implements ReplicatedLog {
     this.core = core;
   }
 
-  /** Tells that one what is committed. */
+  /**
+   * Sets the listener that receives committed rounds.
+   */
   void follow(LogListener node) {
     listener = node;
   }

@@ -14,37 +14,48 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * A store that forgets with its process, but for what {@link #copy} has taken. Like the one on disk
- * it knows of the state only what it was told.
+ * An in-memory {@link EventStore}. Like the store on disk, it contains only what was written to it. Use {@link #copy} to take a snapshot.
  */
 public final class InMemoryStore implements EventStore {
   private final TreeMap<Entity.Key, Entity> entities = new TreeMap<>();
 
-  /** Without a gap: the first one's revision follows the floor. */
+  /**
+   * Events with consecutive revisions. The first one directly follows a compacted revision.
+   */
   private final ArrayList<HistoryEvent> events = new ArrayList<>();
 
-  /** How many of the first events are compacted, and only not taken out yet. */
+  /**
+   * The number of leading events that are compacted but have not been removed from the list.
+   */
   private int compacted;
 
   private final TreeMap<Long, HistoryEvent> lasting = new TreeMap<>();
 
-  /** An empty store. */
+  /**
+   * Creates an empty store.
+   */
   public InMemoryStore() {}
 
-  /** A store that begins with a past. */
+  /**
+   * Creates a store with the given entities and history.
+   */
   public InMemoryStore(List<Entity> image, List<HistoryEvent> history) {
     image.forEach(e -> entities.put(e.key(), e));
     events.addAll(history);
   }
 
-  /** One that shares nothing with this. */
+  /**
+   * Returns an independent copy of this store.
+   */
   public InMemoryStore copy() {
     InMemoryStore copy = new InMemoryStore();
     copy.replaceBy(this);
     return copy;
   }
 
-  /** Takes another's content in place of its own. */
+  /**
+   * Replaces this store's contents with those of another store.
+   */
   public void replaceBy(InMemoryStore other) {
     entities.clear();
     entities.putAll(other.entities);
@@ -55,7 +66,9 @@ public final class InMemoryStore implements EventStore {
     lasting.putAll(other.lasting);
   }
 
-  /** Everything it was told, with the sessions' latest images. */
+  /**
+   * Updates the given session entities, and returns all stored entities.
+   */
   public List<Entity> image(Stream<Entity> sessions) {
     sessions.forEach(e -> entities.put(e.key(), e));
     return List.copyOf(entities.values());

@@ -9,12 +9,14 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 
-/** A coordinator stays alone. */
+/**
+ * The {@link VoterChanges} of a single-coordinator cluster, which rejects all membership changes.
+ */
 final class SingleNodeVoters implements VoterChanges {
   @Override
   public CompletableFuture<Void> add(
       CoordinatorInfo coordinator, int level, boolean guarded, Actor actor) {
-    return CompletableFuture.failedFuture(new UnsupportedOperationException("it stays alone"));
+    return CompletableFuture.failedFuture(new UnsupportedOperationException("cannot add a coordinator to an in-memory cluster"));
   }
 
   @Override
@@ -26,7 +28,7 @@ final class SingleNodeVoters implements VoterChanges {
 
   @Override
   public CompletableFuture<Void> remove(String id, boolean allowShrink, Actor actor) {
-    return CompletableFuture.failedFuture(new UnsupportedOperationException("it stays alone"));
+    return CompletableFuture.failedFuture(new UnsupportedOperationException("cannot remove a coordinator from an in-memory cluster"));
   }
 
   @Override

@@ -1,5 +1,5 @@
 /**
- * A coordinator without disk or peers, for tests: the decisions and the API are those that ship.
+ * A coordinator without a disk or peers, for tests. It uses the production state machine and API.
  */
 @NullMarked
 package io.baton.coordinator.memory;

@@ -19,39 +19,28 @@ import java.util.TreeMap;
 import java.util.UUID;
 
 /**
- * Decides what a coordinator with an empty directory may do: found the cluster with the others,
- * wait to be added to it, or never start.
- *
- * <p>The danger is amnesia: a coordinator that has voted, and lost its disk, votes again. The
- * rules: a directory has a random id, durable before anything is answered. Whoever founds fixes,
- * durably and before it first votes, the set of <i>founders</i>: the directory id of every listed
- * coordinator, as each gave it. An empty directory founds only when every listed coordinator has
- * answered, and each either is empty itself or names this very directory in its set.
- *
- * <p>Why that is enough, without a second phase: let B, with directory d, have given a vote (or an
- * acknowledgement) that counted for another coordinator X, and lose d; it comes back with d'. X
- * fixed its set before it asked for the vote, so while d still was; so the set doesn't name d',
- * which did not exist. X's disk keeps the set, and B must hear from X before it founds: it is
- * refused. That some third coordinator gathered its answers slowly, and holds a set with d' or with
- * an older directory, changes nothing, since all must agree. A vote that counted for B alone needs
- * no memory: as a leader, too, B needs another coordinator's vote, and that one fixed its set
- * before it voted.
- *
- * <p>Votes and entries count in one Raft group only, whose id is drawn from the set. So founders
- * with different sets never form a cluster, and a coordinator that lost its disk and lists too few
- * to be told so founds a cluster apart; it cannot vote in the old one.
- *
- * <p>A joiner needs no such argument: it starts only when told that its directory is registered,
- * and an id is registered with one directory, once and for all, by the log.
+ * Decides what a coordinator with an empty data directory may do: bootstrap the cluster together with the others, wait to be added to it, or refuse to start.
+ * <p>The goal is to prevent a coordinator that has voted and then lost its disk from voting again. There are three rules:
+ * <ol>
+ * <li>Each directory has a random id, which is durable before the coordinator responds to any request.
+ * <li>Before its first vote, a bootstrapping coordinator durably records the set of <i>founders</i>: the directory id that each listed coordinator reported.
+ * <li>An empty directory bootstraps only after every listed coordinator has responded, and each of them is either empty itself or has this directory's id in its founder set.
+ * </ol>
+ * <p>These rules are sufficient without a second phase. Suppose that coordinator B, with directory d, gave a vote or an acknowledgement to another coordinator X, then lost d and restarted with directory d'. X recorded its founder set before it requested the vote, while d still existed, so the set cannot contain d'. X keeps the set on disk, and B needs a response from X before it can bootstrap, so B is refused. A third coordinator may have collected its responses slowly, and have d' or an older directory in its set. That makes no difference, because all coordinators must agree. A vote that B gave only to itself does not need to be remembered: to become the leader, B also needs the vote of another coordinator, which recorded its set before voting.
+ * <p>Votes and entries are valid in only one Raft group, whose id is derived from the founder set. Coordinators with different sets therefore never form a cluster. If a coordinator loses its disk and lists too few peers to detect that, it bootstraps a separate cluster and cannot vote in the old one.
+ * <p>A coordinator that joins later does not rely on this argument. It starts only after it has been notified that its directory is registered, and the log binds each id to one directory permanently.
  */
 public final class BootstrapPolicy {
-  /** What to do. */
+  /**
+   * The decision for an empty directory.
+   */
   public sealed interface Verdict {
-    /** Vote from the beginning, together with these. */
+    /**
+     * Bootstrap the cluster as a voter, together with the given founders.
+     */
     record Begin(String clusterName, SortedMap<String, String> founders) implements Verdict {
       /**
-       * The Raft group that they found. Its id is drawn from who they are, so that a vote or an
-       * entry of one founding means nothing to another, whatever the two clusters are called.
+       * Returns the id of the new Raft group. It is derived from the founder set, so votes and entries from one bootstrap are not valid in another, even if both clusters have the same name.
        */
       UUID group() {
         return UUID.nameUUIDFromBytes(
@@ -59,10 +48,14 @@ public final class BootstrapPolicy {
       }
     }
 
-    /** Do nothing yet. */
+    /**
+     * Wait and try again. The text completes the phrase "waiting for ..." in a log line.
+     */
     record Later(String forWhom) implements Verdict {}
 
-    /** Never start from this directory. */
+    /**
+     * Never start from this directory.
+     */
     record Refuse(String why) implements Verdict {}
   }
 
@@ -75,12 +68,11 @@ public final class BootstrapPolicy {
   }
 
   /**
-   * The first commands of a new cluster.
-   *
-   * @param level that every founder knows
-   * @param marker of a coordinator that founded
-   * @param nowMillis by this machine's clock: no earlier cluster has had so many changes
-   * @param configured all that the configuration lists, their directories left open
+   * Returns the first commands of a new cluster.
+   * @param level the highest feature level that all founders support
+   * @param marker the marker of a founder
+   * @param nowMillis the local wall-clock time, which becomes the first revision because no earlier cluster can have reached it
+   * @param configured all configured coordinators, without directory ids
    */
   public static List<Command> commands(
       int level,
@@ -100,7 +92,9 @@ public final class BootstrapPolicy {
         : List.of(found, new ClusterCommand.RaiseLevel(level, FeatureLevel.version(level)));
   }
 
-  /** Those of the configured ones that founded, with their directories. */
+  /**
+   * Returns the configured coordinators that are founders, with their directory ids.
+   */
   public static List<CoordinatorInfo> founders(
       DirectoryMarker marker, List<CoordinatorInfo> configured) {
     List<CoordinatorInfo> founders = new ArrayList<>();
@@ -115,7 +109,9 @@ public final class BootstrapPolicy {
     return founders;
   }
 
-  /** Founders that began with different states would never agree. */
+  /**
+   * Returns a decision to wait if a peer was not restored from the same backup as this coordinator. Founders that start from different states would diverge.
+   */
   static Optional<Verdict> ofOtherBackup(String own, Map<String, Optional<Description>> answers) {
     return new TreeMap<>(answers)
         .values().stream()
@@ -125,14 +121,12 @@ public final class BootstrapPolicy {
             .map(
                 other ->
                     new Verdict.Later(
-                        "the same backup everywhere: %s was restored from %s, this one from %s"
-                            .formatted(
-                                other.getCoordinator(),
-                                other.getBackup().isEmpty() ? "none" : other.getBackup(),
-                                own.isEmpty() ? "none" : own)));
+                        "all coordinators to be restored from the same backup (%s has %s, this coordinator has %s)".formatted(other.getCoordinator(), other.getBackup().isEmpty() ? "none" : other.getBackup(), own.isEmpty() ? "none" : own)));
   }
 
-  /** What a coordinator says of itself. */
+  /**
+   * Builds the description that a coordinator sends to its peers.
+   */
   static Description.Builder describe(RaftConfig config, DirectoryMarker marker) {
     Description.Builder description =
         Description.newBuilder()
@@ -157,7 +151,9 @@ public final class BootstrapPolicy {
     return description;
   }
 
-  /** The highest feature level that a coordinator knows. */
+  /**
+   * Returns the highest feature level that the described coordinator supports.
+   */
   static int level(Description description) {
     return Math.max(FeatureLevel.FIRST, description.getLevel());
   }
@@ -166,7 +162,9 @@ public final class BootstrapPolicy {
     return config.coordinators().stream().map(RaftConfig.Addresses::id).sorted().toList();
   }
 
-  /** Judges the answers of all other listed coordinators; empty: no answer. */
+  /**
+   * Decides what to do, given the responses of all other listed coordinators. An empty value means that the coordinator did not respond.
+   */
   Verdict judge(Map<String, Optional<Description>> answers) {
     List<String> silent = new ArrayList<>();
     List<Description> heard = new ArrayList<>();
@@ -183,34 +181,32 @@ public final class BootstrapPolicy {
       heard.add(description);
     }
     if (heard.stream().anyMatch(this::isOtherCluster)) {
-      return new Verdict.Later("'coordinator add' on the cluster, which exists without this one");
+      return new Verdict.Later("'baton coordinator add', because the cluster already exists without this coordinator");
     }
     if (!silent.isEmpty()) {
-      return new Verdict.Later("an answer of " + String.join(", ", silent));
+      return new Verdict.Later("a response from " + String.join(", ", silent));
     }
     for (Description description : heard) {
       if (!description.getListedList().equals(listed(config))) {
         return new Verdict.Later(
-            "the same list of coordinators everywhere: %s lists %s, this one %s"
-                .formatted(
-                    description.getCoordinator(), description.getListedList(), listed(config)));
+            "all configurations to list the same coordinators (%s lists %s, this coordinator lists %s)".formatted(description.getCoordinator(), description.getListedList(), listed(config)));
       }
     }
     return agree(heard);
   }
 
-  /** Why this directory must not start, by what one coordinator says. */
+  /**
+   * Returns the reason why this directory must not start, if a peer's response reveals one.
+   */
   private Optional<String> objection(String asked, Description answer) {
     if (!answer.getClusterName().equals(config.clusterName())
         || !answer.getCoordinator().equals(asked)) {
       return Optional.of(
-          "at the address of coordinator %s answers coordinator %s of cluster %s: correct the list"
-              .formatted(asked, answer.getCoordinator(), answer.getClusterName()));
+          "the address of coordinator %s is served by coordinator %s of cluster %s; correct the list of coordinators".formatted(asked, answer.getCoordinator(), answer.getClusterName()));
     }
     if (answer.getRetired()) {
       return Optional.of(
-          "coordinator %s was removed from the cluster; its id is used up: add a new id"
-              .formatted(config.self()));
+          "coordinator %s was removed from the cluster, and its id cannot be reused; add it again with a new id".formatted(config.self()));
     }
     String founder = founders(answer).getOrDefault(config.self(), marker.directory());
     String registered = answer.getRegisteredDirectory();
@@ -220,8 +216,7 @@ public final class BootstrapPolicy {
     return known
         ? Optional.empty()
         : Optional.of(
-            "coordinator %s lost its disk: remove it and add a new id (%s knows it with another directory). %s"
-                .formatted(config.self(), asked, DataDirectory.rejoin()));
+            "coordinator %s lost its disk: %s has a different data directory on record for it. %s".formatted(config.self(), asked, DataDirectory.rejoin()));
   }
 
   private boolean isOtherCluster(Description answer) {

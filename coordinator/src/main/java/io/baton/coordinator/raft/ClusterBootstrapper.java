@@ -18,8 +18,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Waits until it is decided what an empty directory may be used for, by asking the other listed
- * coordinators. The rules are {@link BootstrapPolicy}'s.
+ * Polls the other listed coordinators until {@link BootstrapPolicy} decides how an empty data directory may be used, or the leader admits this coordinator to an existing cluster.
  */
 public final class ClusterBootstrapper {
   private static final Logger LOG = LoggerFactory.getLogger(ClusterBootstrapper.class);
@@ -31,7 +30,9 @@ public final class ClusterBootstrapper {
   private final PeerClients peers;
   private final Map<String, String> troubles = new ConcurrentHashMap<>();
 
-  /** The service must be served already: the others ask, too. */
+  /**
+   * Creates a bootstrapper. The peer service must already be serving, because the other coordinators poll this one too.
+   */
   public ClusterBootstrapper(
       RaftConfig config, DataDirectory directory, PeerService service, PeerClients peers) {
     this.config = config;
@@ -41,13 +42,10 @@ public final class ClusterBootstrapper {
   }
 
   /**
-   * Blocks until this directory may be started from; for ever, where somebody stays silent. Says in
-   * the log for whom it waits.
-   *
-   * @return the highest feature level that all founders said to know; the first, where this one did
-   *     not hear them all in this life
-   * @throws UnusableDirectoryException it never may
-   * @throws InterruptedException the waiting was ended
+   * Blocks until the coordinator may start from its directory, and logs what it is waiting for. There is no timeout, so it waits indefinitely for a peer that never responds.
+   * @return the highest feature level that all founders support, or the first level if this process did not receive a response from all of them
+   * @throws UnusableDirectoryException if the coordinator must never start from this directory
+   * @throws InterruptedException if the wait is interrupted
    */
   public int await() throws IOException, InterruptedException {
     String waitedFor = "";
@@ -64,11 +62,11 @@ public final class ClusterBootstrapper {
       } else if (verdict instanceof BootstrapPolicy.Verdict.Begin found) {
         level = known(answers);
         directory.decide(found.group(), found.founders());
-        LOG.info("founds cluster {} with {}", config.clusterName(), found.founders().keySet());
+        LOG.info("bootstrapping cluster {} with coordinators {}", config.clusterName(), found.founders().keySet());
       } else if (verdict instanceof BootstrapPolicy.Verdict.Later wait) {
         if (!wait.forWhom().equals(waitedFor)) {
           waitedFor = wait.forWhom();
-          LOG.info("has an empty directory and waits for {}", waitedFor);
+          LOG.info("data directory is empty; waiting for {}", waitedFor);
         }
         pause();
       }
@@ -100,7 +98,7 @@ public final class ClusterBootstrapper {
     } catch (IOException e) {
       String why = String.valueOf(e.getMessage());
       if (!why.equals(troubles.put(peer.id(), why))) {
-        LOG.info("{} does not answer: {}", peer.id(), why);
+        LOG.info("no response from coordinator {}: {}", peer.id(), why);
       }
       return Optional.empty();
     }
@@ -110,9 +108,9 @@ public final class ClusterBootstrapper {
     try {
       service.admitted().get(ASK_AGAIN_MILLIS, TimeUnit.MILLISECONDS);
     } catch (TimeoutException e) {
-      LOG.trace("still waits", e);
+      LOG.trace("not admitted yet", e);
     } catch (ExecutionException e) {
-      throw new IllegalStateException("an admission never fails", e);
+      throw new IllegalStateException("the admission future failed unexpectedly", e);
     }
   }
 }

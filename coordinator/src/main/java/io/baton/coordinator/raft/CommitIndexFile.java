@@ -16,12 +16,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * How far a majority was known to have the log, in a file for the next start. A coordinator that
- * comes back alone shows what it knew, though no leader tells it how much of its log counts.
- *
- * <p>It may be behind and never ahead, since what is committed once is so for ever. So it need not
- * be durable, and is written without a sync. One that is damaged could be ahead, so it has a
- * checksum. Any thread.
+ * Saves the Raft commit index in a file for the next start. A coordinator that restarts without a quorum can then apply and serve the entries that it knew were committed, although no leader sends it the commit index.
+ * <p>Committed entries stay committed, so a stale value is safe and the file is written without an fsync. A corrupt value could be too high, so the file has a checksum. Thread-safe.
  */
 final class CommitIndexFile implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(CommitIndexFile.class);
@@ -41,7 +37,9 @@ final class CommitIndexFile implements AutoCloseable {
         FileChannel.open(config.directory().resolve("committed"), CREATE, READ, WRITE), group);
   }
 
-  /** Lets the log apply at once what counted when the last process ended. */
+  /**
+   * Sets the log's commit index to the saved value, so that those entries are applied immediately.
+   */
   void restore(RaftServer.Division division) throws IOException {
     ByteBuffer mark = ByteBuffer.allocate(BYTES);
     boolean whole = file.read(mark, 0) == BYTES;
@@ -65,7 +63,9 @@ final class CommitIndexFile implements AutoCloseable {
     return mark.putInt((int) sum.getValue()).array();
   }
 
-  /** Empty where it is damaged, or another group's. */
+  /**
+   * Returns the saved commit index, or empty if the bytes are corrupt or belong to another Raft group.
+   */
   static OptionalLong decode(UUID group, byte[] mark) {
     if (mark.length != BYTES) {
       return OptionalLong.empty();
@@ -76,7 +76,9 @@ final class CommitIndexFile implements AutoCloseable {
         : OptionalLong.empty();
   }
 
-  /** Writes down how far it is now, where that has changed. Goes on without it where it can't. */
+  /**
+   * Writes the current commit index if it has advanced. Write errors are logged and ignored.
+   */
   synchronized void write(RaftServer.Division division) {
     long committed = division.getRaftLog().getLastCommittedIndex();
     if (committed <= marked) {
@@ -87,7 +89,7 @@ final class CommitIndexFile implements AutoCloseable {
         marked = committed;
       }
     } catch (IOException e) {
-      LOG.debug("how far the log is committed can't be written down", e);
+      LOG.debug("failed to save the commit index", e);
     }
   }
 

@@ -4,21 +4,28 @@ import io.baton.coordinator.state.model.CoordinatorInfo;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
-/** What the applied state knows, for coordinators that ask. */
+/**
+ * Looks up coordinators in the applied state, to answer requests from peers.
+ */
 public interface CoordinatorRegistry {
-  /** Nothing is known: the state isn't loaded yet. */
+  /**
+   * An empty registry, used until the state is loaded.
+   */
   CoordinatorRegistry NONE = id -> CompletableFuture.completedFuture(Entry.UNKNOWN);
 
-  /** Asks for a coordinator by its id. Any thread; returns at once. */
+  /**
+   * Looks up a coordinator by id. Does not block, and may be called from any thread.
+   */
   CompletableFuture<Entry> ask(String id);
 
   /**
-   * What is known of the coordinator asked about.
-   *
-   * @param clusterId empty until the cluster is founded
+   * The result of a lookup.
+   * @param clusterId the cluster id, or empty before bootstrap
    */
   record Entry(long revision, String clusterId, Optional<CoordinatorInfo> coordinator) {
-    /** Nothing. */
+    /**
+     * The result before the state is loaded.
+     */
     public static final Entry UNKNOWN = new Entry(0, "", Optional.empty());
   }
 }

@@ -4,15 +4,13 @@ import java.util.concurrent.Executor;
 import java.util.function.LongSupplier;
 
 /**
- * Notices that the core thread does nothing any more, as when it waits for a disk: it then answers
- * nobody and can't step down itself. One that applies what has piled up, or takes in the agents of
- * a former leader, is busy and not stuck. One thread.
- *
- * <p>It counts its own ticks and not the time, so that a process that was stopped as a whole is not
- * mistaken for one whose core thread is stuck.
+ * Detects that the core thread is stuck, for example on disk I/O. A stuck leader serves no requests and cannot step down by itself. A core thread that is applying a backlog, or accepting the agents of the previous leader, counts as busy and not as stuck. All ticks must come from one thread.
+ * <p>The watchdog counts its own ticks instead of elapsed time, so a pause of the whole process is not mistaken for a stuck core thread.
  */
 final class CoreThreadWatchdog {
-  /** Small entries between two ticks. */
+  /**
+   * The units of work between two ticks at which the core thread counts as busy.
+   */
   private static final int BUSY = 3;
 
   private final Executor core;
@@ -25,12 +23,10 @@ final class CoreThreadWatchdog {
   private long seen;
 
   /**
-   * A watch over one thread.
-   *
-   * @param work grows by 1 with each small entry or message that it takes, and by more with a large
-   *     one
-   * @param patience ticks that may pass without an answer
-   * @param stuck called each time that they passed
+   * Creates a watchdog.
+   * @param work a counter that grows by 1 for each small entry or message that the core thread handles, and by more for a large one
+   * @param patience the number of ticks to wait for a response to a ping
+   * @param stuck called each time the timeout elapses
    */
   CoreThreadWatchdog(Executor core, LongSupplier work, long patience, Runnable stuck) {
     this.core = core;

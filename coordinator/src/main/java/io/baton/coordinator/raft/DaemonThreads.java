@@ -2,7 +2,9 @@ package io.baton.coordinator.raft;
 
 import java.util.concurrent.ThreadFactory;
 
-/** Daemon threads with a name: none of them keeps a dead process alive (trap 6). */
+/**
+ * Creates named daemon threads, so that they cannot keep a failed process alive (Ratis pitfall 6).
+ */
 final class DaemonThreads {
   private DaemonThreads() {}
 

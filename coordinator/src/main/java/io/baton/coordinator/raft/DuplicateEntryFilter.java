@@ -15,11 +15,8 @@ import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.util.ProtoUtils;
 
 /**
- * Trap 33: takes out of a leader's message what the follower's log has already. Ratis forgets who
- * votes from a message's first entry on, and learns it anew from its entries. Where it repeats old
- * ones and ends before the last change of voters, the follower is left with those of before, though
- * its log has the change. Elected, it would bring removed coordinators back, and leave out whoever
- * came since: two majorities without a member in common.
+ * Removes entries that the follower already has from an AppendEntries request, to work around Ratis pitfall 33.
+ * <p>Ratis discards the voter configurations from the request's first entry onwards, and rebuilds them from the request's entries. If a request repeats old entries and ends before the latest configuration change, the follower reverts to the previous voters, although its log contains the change. If that follower were elected, it would bring back removed coordinators and exclude those added since. Two majorities could then have no coordinator in common.
  */
 final class DuplicateEntryFilter {
   private final RaftServer server;
@@ -28,7 +25,9 @@ final class DuplicateEntryFilter {
     this.server = server;
   }
 
-  /** The same server for those whom peers talk to. */
+  /**
+   * Returns a proxy for the server that filters incoming AppendEntries requests.
+   */
   static RaftServer keptFrom(RaftServer server) {
     DuplicateEntryFilter filter = new DuplicateEntryFilter(server);
     return (RaftServer)
@@ -52,7 +51,7 @@ final class DuplicateEntryFilter {
 
   private CompletableFuture<AppendEntriesReplyProto> append(AppendEntriesRequestProto request)
       throws IOException {
-    // This throws for another group, whose heartbeat Ratis would never answer.
+    // This throws for an unknown group. Ratis itself would never respond to such a heartbeat.
     RaftServer.Division division =
         server.getDivision(ProtoUtils.toRaftGroupId(request.getServerRequest().getRaftGroupId()));
     if (request.getEntriesCount() == 0) {
@@ -76,7 +75,9 @@ final class DuplicateEntryFilter {
         : reply.thenApply(said -> asOfEntries(said, log, last));
   }
 
-  /** How many of the first entries are in the log. */
+  /**
+   * Returns the number of leading entries in the request that are already in the log.
+   */
   private static int known(RaftLog log, AppendEntriesRequestProto request) {
     TermIndex newest = log.getLastEntryTermIndex();
     int known = 0;
@@ -93,7 +94,9 @@ final class DuplicateEntryFilter {
         && TermIndex.valueOf(entry).equals(log.getTermIndex(entry.getIndex()));
   }
 
-  /** What is left of it was a heartbeat, and the leader waits for its entries. */
+  /**
+   * Converts a heartbeat reply to a reply for entries. If all entries were filtered out, Ratis treats the request as a heartbeat, but the leader still expects its entries to be acknowledged.
+   */
   private static AppendEntriesReplyProto asOfEntries(
       AppendEntriesReplyProto reply, RaftLog log, TermIndex last) {
     if (reply.getResult() != AppendResult.SUCCESS) {

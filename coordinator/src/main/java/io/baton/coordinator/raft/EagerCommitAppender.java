@@ -12,17 +12,19 @@ import org.apache.ratis.util.AwaitForSignal;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sends a follower what it lacks, and tells it soon what is committed. Ratis writes an entry of its
- * own for that, which every disk syncs, or leaves it to the next regular heartbeat. Here it goes
- * with the next entries where they follow at once, and otherwise with a heartbeat out of turn.
+ * A log appender that notifies a follower of new commits promptly. Ratis either writes an extra metadata entry for this, which costs an fsync on every coordinator, or waits for the next regular heartbeat. This appender sends the commit index with the next entries if they follow immediately, and otherwise sends an early heartbeat.
  */
 final class EagerCommitAppender extends GrpcLogAppender {
-  /** Entries that follow within that time after the last message carry the commit. */
+  /**
+   * The time after the last message for which the appender waits for new entries to carry the commit index.
+   */
   private static final long COMPANY_MILLIS = 2;
 
   private final Wakeup wakeup = new Wakeup();
 
-  /** The newest commit that a message to the follower has carried. */
+  /**
+   * The highest commit index that has been sent to the follower.
+   */
   private volatile long told;
 
   EagerCommitAppender(RaftServer.Division server, LeaderState leader, FollowerInfo follower) {
@@ -41,7 +43,9 @@ final class EagerCommitAppender extends GrpcLogAppender {
     return request;
   }
 
-  /** A heartbeat while entries are on their way says nothing of commits. */
+  /**
+   * Returns whether an early heartbeat is needed to send the commit index. A heartbeat does not carry the commit index while entries are in flight.
+   */
   private boolean owesCommit() {
     return told < getRaftLog().getLastCommittedIndex()
         && !hasPendingDataRequests()
@@ -58,7 +62,9 @@ final class EagerCommitAppender extends GrpcLogAppender {
     return Math.min(regular, Math.max(0, COMPANY_MILLIS - silent));
   }
 
-  /** Ratis calls it for each entry, commit and answer; most answers leave nothing to do. */
+  /**
+   * Wakes the appender only if it has something to send. Ratis calls this for every entry, commit and reply, and most replies leave nothing to do.
+   */
   @Override
   public void notifyLogAppender() {
     if (shouldSendAppendEntries() || owesCommit()) {
@@ -71,7 +77,9 @@ final class EagerCommitAppender extends GrpcLogAppender {
     return wakeup;
   }
 
-  /** Keeps a signal that comes just before the wait; Ratis's own would lose it. */
+  /**
+   * A signal that is remembered if it arrives just before the wait. Ratis's own implementation loses it (Ratis pitfall 31).
+   */
   private static final class Wakeup extends AwaitForSignal {
     private final Semaphore signals = new Semaphore(0);
 

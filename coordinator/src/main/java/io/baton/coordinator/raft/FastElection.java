@@ -25,23 +25,24 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Elects another leader as soon as the last one is known to be dead, long before its silence would
- * prove that. A process that has ended says so: its connections end, and its host refuses new ones.
- *
- * <p>One coordinator may see that wrongly, so a majority of all must. Votes still go by term and
- * log, so even a wrong verdict costs no more than a needless change of leader.
+ * Starts an election as soon as the leader is known to be dead, without waiting for the election timeout. A leader counts as dead if its connections have closed and its host refuses new ones.
+ * <p>One coordinator's observation may be wrong, so a majority of the voters must confirm it. Raft still grants votes by term and log, so a wrong conclusion costs only an unnecessary leader change.
  */
 final class FastElection implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(FastElection.class);
 
-  /** Connections may end some milliseconds before the ports are closed. */
+  /**
+   * The time to keep probing. A dying process may close its connections a few milliseconds before its listening ports.
+   */
   private static final long LOOKING_MILLIS = 100;
 
   private static final int LOOK_MILLIS = 10;
   private static final int CONNECT_MILLIS = 100;
   private static final long TESTIMONY_MILLIS = 500;
 
-  /** How long those with a better log have for their election. */
+  /**
+   * The head start that each coordinator with a better log gets for its election.
+   */
   private static final long TURN_MILLIS = 120;
 
   private static final long PAUSE_NANOS = TimeUnit.SECONDS.toNanos(3);
@@ -53,7 +54,9 @@ final class FastElection implements AutoCloseable {
   private final ExecutorService asking =
       Executors.newCachedThreadPool(DaemonThreads.named("raft-witness"));
 
-  /** One that begins is enough. */
+  /**
+   * Runs the attempts. One queued attempt is enough, so further ones are dropped.
+   */
   private final ExecutorService thread =
       new ThreadPoolExecutor(
           1,
@@ -74,14 +77,16 @@ final class FastElection implements AutoCloseable {
     this.peers = peers;
   }
 
-  /** A leader's connection has ended. Returns at once; any thread. */
+  /**
+   * Starts an attempt after a connection from the leader has closed. Does not block, and may be called from any thread.
+   */
   void begin() {
     thread.execute(
         () -> {
           try {
             succeed();
           } catch (IOException | RuntimeException e) {
-            LOG.info("no election before the leader's silence proves its death: {}", e.toString());
+            LOG.info("fast election failed; waiting for the election timeout: {}", e.toString());
           } catch (InterruptedException closed) {
             Thread.currentThread().interrupt();
           }
@@ -108,18 +113,22 @@ final class FastElection implements AutoCloseable {
     if (leader.equals(division.getInfo().getLeaderId())
         && term == division.getInfo().getCurrentTerm()) {
       electedNanos = System.nanoTime();
-      LOG.info("leader {} has died: stands for election", leader);
+      LOG.info("leader {} is down; starting an election", leader);
       var unused = server.startLeaderElection(election(leader));
     }
   }
 
-  /** Longer election timeouts are those of slower machines: each wait here grows with them. */
+  /**
+   * Scales a delay with the election timeout, because a longer timeout indicates slower machines.
+   */
   private long stretched(long millis) {
     long usual = RaftConfig.Elections.DEFAULT.minMillis();
     return millis * Math.max(usual, config.elections().minMillis()) / usual;
   }
 
-  /** As the dead leader would have asked for it, had it handed leadership on. */
+  /**
+   * Builds the request that the dead leader would have sent to transfer leadership to this coordinator.
+   */
   private StartLeaderElectionRequestProto election(RaftPeerId leader) {
     RaftRpcRequestProto request =
         RaftRpcRequestProto.newBuilder()
@@ -133,9 +142,11 @@ final class FastElection implements AutoCloseable {
         .build();
   }
 
-  // ------------------------------------------------------------------ what this one sees
+  // ------------------------------------------------------------------ local observation
 
-  /** What it tells others. Blocks for a moment. */
+  /**
+   * Reports to a peer whether the given coordinator is down, and if so, where the local log ends. Blocks briefly while it probes the ports.
+   */
   Testimony testify(String about) {
     LogEnd own = logEnd();
     try {
@@ -158,7 +169,7 @@ final class FastElection implements AutoCloseable {
   }
 
   /**
-   * Whatever stands between two coordinators may refuse for a living one: then there is no proof.
+   * Returns whether the peer's host refuses connections on both the Raft port and the API port. Returns false for a peer that is reached through a proxy or tunnel, which may refuse connections while the peer is alive.
    */
   private boolean hasEnded(RaftPeerId id, long lookingMillis) throws InterruptedException {
     RaftPeer peer = division.getRaftConf().getPeer(id);
@@ -190,7 +201,7 @@ final class FastElection implements AutoCloseable {
     }
   }
 
-  // ------------------------------------------------------------------ what others see
+  // ------------------------------------------------------------------ confirmation by peers
 
   private List<LogEnd> witnesses(RaftPeerId leader, List<RaftPeer> voters) {
     List<CompletableFuture<@Nullable LogEnd>> answers = new ArrayList<>();
@@ -216,7 +227,7 @@ final class FastElection implements AutoCloseable {
       Testimony said = peers.at(id, voter.getClientAddress()).testify(leader.toString(), millis);
       return said.getEnded() ? new LogEnd(id, said.getLastTerm(), said.getLastIndex()) : null;
     } catch (IOException silent) {
-      LOG.debug("{} does not testify", id, silent);
+      LOG.debug("coordinator {} did not respond to the leader check", id, silent);
       return null;
     }
   }

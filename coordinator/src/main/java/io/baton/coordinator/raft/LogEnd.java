@@ -3,7 +3,9 @@ package io.baton.coordinator.raft;
 import java.util.Collection;
 import java.util.Comparator;
 
-/** The last entry of a coordinator's log. Whose is the newest can be elected by all others. */
+/**
+ * The term and index of the last entry in a coordinator's log. The coordinator with the most up-to-date log can get the vote of every other.
+ */
 record LogEnd(String coordinator, long term, long index) {
   private static final Comparator<LogEnd> BEST_FIRST =
       Comparator.comparingLong(LogEnd::term)
@@ -11,12 +13,16 @@ record LogEnd(String coordinator, long term, long index) {
           .reversed()
           .thenComparing(LogEnd::coordinator);
 
-  /** Whether this one and its witnesses are more than half of all who vote. */
+  /**
+   * Returns whether this coordinator and the given others form a majority of the voters.
+   */
   boolean isMajorityWith(Collection<LogEnd> witnesses, int voters) {
     return 2 * (witnesses.size() + 1) > voters;
   }
 
-  /** How many of them should stand for election before this one; each names the same order. */
+  /**
+   * Returns how many of the others should start an election before this coordinator. Every coordinator computes the same order.
+   */
   long turnAmong(Collection<LogEnd> others) {
     return others.stream().filter(other -> BEST_FIRST.compare(other, this) < 0).count();
   }

@@ -17,7 +17,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 
-/** The log of a coordinator that does not run, read without Ratis and without a change. */
+/**
+ * Reads the Raft log of a stopped coordinator, without starting Ratis or modifying any file.
+ */
 public final class OfflineLogReader {
   private static final Pattern SEGMENT =
       Pattern.compile("log_(?:inprogress_)?(\\d{1,18})(?:-(\\d{1,18}))?");
@@ -32,10 +34,8 @@ public final class OfflineLogReader {
   }
 
   /**
-   * Hands on every round, with its term, from that index to the end, whether it is known to be
-   * committed or not: any of them may have been acknowledged.
-   *
-   * @return why it stopped before the end; empty: it did not
+   * Passes each round and its term to the consumer, from the given index to the end of the log. Rounds that are not known to be committed are included, because any of them may have been acknowledged.
+   * @return the reason why reading stopped early, or empty if it reached the end
    */
   public static Optional<String> replay(
       RaftConfig config, long from, ObjLongConsumer<Round> rounds) {
@@ -66,17 +66,19 @@ public final class OfflineLogReader {
     return segments.values();
   }
 
-  /** Damage before the first entry that is needed does no harm: the indices tell. */
+  /**
+   * Reads one segment. Corrupt records are skipped, and cause an error only if the indices show that a needed entry is missing.
+   */
   private void read(byte[] bytes) throws IOException {
     if (bytes.length < HEADER_BYTES) {
-      throw new IOException("it is empty");
+      throw new IOException("the segment is empty");
     }
     SegmentRecords records = new SegmentRecords(bytes);
     int at = HEADER_BYTES;
     while (!records.zeros(at, bytes.length)) {
       int start = records.isWhole(at) ? at : records.nextWhole(at);
       if (start < 0) {
-        throw new IOException("the last record, at byte " + at + ", is torn or damaged");
+        throw new IOException("the last record, at byte " + at + ", is incomplete or corrupt");
       }
       take(
           LogEntryProto.parseDelimitedFrom(
@@ -87,7 +89,7 @@ public final class OfflineLogReader {
 
   private void take(LogEntryProto entry) throws IOException {
     if (entry.getIndex() > next) {
-      throw new IOException("entry " + next + " is damaged or missing");
+      throw new IOException("entry " + next + " is corrupt or missing");
     }
     if (entry.getIndex() == next) {
       if (entry.hasStateMachineLogEntry()) {

@@ -11,17 +11,25 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
-/** Asks all coordinators at once what they are able to do. */
+/**
+ * Queries all coordinators in parallel for their feature level or TLS requirement.
+ */
 record PeerCapabilityQuery(String self, PeerClients peers) {
-  /** The command waits little longer for its answer. */
+  /**
+   * The timeout for the TLS query. The CLI does not wait much longer for its own response.
+   */
   private static final long SILENT_MILLIS = 1_000;
 
-  /** The highest feature level that each knows; 0 where one does not answer. */
+  /**
+   * Returns the highest feature level that each coordinator supports, or 0 for one that does not respond.
+   */
   CompletableFuture<SortedMap<String, Integer>> levels(List<CoordinatorInfo> coordinators) {
     return all(coordinators, FeatureLevel.LATEST, other -> ask(other, BootstrapPolicy::level, 0));
   }
 
-  /** The others that do not say that they require TLS. */
+  /**
+   * Returns the ids of the other coordinators that do not confirm that they require TLS.
+   */
   CompletableFuture<List<String>> lenient(List<CoordinatorInfo> coordinators) {
     return all(
             coordinators,

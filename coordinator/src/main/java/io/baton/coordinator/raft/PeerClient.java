@@ -24,14 +24,20 @@ import java.util.zip.CRC32C;
 import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 
-/** One other coordinator's peer service. Every call blocks, for a bounded time. */
+/**
+ * A client for the peer service of one other coordinator. Every call blocks and has a timeout.
+ */
 final class PeerClient {
   private static final int ANSWER_SECONDS = 2;
 
-  /** Of a snapshot that is on its way; the whole may take as long as the link needs. */
+  /**
+   * The timeout between two chunks of a snapshot. The transfer as a whole has no time limit.
+   */
   private static final long SILENT_MILLIS = TimeUnit.SECONDS.toMillis(60);
 
-  /** Before it comes: the sender may have others to serve first, and reads it whole. */
+  /**
+   * The timeout for the first chunk. The sender may be serving other peers, and verifies the whole snapshot before sending it.
+   */
   private static final long PREPARING_MILLIS = TimeUnit.MINUTES.toMillis(10);
 
   private final String clusterName;
@@ -50,7 +56,9 @@ final class PeerClient {
     }
   }
 
-  /** Answers within {@code millis}, or not at all. */
+  /**
+   * Queries whether the peer also sees the given coordinator as down, with a timeout of {@code millis}.
+   */
   Testimony testify(String about, long millis) throws IOException {
     try {
       return stub.withDeadlineAfter(millis, TimeUnit.MILLISECONDS)
@@ -76,7 +84,9 @@ final class PeerClient {
     }
   }
 
-  /** Fetches the newest snapshot and makes it durable, for as long as parts of it come. */
+  /**
+   * Fetches the peer's newest snapshot and stores it durably. Fails if chunks stop arriving.
+   */
   Position fetchSnapshot(String group, SnapshotStore into) throws IOException {
     return fetchSnapshot(group, into, PREPARING_MILLIS, SILENT_MILLIS);
   }
@@ -90,7 +100,7 @@ final class PeerClient {
       SnapshotChunk first = next(chunks, preparingMillis);
       return receive(first, () -> next(chunks, silentMillis), into);
     } finally {
-      chunks.cancel("no more of it is needed", null);
+      chunks.cancel("snapshot transfer closed by the receiver", null);
     }
   }
 
@@ -124,11 +134,11 @@ final class PeerClient {
     try {
       SnapshotChunk chunk = chunks.read(silentMillis, TimeUnit.MILLISECONDS);
       if (chunk == null) {
-        throw new IOException("the snapshot ended before its end");
+        throw new IOException("the snapshot stream ended before the last chunk");
       }
       return chunk;
     } catch (TimeoutException e) {
-      throw new IOException("nothing more of the snapshot came in " + silentMillis + " ms", e);
+      throw new IOException("no snapshot data received for " + silentMillis + " ms", e);
     } catch (StatusException e) {
       throw failed(e.getStatus(), e);
     } catch (InterruptedException e) {
@@ -139,19 +149,23 @@ final class PeerClient {
 
   private static void check(SnapshotChunk chunk, CRC32C sum) throws IOException {
     if (chunk.getCrc32C() != (int) sum.getValue()) {
-      throw new IOException("the snapshot's file " + chunk.getFile() + " came damaged");
+      throw new IOException("checksum mismatch in received snapshot file " + chunk.getFile());
     }
     sum.reset();
   }
 
-  /** Without the cause, which may be a whole stack trace: people read this. */
+  /**
+   * Converts a gRPC status to an exception with a readable message. The message omits the status's cause, which may be a whole stack trace.
+   */
   private static IOException failed(Status status, Exception e) {
     String said = status.getDescription();
     return new IOException(
         status.getCode() + (said == null ? "" : ": " + said) + ofTls(status.getCause()), e);
   }
 
-  /** gRPC says "io exception" of whatever is wrong with a certificate. */
+  /**
+   * Returns the root cause of a TLS error, which gRPC reports only as "io exception".
+   */
   private static String ofTls(@Nullable Throwable cause) {
     return cause instanceof SSLException
         ? " (" + Throwables.getRootCause(cause).getMessage() + ")"

@@ -16,11 +16,12 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import javax.net.ssl.SSLException;
 
-/** Channels to the peer services of the other coordinators. Thread-safe. */
+/**
+ * Manages the gRPC channels to the other coordinators' peer services. Thread-safe.
+ */
 public final class PeerClients implements AutoCloseable {
   /**
-   * What may be on its way at once: enough for links between data centres, and so little that pings
-   * come through a slow link in time, behind a snapshot.
+   * The flow-control window. It is large enough for links between data centers, and small enough that pings are not delayed too long behind snapshot data on a slow link.
    */
   private static final int WINDOW_BYTES = 256 << 10;
 
@@ -30,7 +31,7 @@ public final class PeerClients implements AutoCloseable {
   private final Map<String, ManagedChannel> channels = new ConcurrentHashMap<>();
 
   /**
-   * Channels are opened when they are asked for, at this coordinator's own addresses for its peers.
+   * Creates the pool. Channels are opened on demand, and use this coordinator's address overrides for its peers.
    */
   public PeerClients(RaftConfig config, TrustSettings trust) {
     this.trust = trust;
@@ -38,14 +39,15 @@ public final class PeerClients implements AutoCloseable {
     this.config = config;
   }
 
-  /** By which coordinators know each other. */
+  /**
+   * Returns the settings with which coordinators authenticate each other.
+   */
   TrustSettings trust() {
     return trust;
   }
 
   /**
-   * Those addresses, each given with an id, at which a coordinator has that cluster's state, or
-   * will not say. Blocks for seconds.
+   * Returns the addresses at which a coordinator is serving the given cluster. An address that fails TLS or denies the request is included with its error, because it may be serving the cluster too. May block for several seconds.
    */
   public List<String> serving(String clusterId, Map<String, String> idByAddress) {
     List<String> found = new ArrayList<>();
@@ -70,7 +72,9 @@ public final class PeerClients implements AutoCloseable {
         || status.getCode() == Status.Code.PERMISSION_DENIED;
   }
 
-  /** Empty: it does not answer. */
+  /**
+   * Returns a peer's description, or empty if the request fails.
+   */
   Optional<Description> describe(String id, String advertised) {
     try {
       return Optional.of(at(id, advertised).describe(config.self()));
@@ -87,19 +91,23 @@ public final class PeerClients implements AutoCloseable {
     return new PeerClient(config.clusterName(), PeerGrpc.newBlockingStub(channel(id, advertised)));
   }
 
-  /** To the API port of another coordinator, as this coordinator. */
+  /**
+   * Returns a channel to another coordinator's API port, authenticated as this coordinator.
+   */
   public ManagedChannel channel(String id, String advertised) {
     String address = config.dialApi().getOrDefault(id, advertised);
     ManagedChannel channel = channels.computeIfAbsent(address, this::open);
-    // After a failure gRPC fails every call until it has connected, which it tries ever more
-    // seldom.
+    // After a failure, gRPC fails all calls until it reconnects, with growing backoff. Entering the
+    // idle state makes the next call reconnect immediately.
     if (channel.getState(false) == ConnectivityState.TRANSIENT_FAILURE) {
       channel.enterIdle();
     }
     return channel;
   }
 
-  /** A proxy that the machine has for the web knows no way to coordinators. */
+  /**
+   * Opens a channel that ignores the system's web proxy, which has no route to the coordinators.
+   */
   private ManagedChannel open(String address) {
     return dialer.open(
         NettyChannelBuilder.forTarget(address)

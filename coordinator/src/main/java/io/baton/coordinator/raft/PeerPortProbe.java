@@ -17,21 +17,25 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 /**
- * Tries the ports of the other coordinators, at the addresses at which this one dials them anyway.
+ * Tests whether the other coordinators' API and Raft ports are reachable, at the addresses that this coordinator normally uses for them.
  */
 public record PeerPortProbe(RaftConfig config, PeerClients peers) {
   private static final int CONNECT_MILLIS = 2_000;
   private static final int ROUND_TRIPS = 5;
   private static final long ENOUGH_NANOS = TimeUnit.SECONDS.toNanos(1);
 
-  /** Nothing else bounds the look-up of a name. */
+  /**
+   * The overall timeout of a probe. It is the only limit on DNS resolution.
+   */
   private static final long SILENT_MILLIS = 3_200;
 
-  private static final String SILENT = "no answer in time";
+  private static final String SILENT = "timed out";
 
   private record Asked(String failure, long micros) {}
 
-  /** All at once; blocks for a little over three seconds at most. */
+  /**
+   * Probes all other coordinators in parallel. Blocks for at most slightly over three seconds.
+   */
   public List<Way> to(List<CoordinatorInfo> coordinators) {
     List<CompletableFuture<Way>> ways =
         coordinators.stream()
@@ -63,7 +67,9 @@ public record PeerPortProbe(RaftConfig config, PeerClients peers) {
         .completeOnTimeout(silent, SILENT_MILLIS, TimeUnit.MILLISECONDS);
   }
 
-  /** The first may have to connect, and any may meet a pause: the shortest tells of the network. */
+  /**
+   * Measures the shortest of several round trips to the API port. The first one may include connection setup, and any of them may hit a pause, so the shortest best reflects the network.
+   */
   private Asked ask(CoordinatorInfo other) {
     long begun = System.nanoTime();
     long shortest = Long.MAX_VALUE;
@@ -93,7 +99,7 @@ public record PeerPortProbe(RaftConfig config, PeerClients peers) {
   private static String words(IOException failure) {
     Throwable cause = Throwables.getRootCause(failure);
     return cause instanceof UnknownHostException
-        ? "its name is not known"
+        ? "unknown host"
         : Objects.requireNonNullElse(cause.getMessage(), cause.toString());
   }
 }

@@ -8,9 +8,7 @@ import java.util.concurrent.Executors;
 import java.util.function.Consumer;
 
 /**
- * Begins connections to peers anew. That first ends the old one, which takes seconds where the
- * peer's host is gone: so each peer has a thread of its own, and none waits for another. One
- * thread.
+ * Resets connections to peers. A reset first closes the old connection, which takes seconds if the peer's host is gone, so each peer is reset on its own thread. Must be called from a single thread.
  */
 final class PeerReconnector implements AutoCloseable {
   private final Consumer<String> reset;
@@ -19,15 +17,16 @@ final class PeerReconnector implements AutoCloseable {
       Executors.newCachedThreadPool(DaemonThreads.named("raft-reconnect"));
 
   /**
-   * Nothing is reset yet.
-   *
-   * @param reset does it for one peer, by id; may block
+   * Creates a reconnector.
+   * @param reset resets the connection to the peer with the given id; may block
    */
   PeerReconnector(Consumer<String> reset) {
     this.reset = reset;
   }
 
-  /** Returns at once. A peer whose last reset isn't over yet is left alone. */
+  /**
+   * Starts a reset for each peer and returns immediately. Skips peers whose previous reset is still running.
+   */
   void begin(Collection<String> peers) {
     for (String peer : peers) {
       if (busy.add(peer)) {

@@ -5,8 +5,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Has a leader ask the others how far they are. None can be ahead of it, unless a majority of the
- * directories was copied back from an older copy.
+ * Polls the other coordinators for their applied revisions while this coordinator is the leader. No peer can be ahead of the leader, unless a majority of the data directories were rolled back to older copies.
  */
 public final class PeerRevisionPoller implements AutoCloseable {
   private static final long ASK_SECONDS = 2;
@@ -14,13 +13,19 @@ public final class PeerRevisionPoller implements AutoCloseable {
   private final ScheduledExecutorService thread =
       Executors.newSingleThreadScheduledExecutor(DaemonThreads.named("raft-revisions"));
 
-  /** Hears the answers; must not block. */
+  /**
+   * Receives the responses. Implementations must not block.
+   */
   public interface Listener {
-    /** That coordinator has applied that revision. */
+    /**
+     * Called with the revision that a peer has applied.
+     */
     void witnessed(String coordinator, String clusterId, long revision);
   }
 
-  /** Begins at once; the log has been started. */
+  /**
+   * Starts polling. The Raft log must already be started.
+   */
   public PeerRevisionPoller(RatisLog log, PeerClients peers, Listener listener) {
     var unused =
         thread.scheduleWithFixedDelay(

@@ -36,13 +36,13 @@ import java.util.function.Function;
 import java.util.zip.CRC32C;
 
 /**
- * What coordinators ask one another beside Raft, served on the API port from the first moment of a
- * start: a coordinator that still waits must be able to say so. Thread-safe; Snapshots are sent on
- * threads of their own, which wait for the receiver.
+ * The gRPC service for requests between coordinators that are not part of Raft. It is served on the API port from the beginning of startup, because a coordinator that is waiting to bootstrap must be able to describe itself. Snapshots are sent on dedicated threads, which block if the receiver is slow. Thread-safe.
  */
 public final class PeerService extends PeerGrpc.PeerImplBase {
-  /** Why a coordinator that founded, or joined elsewhere, is not added. */
-  static final String ANOTHER_CLUSTER = "belongs to another cluster: empty its directory";
+  /**
+   * The error for adding a coordinator that has already bootstrapped or joined another cluster.
+   */
+  static final String ANOTHER_CLUSTER = "belongs to another cluster; empty its data directory first";
 
   private static final int SENDERS = 2;
   private static final int SENDS_WAITING = 4;
@@ -64,7 +64,9 @@ public final class PeerService extends PeerGrpc.PeerImplBase {
   private volatile CoordinatorRegistry registry = CoordinatorRegistry.NONE;
   private volatile Function<String, Testimony> witness = about -> Testimony.getDefaultInstance();
 
-  /** A service that knows of no state yet. */
+  /**
+   * Creates the service. It has no access to the applied state until {@link #serve} is called.
+   */
   public PeerService(
       RaftConfig config, DataDirectory directory, SnapshotStore snapshots, TrustSettings trust) {
     this.trust = trust;
@@ -73,12 +75,16 @@ public final class PeerService extends PeerGrpc.PeerImplBase {
     this.snapshots = snapshots;
   }
 
-  /** From now on answers name what the applied state knows. */
+  /**
+   * Sets the registry from which responses report the applied state.
+   */
   public void serve(CoordinatorRegistry knowing) {
     registry = knowing;
   }
 
-  /** From now on others may ask whether a coordinator's process has ended. */
+  /**
+   * Sets the function that checks, on behalf of a peer, whether a coordinator's process is down.
+   */
   public void testifyBy(Function<String, Testimony> seeing) {
     witness = seeing;
   }
@@ -89,7 +95,9 @@ public final class PeerService extends PeerGrpc.PeerImplBase {
     answer.onCompleted();
   }
 
-  /** Completes when the leader has told this coordinator that it is registered. */
+  /**
+   * Returns a future that completes when the leader has admitted this coordinator to the cluster.
+   */
   CompletableFuture<Void> admitted() {
     return admitted;
   }
@@ -104,7 +112,7 @@ public final class PeerService extends PeerGrpc.PeerImplBase {
                   if (failure != null) {
                     answer.onError(
                         Status.UNAVAILABLE
-                            .withDescription("the state can't be asked now")
+                            .withDescription("cannot read the cluster state at the moment")
                             .withCause(failure)
                             .asRuntimeException());
                     return;
@@ -141,12 +149,14 @@ public final class PeerService extends PeerGrpc.PeerImplBase {
     }
   }
 
-  /** The decision is durable before it is answered. */
+  /**
+   * Assigns this directory to the leader's Raft group. The assignment is durable before the response is sent.
+   */
   private synchronized void admit(AdmitRequest request) throws IOException {
     DirectoryMarker marker = directory.marker();
     if (!request.getClusterName().equals(config.clusterName())) {
       throw Status.FAILED_PRECONDITION
-          .withDescription("this is cluster " + config.clusterName())
+          .withDescription("this coordinator belongs to cluster " + config.clusterName())
           .asRuntimeException();
     }
     if (!request.getCoordinator().equals(marker.coordinator())
@@ -182,7 +192,7 @@ public final class PeerService extends PeerGrpc.PeerImplBase {
 
   @Override
   public void fetchSnapshot(FetchSnapshotRequest request, StreamObserver<SnapshotChunk> answer) {
-    // gRPC takes the handlers that it sets only until this method returns.
+    // gRPC allows the ready and cancel handlers to be set only until this method returns.
     Sending sending = new Sending((ServerCallStreamObserver<SnapshotChunk>) answer);
     try {
       requireGroup(request.getGroup());
@@ -192,7 +202,7 @@ public final class PeerService extends PeerGrpc.PeerImplBase {
     } catch (RejectedExecutionException e) {
       answer.onError(
           Status.RESOURCE_EXHAUSTED
-              .withDescription("enough snapshots are being sent: ask again")
+              .withDescription("too many snapshot transfers in progress; retry later")
               .asRuntimeException());
     }
   }
@@ -204,7 +214,7 @@ public final class PeerService extends PeerGrpc.PeerImplBase {
     try {
       Optional<SnapshotStore.Outgoing> newest = snapshots.openNewest();
       if (newest.isEmpty()) {
-        throw Status.NOT_FOUND.withDescription("no snapshot yet").asRuntimeException();
+        throw Status.NOT_FOUND.withDescription("no snapshot has been taken yet").asRuntimeException();
       }
       try (SnapshotStore.Outgoing snapshot = newest.get()) {
         sending.send(snapshot);
@@ -220,12 +230,14 @@ public final class PeerService extends PeerGrpc.PeerImplBase {
   private void requireGroup(String group) {
     if (group.isEmpty() || !group.equals(directory.marker().group())) {
       throw Status.FAILED_PRECONDITION
-          .withDescription("this log is of group " + directory.marker().group())
+          .withDescription("this coordinator's log belongs to Raft group " + directory.marker().group())
           .asRuntimeException();
     }
   }
 
-  /** One snapshot on its way; waits where the receiver is slower. */
+  /**
+   * Streams one snapshot, and blocks while the receiver is not ready.
+   */
   private static final class Sending {
     private static final long SLOW_MILLIS = 60_000;
 
@@ -244,7 +256,9 @@ public final class PeerService extends PeerGrpc.PeerImplBase {
       }
     }
 
-    /** Nobody waits for it any more. */
+    /**
+     * Returns whether the receiver has cancelled the call.
+     */
     boolean isNeedless() {
       return answer.isCancelled();
     }
@@ -307,7 +321,7 @@ public final class PeerService extends PeerGrpc.PeerImplBase {
       synchronized (readiness) {
         while (!answer.isReady()) {
           if (answer.isCancelled() || System.nanoTime() > deadline) {
-            throw new IOException("the receiver is gone or stuck");
+            throw new IOException("the snapshot receiver has disconnected or stalled");
           }
           try {
             readiness.wait(100);

@@ -23,17 +23,12 @@ import org.apache.ratis.thirdparty.io.grpc.ManagedChannelBuilder;
 import org.apache.ratis.thirdparty.io.netty.util.internal.ThreadExecutorMap;
 
 /**
- * Ratis's gRPC between coordinators, with fewer threads to wake for each entry: what a peer says is
- * dealt with on the event loop that read it, and {@link EagerCommitAppender}s send. On two cores a
- * wake-up costs as much as the work that it hands on.
- *
- * <p>Ratis makes it by its name, so it needs a constructor without arguments.
+ * A variant of Ratis's gRPC transport that wakes fewer threads per log entry. Messages from a peer are handled on the event loop that read them, and entries are sent by {@link EagerCommitAppender}. On two cores, waking a thread costs as much as the work that is handed to it.
+ * <p>Ratis instantiates this class by name, so it needs a no-argument constructor.
  */
 final class PeerTransport implements RpcType {
   /**
-   * Event loops of the process, dealt out to connections in turn: answers may wait for a lock that
-   * is held while old entries are read, and so few others wait with them. Threads start as needed.
-   * Loops of Ratis's own would make each stop two seconds longer.
+   * The number of process-wide event loops, which are assigned to connections round-robin. A reply handler may block on a lock that is held while old entries are read, and with this many loops it delays few other connections. The threads start on demand. Ratis's own event loops are not used, because they would add two seconds to each shutdown.
    */
   private static final int LOOPS = 16;
 
@@ -42,20 +37,23 @@ final class PeerTransport implements RpcType {
   private static final Executor ELSEWHERE =
       Executors.newCachedThreadPool(DaemonThreads.named("raft-call"));
 
-  /** Makes Ratis use it for that server, and for all its connections. */
+  /**
+   * Configures Ratis to use this transport for the server and all of its connections.
+   */
   static void use(RaftProperties properties) {
     RaftConfigKeys.Rpc.setType(properties, new PeerTransport());
     Connections.prepare();
   }
 
-  /** Has the server of these parameters connect to others with these credentials. */
+  /**
+   * Sets the credentials for the server's outgoing connections.
+   */
   static void dialWith(Parameters parameters, Credentials credentials) {
     parameters.put(CREDENTIALS, credentials, Credentials.class);
   }
 
   /**
-   * Runs it at once on an event loop, where it is short. Any other thread may hold a lock of
-   * Ratis's, and gets it run elsewhere.
+   * Runs the task inline if it is brief and the current thread is an event loop. Otherwise runs it on a thread pool, because any other thread may be holding a Ratis lock.
    */
   static void run(Runnable task, boolean brief) {
     if (brief && ThreadExecutorMap.currentExecutor() != null) {
@@ -95,16 +93,20 @@ final class PeerTransport implements RpcType {
     };
   }
 
-  /** Ratis lets nobody near the channels that it builds; its gRPC does, once a process. */
+  /**
+   * Customizes the channels that Ratis builds. Ratis has no hook for this, but its shaded gRPC has a process-wide one.
+   */
   private static final class Connections implements InternalConfigurator {
     static {
-      // Read once, when the first connection is made.
+      // Netty reads this property once, when the first connection is created.
       System.setProperty(
           "org.apache.ratis.thirdparty.io.netty.eventLoopThreads", Integer.toString(LOOPS));
       InternalConfiguratorRegistry.setConfigurators(List.of(new Connections()));
     }
 
-    /** Has done its work when the class is loaded. */
+    /**
+     * Triggers class initialization, which registers the configurator.
+     */
     static void prepare() {}
 
     @Override

@@ -13,8 +13,7 @@ import org.apache.ratis.thirdparty.io.netty.handler.ssl.SslContext;
 import org.apache.ratis.thirdparty.io.netty.handler.ssl.SslContextBuilder;
 
 /**
- * Gives each new connection of Ratis the present keys. Its Netty is a copy under other names, so
- * that of {@code io.baton.tls} does not fit.
+ * A client TLS context that gives each new Ratis connection the current certificate and key. Ratis shades Netty, so the context in {@code io.baton.tls} cannot be used.
  */
 final class RaftClientContext extends SslContext {
   private final Supplier<SslContext> present;
@@ -28,7 +27,7 @@ final class RaftClientContext extends SslContext {
               keys.key().ifPresent(key -> builder.keyManager(key, keys.chain()));
               return builder.build();
             });
-    var unused = present.get(); // the first takes long
+    var unused = present.get(); // warm up, since the first build is slow
   }
 
   @Override
@@ -42,7 +41,7 @@ final class RaftClientContext extends SslContext {
   }
 
   @Override
-  @SuppressWarnings("deprecation") // gRPC asks for it
+  @SuppressWarnings("deprecation") // gRPC calls this method
   public ApplicationProtocolNegotiator applicationProtocolNegotiator() {
     return present.get().applicationProtocolNegotiator();
   }

@@ -6,15 +6,13 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What the log needs to know of itself and its surroundings.
- *
- * @param clusterName the same on all coordinators; another name is another cluster
+ * The configuration of the Raft layer.
+ * @param clusterName the cluster's name, which must be the same on all coordinators
  * @param self this coordinator's id
- * @param bindHost where Ratis listens for peers
- * @param coordinators those that the configuration lists, this one among them
- * @param dialRaft by id, where this coordinator reaches a peer's Raft port if not at its advertised
- *     address (a proxy, a tunnel)
- * @param dialApi by id, the same for its API port
+ * @param bindHost the host on which Ratis listens for peers
+ * @param coordinators all configured coordinators, including this one
+ * @param dialRaft overrides of the peers' advertised Raft addresses by id, for example for a proxy or tunnel
+ * @param dialApi overrides of the peers' advertised API addresses by id
  * @param directory the data directory
  */
 public record RaftConfig(
@@ -34,31 +32,31 @@ public record RaftConfig(
     dialApi = Map.copyOf(dialApi);
   }
 
-  /** A coordinator with its advertised addresses, each {@code host:port}. */
+  /**
+   * A coordinator's id and its advertised addresses, each as {@code host:port}.
+   */
   public record Addresses(String id, String raftAddress, String apiAddress) {}
 
-  /** Bounds of the randomised election timeout. */
+  /**
+   * The bounds of the randomized election timeout.
+   */
   public record Elections(int minMillis, int maxMillis) {
-    /** 300 to 600 ms: shorter ones are missed on a busy machine (trap 22). */
+    /**
+     * 300 to 600 ms. Shorter timeouts cause spurious elections on a busy machine (Ratis pitfall 22).
+     */
     public static final Elections DEFAULT = new Elections(300, 600);
 
     public Elections {
       if (minMillis < 100 || maxMillis < minMillis + 50) {
         throw new IllegalArgumentException(
-            "election timeouts of "
-                + minMillis
-                + " to "
-                + maxMillis
-                + " ms: at least 100 ms, and 50 ms apart, or elections tie");
+            "invalid election timeout of " + minMillis + " to " + maxMillis + " ms: the minimum must be at least 100 ms, and the maximum at least 50 ms higher to avoid split votes");
       }
     }
   }
 
   /**
-   * How much log is kept, and when a snapshot is taken: after so many entries, after so long, or
-   * when so many bytes of the log were applied, whichever comes first (trap 18).
-   *
-   * @param keptEntries entries kept behind a snapshot, for followers that come back soon
+   * Controls when snapshots are taken and how much log is kept. A snapshot is due after a number of entries, a time interval or a number of applied log bytes, whichever comes first. Ratis itself supports only the entry count (Ratis pitfall 18).
+   * @param keptEntries the number of entries kept before a snapshot, so that a follower can catch up from the log after a short outage
    */
   public record Retention(
       long snapshotEntries,
@@ -66,22 +64,30 @@ public record RaftConfig(
       long snapshotLogBytes,
       long keptEntries,
       int segmentBytes) {
-    /** 50,000 entries, 10 minutes, 128 MB; 20,000 entries kept; segments of 8 MB. */
+    /**
+     * Takes a snapshot every 50,000 entries, 10 minutes or 128 MB, keeps 20,000 entries, and uses 8 MB segments.
+     */
     public static final Retention DEFAULT =
         new Retention(50_000, Duration.ofMinutes(10), 128L << 20, 20_000, 8 << 20);
   }
 
-  /** This coordinator, as the others know it. */
+  /**
+   * Returns this coordinator's advertised addresses.
+   */
   Addresses own() {
     return coordinators.stream().filter(peer -> peer.id().equals(self)).findFirst().orElseThrow();
   }
 
-  /** Where Ratis keeps log and vote. */
+  /**
+   * Returns the directory in which Ratis keeps its log and vote.
+   */
   Path raftDirectory() {
     return directory.resolve("raft");
   }
 
-  /** Ratis's own directory below that, by its group's id. */
+  /**
+   * Returns Ratis's subdirectory for the Raft group with the given id.
+   */
   Path groupDirectory(String group) {
     return raftDirectory().resolve(group);
   }

@@ -9,14 +9,17 @@ import java.util.concurrent.TimeUnit;
 import org.apache.ratis.thirdparty.io.netty.channel.Channel;
 
 /**
- * Decides which connections stay on the Raft port: each takes a descriptor, which log and store
- * need too. Thread-safe.
+ * Limits the connections to the Raft port. Each one uses a file descriptor, and the log and the store need descriptors too. Thread-safe.
  */
 final class RaftConnectionLimiter {
-  /** Beyond the limit, so that a low one does not part coordinators that share an address. */
+  /**
+   * Extra connections allowed per address, so that a low limit does not disconnect coordinators that share an address.
+   */
   static final int SURPLUS = 16;
 
-  /** Twice what the API's port grants: coordinators shake hands while they start. */
+  /**
+   * Twice the API port's handshake timeout, because coordinators connect while they are still starting up.
+   */
   static final Duration HANDSHAKE = Duration.ofSeconds(10);
 
   private static final int HANDSHAKES = 256;
@@ -29,7 +32,10 @@ final class RaftConnectionLimiter {
   private final ConnectionLimiter<Visit> unproven =
       new ConnectionLimiter<>(Integer.MAX_VALUE, HANDSHAKES);
 
-  /** {@code limit} is {@code limits.connections}. */
+  /**
+   * Creates a limiter.
+   * @param limit the value of {@code limits.connections}
+   */
   RaftConnectionLimiter(TrustSettings trust, int limit, Duration handshake, Audit audit) {
     this.trust = trust;
     this.limit = limit;
@@ -38,11 +44,13 @@ final class RaftConnectionLimiter {
     this.open = new ConnectionLimiter<>(Math.max(limit, limit + SURPLUS), Integer.MAX_VALUE);
   }
 
-  /** Counts one that was just accepted, on its event loop. */
+  /**
+   * Registers a newly accepted connection. Must be called on its event loop.
+   */
   Visit admit(Channel channel) {
     Visit visit = new Visit(channel);
     if (open.enter(visit.from, visit).isPresent()) {
-      visit.refuse("", "limits.connections: at most " + limit + " connections of one address");
+      visit.refuse("", "limits.connections: at most " + limit + " connections are allowed per address");
     } else if (trust.requiresProof()) {
       visit.awaitProof();
     }
@@ -50,7 +58,9 @@ final class RaftConnectionLimiter {
     return visit;
   }
 
-  /** One connection. */
+  /**
+   * Tracks one connection to the Raft port.
+   */
   final class Visit {
     private final Channel channel;
     private final String from;
@@ -64,7 +74,7 @@ final class RaftConnectionLimiter {
     private void awaitProof() {
       unproven
           .enter(from, this)
-          .ifPresent(oldest -> oldest.refuse("", "too many handshakes at a time"));
+          .ifPresent(oldest -> oldest.refuse("", "too many concurrent TLS handshakes"));
       Future<?> end =
           channel.eventLoop().schedule(this::timeIsUp, handshake.toMillis(), TimeUnit.MILLISECONDS);
       var unused = channel.closeFuture().addListener(closed -> end.cancel(false));
@@ -76,15 +86,19 @@ final class RaftConnectionLimiter {
       }
     }
 
-    /** It has sent its first byte; whether it goes on. */
+    /**
+     * Handles the connection's first byte, and returns whether the connection may proceed.
+     */
     boolean begins(boolean withTls) {
       if (!withTls && trust.requiresProof()) {
-        refuse("", "it speaks plaintext, and tls.mode is require");
+        refuse("", "the connection is plaintext, but tls.mode is require");
       }
       return !refused;
     }
 
-    /** Its handshake has verified a certificate of that name. */
+    /**
+     * Handles a completed handshake that verified a certificate with the given name.
+     */
     void proved(String name) {
       unproven.leave(from, this);
       if (trust.requiresProof() && !trust.isCoordinator(name)) {
@@ -92,7 +106,9 @@ final class RaftConnectionLimiter {
       }
     }
 
-    /** In a task of its own, since gRPC may be setting it up. */
+    /**
+     * Audits the rejection and closes the connection. The close runs as a separate task, because gRPC may still be setting up the channel.
+     */
     void refuse(String who, String why) {
       if (!refused) {
         refused = true;
@@ -101,7 +117,9 @@ final class RaftConnectionLimiter {
       }
     }
 
-    /** From the pipeline's head: gRPC would wait for the other side to end its calls. */
+    /**
+     * Closes the channel from the head of the pipeline, because gRPC's handler would wait for the peer to finish its calls.
+     */
     private void close() {
       var first = channel.pipeline().firstContext();
       var unused = first == null ? channel.close() : first.close();

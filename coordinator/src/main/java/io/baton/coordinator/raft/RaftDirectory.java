@@ -15,9 +15,7 @@ import org.apache.ratis.server.storage.RaftStorage.StartupOption;
 import org.apache.ratis.server.storage.StorageImplUtils;
 
 /**
- * Makes sure, before Ratis starts, that its directory is one to vote from. Formatting is a step of
- * its own, with all of it durable before the marker says MEMBER: from then on a missing log or vote
- * is a loss, never a beginning.
+ * Formats or validates Ratis's storage directory before Ratis starts. Formatting is a separate step, and is fully durable before the marker moves to the MEMBER phase. From then on, a missing log or vote file means data loss, and is never treated as a first start.
  */
 final class RaftDirectory {
   private RaftDirectory() {}
@@ -32,7 +30,7 @@ final class RaftDirectory {
     switch (marker.phase()) {
       case EMPTY ->
           throw new IllegalStateException(
-              "nobody has decided yet that " + config.self() + " votes");
+              "coordinator " + config.self() + " has not bootstrapped or joined a cluster yet");
       case DECIDED -> {
         DurableFiles.deleteTree(config.raftDirectory());
         format(config, marker.group(), properties);
@@ -43,7 +41,7 @@ final class RaftDirectory {
         Path current = group.resolve("current");
         if (!Files.isDirectory(current)) {
           throw new UnusableDirectoryException(
-              group + ", the log, is missing. " + DataDirectory.rejoin());
+              "the Raft log directory " + group + " is missing. " + DataDirectory.rejoin());
         }
         new VoteFile(config, marker.group()).check();
         long snapshotIndex = snapshot.map(Position::index).orElse(-1L);
@@ -53,17 +51,14 @@ final class RaftDirectory {
     }
   }
 
-  /** Entries between the snapshot and the log would be missing without a word. */
+  /**
+   * Checks that no entries are missing between the snapshot and the log. Ratis would not report such a gap.
+   */
   private static void requireNoGap(Path current, long snapshotIndex) throws IOException {
     OptionalLong first = SegmentCheck.firstIndex(current);
     if (first.isPresent() && first.getAsLong() > snapshotIndex + 1) {
       throw new UnusableDirectoryException(
-          "%s: the log begins at entry %d, and the newest snapshot ends at entry %s. %s"
-              .formatted(
-                  current,
-                  first.getAsLong(),
-                  snapshotIndex < 0 ? "none" : snapshotIndex,
-                  DataDirectory.rejoin()));
+          "%s: entries are missing between the Raft log (first index: %d) and the newest snapshot (last index: %s). %s".formatted(current, first.getAsLong(), snapshotIndex < 0 ? "none" : snapshotIndex, DataDirectory.rejoin()));
     }
   }
 

@@ -24,7 +24,9 @@ import org.apache.ratis.thirdparty.io.netty.handler.ssl.SslHandler;
 import org.apache.ratis.thirdparty.io.netty.util.AsciiString;
 import org.jspecify.annotations.Nullable;
 
-/** {@link TlsOrPlain} for Ratis's copy of gRPC. Its handshake takes trusted certificates only. */
+/**
+ * The equivalent of {@link TlsOrPlain} for Ratis's shaded gRPC. Its TLS handshake requires a trusted client certificate.
+ */
 final class RaftNegotiator implements InternalProtocolNegotiator.ProtocolNegotiator {
   private final Supplier<SslContext> tls;
   private final boolean secure;
@@ -43,7 +45,7 @@ final class RaftNegotiator implements InternalProtocolNegotiator.ProtocolNegotia
                     .trustManager(keys.trust())
                     .build());
     if (secure) {
-      var unused = tls.get(); // the first takes long, and would on an event loop
+      var unused = tls.get(); // The first build is slow; keep it off the event loop.
     }
   }
 

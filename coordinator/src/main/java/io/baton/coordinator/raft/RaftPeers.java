@@ -6,15 +6,13 @@ import java.util.List;
 import org.apache.ratis.protocol.RaftPeer;
 
 /**
- * Coordinators as Ratis's peers. All have the same priority; the client address, which Ratis itself
- * has no use for here, carries the API port, so that a coordinator finds the peer service of one
- * that its configuration doesn't list.
+ * Converts coordinators to Ratis peers. All peers have the same priority. Ratis does not use the client address here, so that field carries the API address. A coordinator can thus reach the peer service of a coordinator that is not in its configuration file.
  */
 final class RaftPeers {
   private RaftPeers() {}
 
   /**
-   * The first voters; none for a coordinator that was added: it hears from the leader who votes.
+   * Returns the initial voters. The list is empty for a coordinator that was added later, which learns the voters from the leader.
    */
   static List<RaftPeer> founders(RaftConfig config, DirectoryMarker marker) {
     return config.coordinators().stream()
@@ -28,7 +26,9 @@ final class RaftPeers {
         .toList();
   }
 
-  /** The peers that this coordinator reaches at addresses of its own. */
+  /**
+   * Returns the peers for which this coordinator has a Raft address override.
+   */
   static List<RaftPeer> dialed(RaftConfig config) {
     return config.dialRaft().entrySet().stream()
         .map(e -> RaftPeer.newBuilder().setId(e.getKey()).setAddress(e.getValue()).build())

@@ -23,13 +23,11 @@ import org.apache.ratis.thirdparty.io.grpc.Status;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps Ratis's port to Raft, and to coordinators. Its client and admin services, which it serves
- * there as well, would let whoever reaches the port write, change members or delete the group with
- * its files (trap 21); we have no use for either.
+ * Restricts the Raft port to the Raft protocol and to coordinators. Ratis also serves its client and admin services on this port. They would let anyone who can reach it write entries, change the membership, or delete the group and its files (Ratis pitfall 21). Baton uses neither service.
  */
 final class RaftPortFilter implements ServerInterceptor {
   static final String COORDINATORS_ONLY =
-      "this port serves only who shows a coordinator's certificate";
+      "this port requires a coordinator certificate";
 
   private static final String RAFT = "ratis.grpc.RaftServerProtocolService";
   private static final String APPEND_ENTRIES = RAFT + "/appendEntries";
@@ -45,12 +43,10 @@ final class RaftPortFilter implements ServerInterceptor {
   }
 
   /**
-   * What to pass to Ratis beside its properties.
-   *
-   * @param limit {@code limits.connections}
-   * @param follows whether this coordinator only follows: then taking entries waits for nobody
-   * @param entriesEnded called when a stream ends on which a leader has sent entries; on an event
-   *     loop, so it must not block
+   * Returns the Ratis parameters that install this filter, TLS and the connection limit.
+   * @param limit the value of {@code limits.connections}
+   * @param follows whether this coordinator is a follower, in which case appending entries does not block
+   * @param entriesEnded called when an AppendEntries stream from a leader closes; runs on an event loop, so it must not block
    */
   static Parameters parameters(
       TrustSettings trust, int limit, BooleanSupplier follows, Runnable entriesEnded) {
@@ -70,8 +66,7 @@ final class RaftPortFilter implements ServerInterceptor {
   }
 
   /**
-   * A follower takes entries on the thread that read them. Votes wait for the disk, and who stands
-   * for election or leads waits for that to end: they go elsewhere.
+   * Lets a follower append entries on the thread that read them. Other calls run on a thread pool, because votes wait for the disk, and a candidate or leader must first wait until it has stepped down.
    */
   private record Entries(BooleanSupplier follows) implements ServerCallExecutorSupplier {
     @Override
@@ -103,11 +98,13 @@ final class RaftPortFilter implements ServerInterceptor {
       return next.startCall(call, headers);
     }
     call.close(
-        Status.PERMISSION_DENIED.withDescription("this port serves Raft only"), new Metadata());
+        Status.PERMISSION_DENIED.withDescription("this port serves only the Raft protocol"), new Metadata());
     return new ServerCall.Listener<>() {};
   }
 
-  /** In the certificate that the handshake has verified; empty where there is none. */
+  /**
+   * Returns the name in the session's verified peer certificate, or an empty string if there is none.
+   */
   static String name(@Nullable SSLSession session) {
     X509Certificate[] shown = Keys.shown(session);
     try {

@@ -10,7 +10,9 @@ import org.apache.ratis.server.RaftServerConfigKeys.Snapshot;
 import org.apache.ratis.util.SizeInBytes;
 import org.apache.ratis.util.TimeDuration;
 
-/** Every property that we set in Ratis, each with its reason. */
+/**
+ * Builds the Ratis properties, and documents the reason for each setting.
+ */
 final class RaftSettings {
   private RaftSettings() {}
 
@@ -28,66 +30,73 @@ final class RaftSettings {
     GrpcConfigKeys.Server.setHost(p, config.bindHost());
     GrpcConfigKeys.Server.setPort(p, config.bindPort());
     Rpc.setRequestTimeout(p, millis(3_000));
-    // Trap 1 to 4: no read is ever asked of Ratis; should one be, then not a local one.
+    // Ratis pitfalls 1 to 4: its reads can be stale, so Baton never uses them. As a precaution,
+    // rule out purely local reads.
     RaftServerConfigKeys.Read.setOption(p, RaftServerConfigKeys.Read.Option.LINEARIZABLE);
     RaftServerConfigKeys.Read.setLeaderLeaseEnabled(p, false);
-    // Trap 11: half a kilobyte of heap a write, for as long as this.
+    // Ratis pitfall 11: the retry cache holds about 500 bytes of heap per write until it expires.
     RaftServerConfigKeys.RetryCache.setExpiryTime(p, millis(10_000));
-    // Trap 27: whoever was paused steps down; closing the server, too, would only need a restart.
+    // Ratis pitfall 27: a long JVM pause closes the server. A paused leader steps down anyway, so
+    // closing would only force a restart.
     RaftServerConfigKeys.setCloseThreshold(p, millis(24 * 3_600_000));
   }
 
   private static void elections(RaftProperties p, RaftConfig.Elections elections) {
-    // Trap 22: the default of 150 to 300 ms is missed on a quiet machine, even.
+    // Ratis pitfall 22: the default of 150 to 300 ms expires spuriously even on an idle machine.
     Rpc.setTimeoutMin(p, millis(elections.minMillis()));
     Rpc.setTimeoutMax(p, millis(elections.maxMillis()));
     Rpc.setFirstElectionTimeoutMin(p, millis(elections.minMillis() / 2));
     Rpc.setFirstElectionTimeoutMax(p, millis(elections.maxMillis() / 2));
-    // Trap 17: a leader that lost its majority doesn't campaign for as long as this.
+    // Ratis pitfall 17: a leader that lost its majority does not campaign for this long.
     RaftServerConfigKeys.LeaderElection.setLeaderStepDownWaitTime(p, millis(2_000));
     RaftServerConfigKeys.LeaderElection.setPreVote(p, true);
-    // A joiner has just begun to start when its vote is asked for.
+    // A new coordinator has only just begun to start up when it is added as a voter.
     RaftServerConfigKeys.setStagingTimeout(p, millis(10_000));
-    // From one coordinator to two is a change of a majority; the one consents, so nothing is lost.
+    // Growing from one coordinator to two counts as changing a majority. It is safe, because the
+    // existing coordinator takes part in the change.
     RaftServerConfigKeys.LeaderElection.setMemberMajorityAdd(p, true);
   }
 
   private static void log(RaftProperties p, RaftConfig config) {
-    // The default is below /tmp.
+    // The default directory is under /tmp.
     RaftServerConfigKeys.setStorageDir(p, List.of(config.raftDirectory().toFile()));
-    // Trap 10: of the two policies the one that refuses; SegmentCheck repairs a torn tail before.
+    // Ratis pitfall 10: the other policy drops everything after a corrupt entry. This one also
+    // fails on a torn last record, so SegmentCheck repairs that first.
     Log.setCorruptionPolicy(p, Log.CorruptionPolicy.EXCEPTION);
-    // Trap 15.
+    // Ratis pitfall 15: asynchronous flushing reports entries as flushed too early.
     Log.setAsyncFlushEnabled(p, false);
     Log.setUnsafeFlushEnabled(p, false);
-    // An entry more for each commit, with a sync on every disk. EagerCommitAppender tells
-    // followers, and
-    // CommitIndexFile knows after a restart.
+    // Metadata entries cost an extra fsync on every coordinator for each commit. Instead,
+    // EagerCommitAppender notifies followers, and CommitIndexFile covers restarts.
     Log.setLogMetadataEnabled(p, false);
-    // A follower appends where it was asked to: on two threads fewer, one of them new each time.
+    // Let followers append on the calling thread. This saves two thread handoffs, one of them to a
+    // newly created thread.
     Log.setAppendEntriesComposeEnabled(p, false);
     int segment = config.retention().segmentBytes();
     Log.setSegmentSizeMax(p, SizeInBytes.valueOf(segment));
     Log.setSegmentCacheNumMax(p, 2);
     Log.setSegmentCacheSizeMax(p, SizeInBytes.valueOf(2L * segment));
     Log.setPreallocatedSize(p, SizeInBytes.valueOf(Math.min(segment / 2, 4 << 20)));
-    // We batch ourselves: waiting for more only delays.
+    // Baton already batches commands into rounds, so waiting for more entries only adds latency.
     Log.Appender.setWaitTimeMin(p, millis(0));
-    // Trap 19: a follower that was away is asked four times a second, not every five seconds.
+    // Ratis pitfall 19: retry an unreachable follower every 250 ms instead of every 5 s.
     Log.Appender.setRetryPolicy(p, "1ms,10,250ms,1000000");
-    // Trap 18: a dead follower must not keep the log for ever; it gets a snapshot.
+    // Ratis pitfall 18: a dead follower must not prevent log purging. It receives a snapshot when
+    // it returns.
     Log.setPurgeUptoSnapshotIndex(p, true);
     Log.setPurgePreservationLogNum(p, config.retention().keptEntries());
     Log.setPurgeGap(p, (int) Math.min(1_024, config.retention().snapshotEntries()));
   }
 
   private static void snapshots(RaftProperties p) {
-    // Trap 14: Ratis tells a follower to fetch, we fetch: durable before its index counts.
+    // Ratis pitfall 14: Ratis installs snapshots before they are durable. Let it only notify the
+    // follower, which then fetches and syncs the snapshot itself.
     Log.Appender.setInstallSnapshotEnabled(p, false);
-    // Ratis would take one on the thread that applies; SnapshotScheduler takes them beside it.
+    // Ratis would take snapshots on the apply thread. SnapshotScheduler takes them in the
+    // background instead.
     Snapshot.setAutoTriggerEnabled(p, false);
     Snapshot.setCreationGap(p, 1);
-    // A stop is quick; the log is replayed at the next start.
+    // Keep shutdown fast. The next start replays the log.
     Snapshot.setTriggerWhenStopEnabled(p, false);
     Snapshot.setTriggerWhenRemoveEnabled(p, false);
   }

@@ -16,9 +16,13 @@ import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.raftlog.RaftLog;
 import org.jspecify.annotations.Nullable;
 
-/** Reads the log's status off a division of Ratis. Any thread; nothing blocks. */
+/**
+ * Reads the Raft status from a Ratis division. Does not block, and may be called from any thread.
+ */
 final class RaftStatusReader {
-  /** While a first start still waits for the others. */
+  /**
+   * The status before Ratis has started, for example while waiting for peers to bootstrap.
+   */
   static final LogStatus NOT_STARTED =
       new LogStatus(LogStatus.RaftRole.UNKNOWN, 0, "", -1, -1, -1, List.of());
 
@@ -38,7 +42,9 @@ final class RaftStatusReader {
         peers(division));
   }
 
-  /** Followers learn it with the first entries or heartbeat that fit their log. */
+  /**
+   * Returns the leader's commit index, if known. A follower learns it from the first entries or heartbeat that match its log.
+   */
   static OptionalLong committedByLeader(RaftServer.Division division) {
     RaftPeerId leader = division.getInfo().getLeaderId();
     if (leader == null) {
@@ -83,8 +89,7 @@ final class RaftStatusReader {
   }
 
   /**
-   * Ratis gives indices and ids apart, in one order; while a change of members parts them, neither
-   * is told.
+   * Returns the leader's view of its followers, by id. Ratis returns match indices and ids as separate lists in the same order. If a membership change makes their lengths differ, the result is empty.
    */
   private static Map<String, Follower> followers(DivisionInfo info) {
     if (!info.isLeader()) {

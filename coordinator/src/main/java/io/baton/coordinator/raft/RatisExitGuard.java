@@ -2,14 +2,14 @@ package io.baton.coordinator.raft;
 
 import org.apache.ratis.util.ExitUtils;
 
-/** Keeps the process ours: Ratis takes hold of how it ends (trap 6). */
+/**
+ * Prevents Ratis from controlling how the process exits (Ratis pitfall 6).
+ */
 final class RatisExitGuard {
   private RatisExitGuard() {}
 
   /**
-   * From now on a failed start comes back as an exception, not as a System.exit that hangs; and
-   * what nobody caught goes on to the handler of the process, in whose place Ratis puts one of its
-   * own that only logs.
+   * Makes Ratis throw an exception if its startup fails, instead of calling {@code System.exit}, which would hang. Also restores the default uncaught exception handler, which Ratis replaces with one that only logs.
    */
   static void keepOurs() {
     Thread.UncaughtExceptionHandler ours = Thread.getDefaultUncaughtExceptionHandler();

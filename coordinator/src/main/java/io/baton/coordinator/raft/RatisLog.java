@@ -45,8 +45,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Consensus by Apache Ratis. What it tells, it tells on the core thread, in the log's order; what
- * it is told returns at once. Made, started once, closed.
+ * The {@link ReplicatedLog} implementation based on Apache Ratis. The listener is called on the core thread, in log order, and the methods of that interface do not block. An instance can be started only once.
  */
 public final class RatisLog implements ReplicatedLog, AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(RatisLog.class);
@@ -64,7 +63,7 @@ public final class RatisLog implements ReplicatedLog, AutoCloseable {
   private final AtomicLong calls = new AtomicLong();
 
   /**
-   * Ratis may wait for its lock, and so for the disk. One that waits is enough: more are dropped.
+   * Runs leadership transfers, which may block on Ratis's lock and thus on the disk. One queued transfer is enough, so further ones are dropped.
    */
   private final ExecutorService transfers =
       new ThreadPoolExecutor(
@@ -79,7 +78,9 @@ public final class RatisLog implements ReplicatedLog, AutoCloseable {
   private volatile @Nullable Running running;
   private volatile LongConsumer syncs = nanos -> {};
 
-  /** What exists between start and close. */
+  /**
+   * The components that exist between start and close.
+   */
   private record Running(
       RaftGroupId group,
       RaftServer server,
@@ -92,10 +93,9 @@ public final class RatisLog implements ReplicatedLog, AutoCloseable {
       FastElection succession) {}
 
   /**
-   * A log that isn't started.
-   *
-   * @param connections of one address to the Raft port
-   * @param core one thread, with an unbounded queue, that lives longer than the log
+   * Creates the log without starting it.
+   * @param connections the maximum number of connections to the Raft port per address
+   * @param core a single-threaded executor with an unbounded queue, which must outlive the log
    */
   public RatisLog(
       RaftConfig config,
@@ -115,18 +115,18 @@ public final class RatisLog implements ReplicatedLog, AutoCloseable {
     this.connections = connections;
   }
 
-  /** Has somebody told how long each sync of the log takes, in nanoseconds. Before the start. */
+  /**
+   * Sets a listener for the duration of each log fsync, in nanoseconds. Must be called before {@link #start}.
+   */
   public void onSync(LongConsumer listener) {
     syncs = listener;
   }
 
   /**
-   * Checks the directory and starts. The store must have been opened, at the newest snapshot;
-   * blocks for some seconds.
-   *
-   * @param state the applied state; asked on the core thread before a snapshot
-   * @param served grows with each message of a client that the core thread has taken
-   * @throws IOException it can't start; the message says why
+   * Validates the Raft directory and starts Ratis. The store must already be open at the newest snapshot. Blocks for a few seconds.
+   * @param state supplies the applied state for a snapshot; called on the core thread
+   * @param served the number of client messages that the core thread has handled
+   * @throws IOException if startup fails; the message gives the reason
    */
   public void start(LogListener listener, Supplier<Stream<Entity>> state, LongSupplier served)
       throws IOException {
@@ -149,7 +149,8 @@ public final class RatisLog implements ReplicatedLog, AutoCloseable {
                     peers.trust(), connections, this::follows, this::entriesEnded))
             .setStateMachine(machine)
             .build();
-    // Before Ratis sees any other address of theirs: it keeps the first for each id (trap 24).
+    // Register the address overrides first, because Ratis keeps the first address that it sees for
+    // each id (Ratis pitfall 24).
     server.getServerRpc().addRaftPeers(RaftPeers.dialed(config));
     RaftServer.Division division = server.getDivision(group);
     RoundProposer proposer =
@@ -193,7 +194,9 @@ public final class RatisLog implements ReplicatedLog, AutoCloseable {
     retirement.start();
   }
 
-  /** Ratis ends a start in this way where it can't open its port, and nowhere else. */
+  /**
+   * Converts an exit exception from Ratis to a bind error. During startup, Ratis throws one only if it cannot open its port.
+   */
   private IOException portTrouble(ExitUtils.ExitException failure) {
     Throwable why = failure;
     while (why.getCause() != null) {
@@ -201,8 +204,7 @@ public final class RatisLog implements ReplicatedLog, AutoCloseable {
     }
     IOException named =
         new BindException(
-            "the Raft port %s:%d can't be opened: %s"
-                .formatted(config.bindHost(), config.bindPort(), why.getMessage()));
+            "cannot open the Raft port %s:%d: %s".formatted(config.bindHost(), config.bindPort(), why.getMessage()));
     named.initCause(failure);
     return named;
   }
@@ -219,7 +221,9 @@ public final class RatisLog implements ReplicatedLog, AutoCloseable {
     }
   }
 
-  /** Whether a coordinator's process has ended, as this one sees it. Blocks for a moment. */
+  /**
+   * Reports whether this coordinator sees the given coordinator's process as down. Blocks briefly.
+   */
   public Testimony testify(String about) {
     Running now = running;
     return now == null ? Testimony.getDefaultInstance() : now.succession().testify(about);
@@ -244,7 +248,7 @@ public final class RatisLog implements ReplicatedLog, AutoCloseable {
 
   @Override
   public void stepDown(String why) {
-    LOG.info("steps down: {}", why);
+    LOG.info("stepping down as leader: {}", why);
     transfer(null);
   }
 
@@ -260,7 +264,7 @@ public final class RatisLog implements ReplicatedLog, AutoCloseable {
                     .thenComparing(LogStatus.LogCopy::id))
             .map(LogStatus.LogCopy::id);
     if (next.isPresent()) {
-      LOG.info("hands leadership to {}: {}", next.get(), why);
+      LOG.info("transferring leadership to {}: {}", next.get(), why);
       transfer(RaftPeerId.valueOf(next.get()));
     }
   }
@@ -282,7 +286,9 @@ public final class RatisLog implements ReplicatedLog, AutoCloseable {
         });
   }
 
-  /** Lets Ratis delete what the newest snapshot holds. Any thread. */
+  /**
+   * Lets Ratis purge the log entries that the newest snapshot covers. May be called from any thread.
+   */
   CompletableFuture<RaftClientReply> forgetBehindSnapshot() {
     return inRatis(
         (server, group) ->
@@ -291,9 +297,12 @@ public final class RatisLog implements ReplicatedLog, AutoCloseable {
                     client, self, group, calls.incrementAndGet(), SNAPSHOT_TIMEOUT_MILLIS, 1)));
   }
 
-  /** Changes who votes from exactly {@code current} to {@code next}. Any thread. */
+  /**
+   * Changes the voters to {@code next}, provided that they are exactly {@code current}. May be called from any thread.
+   */
   CompletableFuture<RaftClientReply> changeVoters(List<RaftPeer> current, List<RaftPeer> next) {
-    // Trap 23: the builder, since the overload with two arrays mixes peers up with listeners.
+    // Ratis pitfall 23: use the builder, because the overload with two arrays confuses peers with
+    // listeners.
     SetConfigurationRequest.Arguments arguments =
         SetConfigurationRequest.Arguments.newBuilder()
             .setMode(SetConfigurationRequest.Mode.COMPARE_AND_SET)
@@ -307,12 +316,16 @@ public final class RatisLog implements ReplicatedLog, AutoCloseable {
                     client, self, group, calls.incrementAndGet(), arguments)));
   }
 
-  /** Who votes, as this coordinator knows it. */
+  /**
+   * Returns the current voters according to this coordinator.
+   */
   List<RaftPeer> voters() {
     return List.copyOf(division().getRaftConf().getCurrentPeers());
   }
 
-  /** A call that Ratis may refuse by throwing. */
+  /**
+   * A Ratis call that may throw instead of returning a failed future.
+   */
   private interface Call {
     CompletableFuture<RaftClientReply> on(RaftServer server, RaftGroupId group) throws IOException;
   }
@@ -326,7 +339,9 @@ public final class RatisLog implements ReplicatedLog, AutoCloseable {
     }
   }
 
-  /** Ratis's side of it, once started. */
+  /**
+   * Returns the Ratis division. The log must be started.
+   */
   RaftServer.Division division() {
     return running().division();
   }
@@ -334,12 +349,14 @@ public final class RatisLog implements ReplicatedLog, AutoCloseable {
   private Running running() {
     Running now = running;
     if (now == null) {
-      throw new IllegalStateException("the log isn't running");
+      throw new IllegalStateException("the Raft log has not been started");
     }
     return now;
   }
 
-  /** Stops without handing leadership on; waits for what was committed to be applied. */
+  /**
+   * Stops Ratis without transferring leadership, and waits until the committed entries are applied.
+   */
   @Override
   public void close() throws IOException {
     Running now = running;

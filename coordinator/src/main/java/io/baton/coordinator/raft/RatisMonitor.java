@@ -14,11 +14,15 @@ import org.apache.ratis.server.RaftServerRpcWithProxy;
 import org.apache.ratis.util.LifeCycle;
 
 /**
- * Looks after Ratis ten times a second, for what it doesn't tell or do by itself: that it has died
- * (trap 5), that no leader is known (trap 8), that a snapshot is due (trap 18), that the vote has
- * changed (trap 7), or how far the log is committed; and after the core thread, which can't step
- * down while it is stuck. What waits for the disk has threads of its own, and so has what waits for
- * a peer. Not a pool: its threads wake each other, and an idle cluster does little else.
+ * Runs periodic checks, ten times per second, for things that Ratis does not report or handle itself:
+ * <ul>
+ * <li>It halts the process if Ratis has closed after an error (Ratis pitfall 5).
+ * <li>It resets peer connections while no leader is known (Ratis pitfall 8).
+ * <li>It takes a snapshot when one is due (Ratis pitfall 18).
+ * <li>It copies the vote file when it changes (Ratis pitfall 7), and saves the commit index.
+ * <li>It makes the leader step down if the core thread is stuck.
+ * </ul>
+ * <p>Tasks that may block on the disk or on a peer have their own threads. A shared pool is avoided because its threads wake each other, which would be most of an idle cluster's CPU usage.
  */
 final class RatisMonitor implements AutoCloseable {
   private static final long TICK_MILLIS = 100;
@@ -88,7 +92,7 @@ final class RatisMonitor implements AutoCloseable {
                 watching.run();
               } catch (Throwable e) {
                 if (!thread.isShutdown()) {
-                  throw faults.fatal("raft: the log can't be watched", e);
+                  throw faults.fatal("raft: a monitoring task failed", e);
                 }
               }
             },
@@ -118,7 +122,7 @@ final class RatisMonitor implements AutoCloseable {
     LifeCycle.State life = division.getInfo().getLifeCycleState();
     boolean dead = life.isClosingOrClosed() || life == LifeCycle.State.EXCEPTION;
     if ((dead || server.getLifeCycleState().isClosingOrClosed()) && !watch.isShutdown()) {
-      throw faults.fatal("raft: Ratis is " + life, null);
+      throw faults.fatal("raft: Ratis has stopped unexpectedly (state " + life + ")", null);
     }
   }
 
@@ -127,7 +131,8 @@ final class RatisMonitor implements AutoCloseable {
     if (leaderKnown && !known) {
       long term = division.getInfo().getCurrentTerm();
       core.execute(() -> forgetLeader(term));
-      // The election that begins now needs its connections: most are over before the first reset.
+      // Delay the first reset, because the election that starts now needs the connections. Most
+      // elections finish within that delay.
       resetNanos = System.nanoTime();
     }
     leaderKnown = known;
@@ -137,14 +142,18 @@ final class RatisMonitor implements AutoCloseable {
     }
   }
 
-  /** Unless one has come meanwhile: of that the core thread has been told already, or will be. */
+  /**
+   * Reports that no leader is known, unless one has been elected in the meantime. The core thread is notified of a new leader separately.
+   */
   private void forgetLeader(long term) {
     if (division.getInfo().getLeaderId() == null) {
       listener.leaderChanged(term, "");
     }
   }
 
-  /** Or gRPC's back-off delays an election for up to half a minute. */
+  /**
+   * Resets all peer connections. Otherwise, gRPC's reconnect backoff can delay an election by up to 30 seconds.
+   */
   private void resetConnections() {
     reconnections.begin(
         division.getRaftConf().getAllPeers().stream()

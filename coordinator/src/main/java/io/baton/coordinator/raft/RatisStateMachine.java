@@ -38,31 +38,36 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * What Ratis sees of the state machine: entries are decoded on Ratis's updater thread, handed to
- * the core thread in their order, and acknowledged once it has applied them. Answers don't travel
- * through Ratis: {@link LogListener#applied} runs on every coordinator.
- *
- * <p>The applied index moves on the core thread and nowhere else, so that it never passes the
- * store. Long, since Ratis asks one class for entries and for snapshots, and both move the applied
- * index.
+ * Adapts the coordinator to Ratis's state machine interface. Entries are decoded on Ratis's updater thread, passed to the core thread in order, and acknowledged once they are applied. Responses do not go through Ratis. Instead, {@link LogListener#applied} runs on every coordinator.
+ * <p>The applied index advances only on the core thread, so it is never ahead of the store.
  */
 final class RatisStateMachine extends BaseStateMachine {
   private static final Logger LOG = LoggerFactory.getLogger(RatisStateMachine.class);
 
-  /** A leader speaks of a snapshot several times a second until it is loaded. */
+  /**
+   * The interval between install reminders. A leader normally repeats its notification several times per second until the snapshot is loaded.
+   */
   private static final long REMIND_MILLIS = 1_000;
 
-  /** What loads a snapshot blocks for as long as that takes. */
+  /**
+   * Runs each reminder on a new thread, because a reminder blocks while the snapshot is loaded.
+   */
   private static final Executor REMINDERS =
       task -> DaemonThreads.named("raft-reminder").newThread(task).start();
 
-  /** How long Ratis's updater may take to go on once it has loaded a snapshot. */
+  /**
+   * The time allowed for Ratis's updater thread to resume after it has loaded a snapshot.
+   */
   private static final long SETTLE_MILLIS = 1_000;
 
-  /** Of a small one: a large one is as much work as several. */
+  /**
+   * The number of applied bytes that count as one more unit of work, so that a large entry counts as several small ones.
+   */
   private static final int BYTES_AN_ENTRY = 4_096;
 
-  /** Entries handed over and not yet applied; the updater waits above that. */
+  /**
+   * The maximum number of entries that are queued for the core thread. The updater thread blocks at this limit.
+   */
   private static final int IN_FLIGHT = 64;
 
   private final LogListener listener;
@@ -77,9 +82,13 @@ final class RatisStateMachine extends BaseStateMachine {
   private volatile CompletableFuture<?> reloaded = CompletableFuture.completedFuture(null);
   private volatile boolean closing;
 
-  /** Where a snapshot comes from that this coordinator lacks. */
+  /**
+   * Fetches snapshots that this coordinator needs in order to catch up.
+   */
   interface Source {
-    /** Fetches the leader's newest, which must reach {@code least}; returns at once. */
+    /**
+     * Starts fetching the leader's newest snapshot, which must include the index {@code minIndex}. Does not block.
+     */
     CompletableFuture<Position> fetch(RaftPeerProto leader, long least);
   }
 
@@ -96,28 +105,35 @@ final class RatisStateMachine extends BaseStateMachine {
     this.faults = faults;
   }
 
-  /** Of all entries that this process has applied. */
+  /**
+   * Returns the total size of all entries that this process has applied.
+   */
   long appliedBytes() {
     return appliedBytes.get();
   }
 
-  /** Grows with each entry applied, and the more, the larger it is. */
+  /**
+   * Returns a counter that grows with each applied entry, and by more for large entries.
+   */
   long work() {
     return getLastAppliedTermIndex().getIndex() + appliedBytes.get() / BYTES_AN_ENTRY;
   }
 
-  /** From now on a close is expected. */
+  /**
+   * Marks the coming close as intentional, so that it is not treated as a fatal error.
+   */
   void expectClose() {
     closing = true;
   }
 
-  // ------------------------------------------------------------------ life
+  // ------------------------------------------------------------------ lifecycle
 
   @Override
   public void initialize(RaftServer server, RaftGroupId groupId, RaftStorage raftStorage)
       throws IOException {
     super.initialize(server, groupId, raftStorage);
-    // Trap 26: the store was opened at the newest snapshot, which is where Ratis replays from.
+    // Ratis pitfall 26: Ratis replays from the newest snapshot, so the store was opened at exactly
+    // that position.
     snapshots.newest().ifPresent(position -> setLastAppliedTermIndex(termIndex(position)));
     getLifeCycle().startAndTransition(() -> {});
   }
@@ -126,7 +142,7 @@ final class RatisStateMachine extends BaseStateMachine {
   public void close() {
     if (!closing) {
       throw faults.fatal(
-          "raft: Ratis has closed its division; was this coordinator removed?", null);
+          "raft: Ratis closed its division unexpectedly; this coordinator may have been removed from the cluster", null);
     }
     getLifeCycle().checkStateAndClose();
   }
@@ -148,7 +164,9 @@ final class RatisStateMachine extends BaseStateMachine {
         .thenApply(applied -> Message.EMPTY);
   }
 
-  /** Trap 13: the index of configuration and metadata entries counts, too. */
+  /**
+   * Advances the applied index for Ratis's own configuration and metadata entries. Otherwise, Ratis hangs after a log purge (Ratis pitfall 13).
+   */
   @Override
   public void notifyTermIndexUpdated(long term, long index) {
     var unused = handOver(term, index, () -> listener.appliedOwn(term, index));
@@ -158,7 +176,7 @@ final class RatisStateMachine extends BaseStateMachine {
     try {
       return LogCodec.decode(entry.getStateMachineLogEntry().getLogData().toByteArray());
     } catch (CorruptDataException e) {
-      throw faults.fatal("raft: entry " + entry.getIndex() + " can't be read", e);
+      throw faults.fatal("raft: cannot decode entry " + entry.getIndex(), e);
     }
   }
 
@@ -170,7 +188,7 @@ final class RatisStateMachine extends BaseStateMachine {
             apply.run();
             updateLastAppliedTermIndex(term, index);
           } catch (RuntimeException | Error e) {
-            throw faults.fatal("raft: entry " + term + "/" + index + " can't be applied", e);
+            throw faults.fatal("raft: failed to apply entry " + term + "/" + index, e);
           } finally {
             inFlight.release();
           }
@@ -180,64 +198,68 @@ final class RatisStateMachine extends BaseStateMachine {
 
   // ------------------------------------------------------------------ leadership
 
-  /** On the updater thread, after every entry of earlier terms was handed over. */
+  /**
+   * Called on the updater thread, after all entries of earlier terms have been passed to the core thread.
+   */
   @Override
   public void notifyLeaderReady() {
     long term = division().getInfo().getCurrentTerm();
     core.execute(() -> listener.ready(term));
-    // The end of it may have been queued before its beginning, and would be lost.
+    // If leadership is already lost, that notification may have been queued before the one above
+    // and would have no effect, so repeat it.
     if (!division().getInfo().isLeader()) {
       core.execute(listener::notLeader);
     }
   }
 
-  /** Under Ratis's lock: nothing here may block. */
+  /**
+   * Called while Ratis holds its lock, so it must not block.
+   */
   @Override
   public void notifyNotLeader(Collection<TransactionContext> pending) {
     core.execute(listener::notLeader);
   }
 
-  /** Under Ratis's lock: nothing here may block. */
+  /**
+   * Called while Ratis holds its lock, so it must not block.
+   */
   @Override
   public void notifyLeaderChanged(RaftGroupMemberId member, RaftPeerId leader) {
     long term = division().getInfo().getCurrentTerm();
     core.execute(() -> listener.leaderChanged(term, leader.toString()));
   }
 
-  // ------------------------------------------------------------------ trouble (trap 5)
+  // ------------------------------------------------------------------ failures
 
   @Override
   public void notifyLogFailed(Throwable cause, @Nullable LogEntryProto entry) {
     if (!closing) {
-      throw faults.fatal("raft: the log can't be written", cause);
+      throw faults.fatal("raft: failed to write the log", cause);
     }
   }
 
   @Override
   public void notifyServerShutdown(RoleInfoProto role, boolean allServer) {
     if (!closing) {
-      throw faults.fatal("raft: Ratis has shut down; was this coordinator removed?", null);
+      throw faults.fatal("raft: Ratis shut down unexpectedly; this coordinator may have been removed from the cluster", null);
     }
   }
 
   // ------------------------------------------------------------------ snapshots
 
   /**
-   * On the updater thread, which every answer waits for: so {@link SnapshotTaker} has taken it
-   * before, and Ratis only hears how far it may forget the log.
+   * Returns the index of the newest existing snapshot, up to which Ratis may purge the log. This runs on the updater thread, where slow work would delay every response, so {@link SnapshotTaker} takes the snapshot beforehand.
    */
   @Override
   public long takeSnapshot() {
     long applied = getLastAppliedTermIndex().getIndex();
-    // One that was fetched and isn't loaded yet is ahead.
+    // A snapshot that was fetched but not loaded yet is ahead of the applied index.
     return snapshots.newest().map(Position::index).filter(i -> i <= applied).orElse(-1L);
   }
 
   /**
-   * The leader's log doesn't reach back to where this coordinator stands. Under Ratis's lock: the
-   * fetching is done elsewhere, and not before the last snapshot has been loaded (trap 29).
-   * Completes with the position of a snapshot that is durable, or null where none is needed since
-   * the log has every entry.
+   * Fetches a snapshot because the leader's log no longer has the entries that this coordinator needs. Ratis holds its lock during this call, so the fetch runs on another thread. It starts only after the previous snapshot has been loaded, because overlapping installations stall the follower (Ratis pitfall 29).
+   * @return a future for the position of a durable snapshot, or for null if the leader's log is complete and no snapshot is needed
    */
   @Override
   public CompletableFuture<@Nullable TermIndex> notifyInstallSnapshotFromLeader(
@@ -255,7 +277,9 @@ final class RatisStateMachine extends BaseStateMachine {
             });
   }
 
-  /** Trap 30: again and again, as the leader would. */
+  /**
+   * Repeats the leader's install notification until the snapshot is loaded, because the leader may stop sending it (Ratis pitfall 30).
+   */
   private void remindUnlessLoaded(TermIndex firstInLog) {
     long before = loads.get();
     var unused =
@@ -276,17 +300,19 @@ final class RatisStateMachine extends BaseStateMachine {
               try {
                 reminder.remind();
               } catch (IOException | RuntimeException e) {
-                LOG.info("a snapshot that was fetched can't be loaded yet", e);
+                LOG.info("cannot load the fetched snapshot yet; will retry", e);
               }
               remindUnlessLoaded(reminder, loadsBefore);
             });
   }
 
-  /** Trap 14: the snapshot has been durable since the fetch, so there is nothing to save here. */
+  /**
+   * Prepares for loading a snapshot. There is nothing to sync here, because the fetch has already made the snapshot durable (Ratis pitfall 14).
+   */
   @Override
   public void pause() {
     if (getLifeCycleState() != LifeCycle.State.RUNNING) {
-      throw faults.fatal("raft: a snapshot came before the last one was loaded", null);
+      throw faults.fatal("raft: a new snapshot arrived before the previous one was loaded", null);
     }
     loads.incrementAndGet();
     reloaded = new CompletableFuture<>();
@@ -295,8 +321,7 @@ final class RatisStateMachine extends BaseStateMachine {
   }
 
   /**
-   * On the updater thread, which has handed over all that it will before the snapshot. The core
-   * thread goes on answering from the old state until the new one has been read.
+   * Loads the newest snapshot. Called on the updater thread, which passes no further entries to the core thread in the meantime. The core thread keeps serving from the old state until the new one has been read.
    */
   @Override
   public void reinitialize() throws IOException {
@@ -319,7 +344,9 @@ final class RatisStateMachine extends BaseStateMachine {
     return storage;
   }
 
-  /** Shows Ratis where our snapshots stand; it never touches their files. */
+  /**
+   * Reports the position of the newest snapshot to Ratis, which never accesses the snapshot files.
+   */
   private final class CheckpointStorage implements StateMachineStorage {
     @Override
     public void init(RaftStorage raftStorage) {}
@@ -352,7 +379,7 @@ final class RatisStateMachine extends BaseStateMachine {
     try {
       CompletableFuture.runAsync(work, core).join();
     } catch (CompletionException e) {
-      throw new IOException("on the core thread", e.getCause());
+      throw new IOException("a task failed on the core thread", e.getCause());
     }
   }
 
@@ -360,7 +387,7 @@ final class RatisStateMachine extends BaseStateMachine {
     try {
       return getServer().join().getDivision(getGroupId());
     } catch (IOException e) {
-      throw new IllegalStateException("a division asks about itself", e);
+      throw new IllegalStateException("cannot find this state machine's own Ratis division", e);
     }
   }
 

@@ -22,20 +22,21 @@ import org.apache.ratis.server.metrics.SegmentedRaftLogMetrics;
 import org.apache.ratis.util.TimeDuration;
 
 /**
- * Takes what Ratis measures, in place of its own library. Only Ratis knows how long the log waits
- * for its disk: that is handed on. Its other timers, dozens for each entry, read no clock.
- *
- * <p>Ratis finds it in {@code META-INF/services} and makes one for the process, so who listens is
- * known to the class. Thread-safe.
+ * A minimal replacement for Ratis's metrics library. It forwards the duration of log fsyncs, which only Ratis can measure. All other timers, of which there are dozens per entry, do nothing and never read the clock.
+ * <p>Ratis loads one instance per process through {@code META-INF/services}, so the listeners are kept in a static map. Thread-safe.
  */
 public final class RatisTimers extends MetricRegistries {
   private static final Map<String, LongConsumer> SYNCS = new ConcurrentHashMap<>();
   private static final Timekeeper.Context UNTIMED = () -> 0;
 
-  /** For Ratis. */
+  /**
+   * Creates the registries. Called by Ratis's service loader.
+   */
   public RatisTimers() {}
 
-  /** Has the next log of that server tell each of its syncs, in nanoseconds. */
+  /**
+   * Registers a listener for the fsync durations, in nanoseconds, of the next log that the given server opens.
+   */
   static void onSync(RaftPeerId server, RaftGroupId group, LongConsumer listener) {
     SYNCS.put(RaftGroupMemberId.valueOf(server, group).toString(), listener);
   }
@@ -45,7 +46,9 @@ public final class RatisTimers extends MetricRegistries {
     return new OfOnePart(info);
   }
 
-  /** The timers of one part of a server. */
+  /**
+   * The metrics registry for one component of a Ratis server.
+   */
   private record OfOnePart(MetricRegistryInfo info) implements RatisMetricRegistry {
     @Override
     public Timekeeper timer(String name) {
@@ -101,7 +104,7 @@ public final class RatisTimers extends MetricRegistries {
     }
   }
 
-  // ------------------------------------------------------------------ nothing is kept, or reported
+  // ------------------------------------------------------------------ no-op methods
 
   @Override
   public void clear() {}

@@ -30,20 +30,21 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Adds and removes coordinators, one at a time, on a thread of its own that waits for each step.
- * The log registers an id, with one directory, before it gets a vote, and retires it after it has
- * lost it: so no directory but the registered one ever votes under that id. Every step may be
- * repeated; a change that broke off is finished by asking for it again.
+ * Adds and removes coordinators, one change at a time, on a dedicated thread that waits for each step. An id is registered in the log with one directory before it becomes a voter, and is retired after it stops being one. Only the registered directory can therefore ever vote under that id. Every step is idempotent, so an interrupted change can be completed by repeating the request.
  */
 public final class RatisVoterChanges implements VoterChanges, AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(RatisVoterChanges.class);
   private static final int STEP_SECONDS = 60;
   private static final int CHANGES_WAITING = 4;
 
-  /** How a command gets into the log; completes exceptionally where it was not taken. */
+  /**
+   * Submits commands to the log. The future fails if the command was not accepted.
+   */
   @FunctionalInterface
   public interface Proposals {
-    /** Any thread; returns at once. */
+    /**
+     * Proposes a command. Does not block, and may be called from any thread.
+     */
     CompletableFuture<Outcome> propose(Command command, Actor actor);
   }
 
@@ -61,7 +62,9 @@ public final class RatisVoterChanges implements VoterChanges, AutoCloseable {
           new ArrayBlockingQueue<>(CHANGES_WAITING),
           DaemonThreads.named("raft-members"));
 
-  /** Membership of the cluster that this log is of. */
+  /**
+   * Creates an instance that manages the voters of the given log.
+   */
   public RatisVoterChanges(
       RaftConfig config,
       DataDirectory directory,
@@ -133,21 +136,20 @@ public final class RatisVoterChanges implements VoterChanges, AutoCloseable {
   private void requireSafeRemoval(String id, int voters, boolean allowShrink)
       throws MembershipException {
     if (voters == 1) {
-      throw refused(Code.PRECONDITION, "id", id + " is the only coordinator");
+      throw refused(Code.PRECONDITION, "id", "cannot remove " + id + " because it is the only coordinator");
     }
     if (voters == 3 && !allowShrink) {
       throw refused(
           Code.PRECONDITION,
           "allow_shrink",
-          "two coordinators survive the loss of none: add the new one first, or allow the cluster"
-              + " to shrink");
+          "a cluster of two coordinators cannot tolerate any failure; add the new coordinator first, or allow the cluster to shrink");
     }
     if (id.equals(config.self())) {
-      log.transferLeadership("it is to be removed");
+      log.transferLeadership("this coordinator is being removed");
       throw refused(
           Code.CONFLICT,
           "id",
-          id + " was the leader and has handed leadership on: ask again in a moment");
+          id + " was the leader and is transferring leadership; retry in a moment");
     }
   }
 
@@ -160,17 +162,14 @@ public final class RatisVoterChanges implements VoterChanges, AutoCloseable {
       throw refused(
           Code.PRECONDITION,
           "api_address",
-          "no coordinator answers at %s (%s): start it first, with an empty directory"
-              .formatted(wanted.apiAddress(), e.getMessage()));
+          "no coordinator responds at %s (%s); start it first, with an empty data directory".formatted(wanted.apiAddress(), e.getMessage()));
     }
     if (!description.getClusterName().equals(config.clusterName())
         || !description.getCoordinator().equals(wanted.id())) {
       throw refused(
           Code.PRECONDITION,
           "api_address",
-          "at %s answers coordinator %s of cluster %s"
-              .formatted(
-                  wanted.apiAddress(), description.getCoordinator(), description.getClusterName()));
+          "%s is served by coordinator %s of cluster %s".formatted(wanted.apiAddress(), description.getCoordinator(), description.getClusterName()));
     }
     if ((description.getPhase() != Phase.PHASE_EMPTY || !description.getBackup().isEmpty())
         && !description.getGroup().equals(directory.marker().group())) {
@@ -181,31 +180,27 @@ public final class RatisVoterChanges implements VoterChanges, AutoCloseable {
       throw refused(
           Code.PRECONDITION,
           "id",
-          "%s knows feature level %d, and the cluster is at %d: start it from Baton %s or later"
-              .formatted(
-                  wanted.id(),
-                  BootstrapPolicy.level(description),
-                  level,
-                  FeatureLevel.version(level)));
+          "%s supports only feature level %d, but the cluster is at level %d; run it with Baton %s or later".formatted(wanted.id(), BootstrapPolicy.level(description), level, FeatureLevel.version(level)));
     }
     if (guarded && !description.getRequiresTls()) {
       throw refused(
           Code.PRECONDITION,
           "id",
-          wanted.id()
-              + " takes plaintext, and access control is on: start it with tls.mode require");
+          wanted.id() + " accepts plaintext connections, but access control is enabled; start it with tls.mode set to require");
     }
     requireSame("api_address", wanted.apiAddress(), description.getApiAddress());
     requireSame("raft_address", wanted.raftAddress(), description.getRaftAddress());
     return description.getDirectory();
   }
 
-  /** Ratis does not look at who answers it: one disk could count as two voters. */
+  /**
+   * Checks that the requested address is the one that the coordinator advertises. Ratis does not verify which server responds at an address, so one disk could otherwise count as two voters.
+   */
   private static void requireSame(String field, String wanted, String said)
       throws MembershipException {
     if (!wanted.equals(said)) {
       throw refused(
-          Code.PRECONDITION, field, "is %s, but it says itself %s".formatted(wanted, said));
+          Code.PRECONDITION, field, "is %s, but the coordinator advertises %s".formatted(wanted, said));
     }
   }
 
@@ -218,15 +213,14 @@ public final class RatisVoterChanges implements VoterChanges, AutoCloseable {
       throw refused(
           Code.PRECONDITION,
           "api_address",
-          "coordinator %s is registered but did not take its admission (%s): ask again"
-              .formatted(registered.id(), e.getMessage()));
+          "coordinator %s is registered but did not accept its admission (%s); retry the request".formatted(registered.id(), e.getMessage()));
     }
   }
 
   private void vote(List<RaftPeer> current, List<RaftPeer> next) throws MembershipException {
     RaftClientReply reply = await(log.changeVoters(current, next));
     if (!reply.isSuccess()) {
-      throw refused(Code.CONFLICT, "", "the voters could not be changed: " + reply.getException());
+      throw refused(Code.CONFLICT, "", "failed to change the voters: " + reply.getException());
     }
   }
 
@@ -240,7 +234,7 @@ public final class RatisVoterChanges implements VoterChanges, AutoCloseable {
     LogStatus status = log.status();
     if (status.role() != LogStatus.RaftRole.LEADER) {
       throw refused(
-          Code.PRECONDITION, "", "only the leader changes members; it is " + status.leaderId());
+          Code.PRECONDITION, "", "only the leader can add or remove coordinators; the leader is " + status.leaderId());
     }
   }
 
@@ -252,15 +246,15 @@ public final class RatisVoterChanges implements VoterChanges, AutoCloseable {
     try {
       return step.get(STEP_SECONDS, TimeUnit.SECONDS);
     } catch (ExecutionException e) {
-      throw refused(Code.CONFLICT, "", "it may or may not have happened: " + e.getCause());
+      throw refused(Code.CONFLICT, "", "the change may or may not have been applied: " + e.getCause());
     } catch (TimeoutException e) {
       throw refused(
           Code.CONFLICT,
           "",
-          "it may or may not have happened: no answer in " + STEP_SECONDS + " s");
+          "the change may or may not have been applied: timed out after " + STEP_SECONDS + " s");
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      throw refused(Code.CONFLICT, "", "this coordinator is stopping");
+      throw refused(Code.CONFLICT, "", "this coordinator is shutting down");
     }
   }
 
@@ -268,7 +262,9 @@ public final class RatisVoterChanges implements VoterChanges, AutoCloseable {
     return new MembershipException(new Outcome.Rejected(code, field, message));
   }
 
-  /** One change. */
+  /**
+   * One membership change.
+   */
   private interface Change {
     void make() throws MembershipException;
   }
@@ -279,7 +275,7 @@ public final class RatisVoterChanges implements VoterChanges, AutoCloseable {
       thread.execute(() -> make(change, done));
     } catch (RejectedExecutionException e) {
       done.completeExceptionally(
-          refused(Code.CONFLICT, "", "other changes wait, or this coordinator is stopping"));
+          refused(Code.CONFLICT, "", "too many membership changes are pending, or this coordinator is shutting down"));
     }
     return done;
   }

@@ -8,8 +8,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 /**
- * Ends a coordinator that was removed while it was down: its own log does not know, nobody talks to
- * it any more, and it would wait for a leader for ever. While it knows of none it asks the others.
+ * Halts a coordinator that was removed from the cluster while it was down. Its own log does not contain the removal and no peer contacts it, so it would otherwise wait for a leader forever. The detector polls the other coordinators while no leader is known.
  */
 final class RemovalDetector implements AutoCloseable {
   private static final long ASK_MILLIS = 2_000;
@@ -43,8 +42,7 @@ final class RemovalDetector implements AutoCloseable {
   private void tick() {
     if (status.get().leaderId().isEmpty() && removed() && !thread.isShutdown()) {
       throw faults.fatal(
-          "coordinator %s was removed from the cluster; its id is used up: add a new id"
-              .formatted(config.self()),
+          "coordinator %s was removed from the cluster, and its id cannot be reused; add it again with a new id".formatted(config.self()),
           null);
     }
   }

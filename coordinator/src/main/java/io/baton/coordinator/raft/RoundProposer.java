@@ -22,9 +22,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The one thread that hands rounds to Ratis, whose call blocks until the entry is queued (trap 16).
- * Its queue is bounded; above that a round fails at once. Any reply but success is a failure of the
- * proposal: what became of it can't be told (traps 12, 25).
+ * Submits rounds to Ratis on a dedicated thread, because the call blocks until the entry is queued (Ratis pitfall 16). A round fails immediately if the bounded queue is full. Any reply other than success is reported as a failed proposal, whose outcome is unknown (Ratis pitfalls 12 and 25).
  */
 final class RoundProposer implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(RoundProposer.class);
@@ -41,10 +39,9 @@ final class RoundProposer implements AutoCloseable {
   private long calls;
 
   /**
-   * Nothing is proposed before {@link #start}.
-   *
-   * @param division asked directly: by way of the server two threads more would take part
-   * @param failed may be called from any thread
+   * Creates a proposer, which submits nothing until {@link #start} is called.
+   * @param division the division to call directly; going through the server would involve two more threads
+   * @param failed receives the id of each failed round; may be called from any thread
    */
   RoundProposer(RaftServer.Division division, Consumer<RoundId> failed, FaultHandler faults) {
     this.division = (RaftClientAsynchronousProtocol) division;
@@ -58,7 +55,9 @@ final class RoundProposer implements AutoCloseable {
     thread.start();
   }
 
-  /** Returns at once. */
+  /**
+   * Queues a round without blocking.
+   */
   void propose(Round round) {
     if (!waiting.offer(round)) {
       failed.accept(round.id());
@@ -73,7 +72,7 @@ final class RoundProposer implements AutoCloseable {
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     } catch (Throwable e) {
-      throw faults.fatal("raft: the proposing thread", e);
+      throw faults.fatal("raft: the proposer thread failed", e);
     }
   }
 
@@ -88,7 +87,7 @@ final class RoundProposer implements AutoCloseable {
         reply.whenComplete(
             (answer, failure) -> {
               if (failure != null || !answer.isSuccess()) {
-                LOG.debug("round {} not taken: {}", round.id(), answer, failure);
+                LOG.debug("proposal of round {} failed: {}", round.id(), answer, failure);
                 failed.accept(round.id());
               }
             });

@@ -21,12 +21,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Looks through the log's segments before Ratis does (trap 10). A torn tail is cut: the last record
- * of the open segment, where a part of it never reached the disk and nothing follows; such a record
- * was never acknowledged. So is a last segment of zeros alone, which Ratis had preallocated and not
- * begun. All other damage, an empty file included, is refused: it would be entries that were.
- *
- * <p>A segment is a header, then {@link SegmentRecords}, then zeros.
+ * Validates the log segments before Ratis reads them, because Ratis cannot distinguish a torn write from corruption (Ratis pitfall 10). Two cases are repaired:
+ * <ul>
+ * <li>The last record of the open segment is truncated if part of it never reached the disk and nothing follows it. Such a record was never acknowledged.
+ * <li>The last segment is deleted if it contains only zeros. Ratis preallocated it and never wrote to it.
+ * </ul>
+ * <p>Any other damage, including an empty file, fails startup, because acknowledged entries may be lost.
+ * <p>A segment consists of a header, {@link SegmentRecords}, and zero padding.
  */
 final class SegmentCheck {
   private static final Logger LOG = LoggerFactory.getLogger(SegmentCheck.class);
@@ -47,9 +48,8 @@ final class SegmentCheck {
 
   /**
    * Checks every segment in Ratis's directory.
-   *
-   * @param snapshotIndex of the newest snapshot; -1: there is none
-   * @throws UnusableDirectoryException one is damaged; the message names it
+   * @param snapshotIndex the last index of the newest snapshot, or -1 if there is none
+   * @throws UnusableDirectoryException if a segment is corrupt; the message names the file
    */
   static void run(Path current, long snapshotIndex) throws IOException {
     List<Path> files = files(current);
@@ -66,7 +66,7 @@ final class SegmentCheck {
         if (segment.notBegun() && Long.parseLong(open.group(1)) == next) {
           Files.delete(file);
           DurableFiles.sync(current);
-          LOG.warn("deleted {}, which was preallocated and never written", file);
+          LOG.warn("deleted log segment {}, which was preallocated but never written", file);
         } else {
           segment.open();
         }
@@ -74,7 +74,9 @@ final class SegmentCheck {
     }
   }
 
-  /** The first entry's index, by the names of the segments; empty: there are none. */
+  /**
+   * Returns the index of the first entry according to the segment file names, or empty if there are no segments.
+   */
   static OptionalLong firstIndex(Path current) throws IOException {
     return files(current).stream()
         .map(file -> String.valueOf(file.getFileName()))
@@ -105,10 +107,10 @@ final class SegmentCheck {
   private void closed(long entries) throws IOException {
     Scan scan = scan();
     if (!scan.clean()) {
-      throw damaged("a record at byte " + scan.end() + " is damaged");
+      throw damaged("the record at byte " + scan.end() + " is corrupt");
     }
     if (scan.records() != entries) {
-      throw damaged("it holds " + scan.records() + " entries instead of " + entries);
+      throw damaged("expected " + entries + " entries but found " + scan.records());
     }
   }
 
@@ -118,22 +120,27 @@ final class SegmentCheck {
       return;
     }
     if (!torn(scan.end())) {
-      throw damaged("a record at byte " + scan.end() + " is damaged");
+      throw damaged("the record at byte " + scan.end() + " is corrupt");
     }
     try (FileChannel channel = FileChannel.open(file, READ, WRITE)) {
       channel.truncate(scan.end());
       channel.force(true);
     }
-    LOG.warn("cut a torn record, never acknowledged, off {} at byte {}", file, scan.end());
+    LOG.warn("truncated log segment {} at byte {} to remove a torn record, which was never acknowledged", file, scan.end());
   }
 
-  /** Records from the beginning that are whole; clean: nothing but zeros follows. */
+  /**
+   * The result of scanning a segment.
+   * @param records the number of valid records at the start of the segment
+   * @param end the offset after the last of these records
+   * @param clean whether only zeros follow
+   */
   private record Scan(long records, int end, boolean clean) {}
 
   private Scan scan() throws IOException {
     if (bytes.length < HEADER.length
         || !ByteBuffer.wrap(bytes, 0, HEADER.length).equals(ByteBuffer.wrap(HEADER))) {
-      throw damaged(bytes.length == 0 ? "it is empty" : "its header is damaged");
+      throw damaged(bytes.length == 0 ? "the file is empty" : "the header is corrupt");
     }
     int position = HEADER.length;
     long whole = 0;
@@ -148,8 +155,7 @@ final class SegmentCheck {
   }
 
   /**
-   * Whether a part of this record is missing, and nothing stands behind it. A length that is wrong
-   * looks like that, too, and hides whatever was acknowledged there.
+   * Returns whether the record is a torn write: part of it is missing, and no valid record follows. A corrupt length field can look the same while hiding acknowledged entries, so that case is ruled out too.
    */
   private boolean torn(int start) {
     return lacksPart(start)

@@ -4,13 +4,14 @@ import java.nio.ByteBuffer;
 import java.util.zip.CRC32C;
 
 /**
- * The records of one of Ratis's log segments: each a varint length, so many bytes of a log entry,
- * and the CRC32C of both. Pure.
+ * Parses the records of a Ratis log segment. Each record consists of a varint length, a log entry of that length, and a CRC32C of both. Does no I/O.
  */
 final class SegmentRecords {
   static final int CHECKSUM_BYTES = 4;
 
-  /** How an entry begins in Protobuf: its fields 1 and 2 are term and index, both numbers. */
+  /**
+   * The first protobuf tag of a log entry. Fields 1 and 2 are the term and the index, both varints.
+   */
   private static final byte TERM = 1 << 3;
 
   private static final byte INDEX = 2 << 3;
@@ -19,14 +20,15 @@ final class SegmentRecords {
 
   private final byte[] bytes;
 
-  /** Of that file's content, which must not change meanwhile. */
+  /**
+   * Wraps the contents of a segment file. The array must not be modified while this object is in use.
+   */
   SegmentRecords(byte[] bytes) {
     this.bytes = bytes;
   }
 
   /**
-   * Where the record that begins here ends by its own word, perhaps beyond the file; {@link
-   * Long#MAX_VALUE} where its length has no end.
+   * Returns the end offset of the record at {@code start} according to its length field, which may point beyond the file. Returns {@link Long#MAX_VALUE} if the length is not a valid varint.
    */
   long end(int start) {
     int entry = afterNumber(start, LONGEST_LENGTH);
@@ -40,13 +42,17 @@ final class SegmentRecords {
     return entry + length + CHECKSUM_BYTES;
   }
 
-  /** Whether it lies in the file, and its checksum fits. */
+  /**
+   * Returns whether the record at {@code start} fits in the file and has a valid checksum.
+   */
   boolean isWhole(int start) {
     long end = end(start);
     return end <= bytes.length && checksumFits(start, (int) end);
   }
 
-  /** Whether it would be whole if one bit of its length were the other. */
+  /**
+   * Returns whether flipping one bit of its length field would make the record valid.
+   */
   boolean isWholeButForOneBitOfItsLength(int start) {
     byte[] copy = bytes.clone();
     SegmentRecords turned = new SegmentRecords(copy);
@@ -63,12 +69,16 @@ final class SegmentRecords {
     return false;
   }
 
-  /** Whether a whole record with an entry in it begins anywhere behind this place. */
+  /**
+   * Returns whether a valid record with a log entry begins anywhere after {@code start}.
+   */
   boolean anyWholeAfter(int start) {
     return nextWhole(start) >= 0;
   }
 
-  /** Where the first of them begins, or -1. */
+  /**
+   * Returns the offset of the first valid record after {@code start}, or -1 if there is none.
+   */
   int nextWhole(int start) {
     for (int i = start + 1; i < bytes.length; i++) {
       if (holdsEntry(i) && isWhole(i)) {
@@ -87,7 +97,9 @@ final class SegmentRecords {
     return true;
   }
 
-  /** Spares most places a checksum over much of the file. */
+  /**
+   * Returns whether the record starts like a log entry. This cheap test avoids computing a large checksum at most offsets.
+   */
   private boolean holdsEntry(int start) {
     int entry = afterNumber(start, LONGEST_LENGTH);
     if (entry < 0 || entry == bytes.length || bytes[entry] != TERM) {
@@ -97,7 +109,9 @@ final class SegmentRecords {
     return index > 0 && index < bytes.length && bytes[index] == INDEX;
   }
 
-  /** Where a varint ends; -1 where it does not, within so many bytes and the file. */
+  /**
+   * Returns the offset after the varint at {@code start}, or -1 if it does not end within the given number of bytes or within the file.
+   */
   private int afterNumber(int start, int most) {
     for (int i = start; i < Math.min(start + most, bytes.length); i++) {
       if (bytes[i] >= 0) {

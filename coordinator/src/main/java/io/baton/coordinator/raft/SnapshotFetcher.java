@@ -12,8 +12,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Gets a snapshot from the leader through our own peer service. A failed attempt is no fault: the
- * leader asks again.
+ * Downloads a snapshot from the leader through the peer service. A failed attempt is not fatal, because the leader repeats its install notification.
  */
 final class SnapshotFetcher implements RatisStateMachine.Source, AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(SnapshotFetcher.class);
@@ -37,7 +36,7 @@ final class SnapshotFetcher implements RatisStateMachine.Source, AutoCloseable {
           try {
             return fetchNow(leader, least);
           } catch (IOException e) {
-            LOG.warn("no snapshot from {}", leader.getId().toStringUtf8(), e);
+            LOG.warn("failed to fetch a snapshot from {}", leader.getId().toStringUtf8(), e);
             throw new CompletionException(e);
           }
         },
@@ -49,7 +48,7 @@ final class SnapshotFetcher implements RatisStateMachine.Source, AutoCloseable {
     Position position = peers.at(id, leader.getClientAddress()).fetchSnapshot(group, snapshots);
     if (position.index() < least) {
       throw new IOException(
-          "the snapshot of " + id + " ends at " + position.index() + ", before " + least);
+          "the snapshot from " + id + " ends at index " + position.index() + ", but must include index " + least);
     }
     LOG.info("snapshot={}/{} from={}", position.term(), position.index(), id);
     return position;

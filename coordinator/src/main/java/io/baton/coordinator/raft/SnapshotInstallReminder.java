@@ -12,10 +12,7 @@ import org.apache.ratis.util.ProtoUtils;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Trap 30: a follower's Ratis loads a snapshot that was fetched when the leader speaks of it once
- * more, and takes no entry before. A leader to whom the follower meanwhile named an entry that its
- * log still has speaks of it no more: both wait. So the follower says to itself what the leader
- * said.
+ * Repeats the leader's install-snapshot notification locally, to work around Ratis pitfall 30. A follower loads a fetched snapshot only when it receives the notification again, and accepts no entries until then. But the leader stops sending the notification if, in the meantime, the follower has reported an index that the leader's log still contains. Each side would then wait for the other.
  */
 final class SnapshotInstallReminder {
   private final RaftServer.Division division;
@@ -23,22 +20,21 @@ final class SnapshotInstallReminder {
   private @Nullable Following last;
 
   /**
-   * Of one snapshot.
-   *
-   * @param firstInLog as the leader said
+   * Creates a reminder for one snapshot.
+   * @param firstInLog the first entry of the leader's log, as given in its notification
    */
   SnapshotInstallReminder(RaftServer.Division division, TermIndex firstInLog) {
     this.division = division;
     this.firstInLog = firstInLog;
   }
 
-  /** Whom this coordinator follows. Term and leader are read one after the other. */
+  /**
+   * The leader and term that this coordinator follows. The two are not read atomically.
+   */
   private record Following(RaftPeerId leader, long term) {}
 
   /**
-   * Speaks of it, where this coordinator has followed the same leader since the call before: a term
-   * that has just begun is seen for a moment with the leader of the one before, and Ratis would
-   * take him for its leader. Blocks while the snapshot is loaded.
+   * Sends the notification if the leader and term are unchanged since the previous call. A new term can briefly be seen together with the previous leader, and Ratis would accept that coordinator as the new term's leader. Blocks while the snapshot is loaded.
    */
   void remind() throws IOException {
     DivisionInfo info = division.getInfo();

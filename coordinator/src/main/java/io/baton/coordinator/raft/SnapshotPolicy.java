@@ -3,10 +3,8 @@ package io.baton.coordinator.raft;
 import java.util.concurrent.TimeUnit;
 
 /**
- * When this coordinator's snapshot is due: after some entries, after some time, and after some
- * bytes of the log, which is what a restart has to replay. Of three coordinators the second is a
- * third of each ahead of the first, and the third another, so that the disks of a majority have
- * only the log to write. One thread.
+ * Decides when this coordinator takes a snapshot: after a number of entries, a time interval, or a number of log bytes. The last one limits how much a restart has to replay.
+ * <p>The coordinators' schedules are staggered, so that the disks of a majority only have the log to write at any time. With three coordinators, for example, they are offset by a third of each interval. Not thread-safe.
  */
 final class SnapshotPolicy {
   private static final long PAUSE_NANOS = TimeUnit.SECONDS.toNanos(10);
@@ -32,12 +30,11 @@ final class SnapshotPolicy {
   }
 
   /**
-   * Whether one is due. Of a large state it costs much, so as much of the log may come together.
-   *
-   * @param newest the last entry in the newest snapshot; less than 0: there is none
-   * @param applied the last entry that a new one would hold
-   * @param appliedBytes of all entries since this process started
-   * @param stateBytes of the state in the newest snapshot
+   * Returns whether a snapshot is due. Snapshots of a large state are expensive, so the byte threshold is at least the size of the state.
+   * @param newest the last index in the newest snapshot, or a negative value if there is none
+   * @param applied the last index that a new snapshot would include
+   * @param appliedBytes the total size of the entries applied since this process started
+   * @param stateBytes the size of the state in the newest snapshot
    */
   boolean isDue(long newest, long applied, long appliedBytes, long stateBytes, long nowNanos) {
     return nowNanos - notBeforeNanos >= 0
@@ -46,7 +43,9 @@ final class SnapshotPolicy {
             || appliedBytes - bytesWhenTaken >= Math.max(retention.snapshotLogBytes(), stateBytes));
   }
 
-  /** There was no room, say: it costs as much as if there had been. */
+  /**
+   * Delays the next attempt after a failure, such as a lack of disk space. A failed attempt costs as much as a successful one.
+   */
   void failed(long nowNanos) {
     notBeforeNanos = nowNanos + PAUSE_NANOS;
   }
@@ -56,7 +55,9 @@ final class SnapshotPolicy {
     bytesWhenTaken = appliedBytes;
   }
 
-  /** By index, so that a restart changes nobody's turn. */
+  /**
+   * Returns the number of the snapshot interval that contains the index. It depends only on the index, so restarts do not shift the staggering.
+   */
   private long interval(long index) {
     return (index + ahead(retention.snapshotEntries())) / retention.snapshotEntries();
   }

@@ -6,8 +6,7 @@ import java.util.function.LongSupplier;
 import org.apache.ratis.protocol.RaftClientReply;
 
 /**
- * Takes a snapshot when one is due, and lets Ratis forget the log behind it. One thread, which
- * waits for the disk.
+ * Takes a snapshot when one is due, and then lets Ratis purge the log up to it. Runs on a single thread, which blocks on disk I/O.
  */
 final class SnapshotScheduler {
   private final RatisLog log;
@@ -18,9 +17,8 @@ final class SnapshotScheduler {
   private volatile long forgotten = -1;
 
   /**
-   * Nothing is due yet.
-   *
-   * @param appliedBytes how much of the log this process has applied
+   * Creates a scheduler.
+   * @param appliedBytes the total size of the log entries that this process has applied
    */
   SnapshotScheduler(
       RatisLog log,
@@ -55,7 +53,9 @@ final class SnapshotScheduler {
     }
   }
 
-  /** Ratis refuses while it loads a snapshot: then the next tick asks again. */
+  /**
+   * Requests a log purge. Ratis rejects the request while it is loading a snapshot, in which case the next tick retries.
+   */
   private void forgetLog(long upTo) {
     var unused =
         log.forgetBehindSnapshot()

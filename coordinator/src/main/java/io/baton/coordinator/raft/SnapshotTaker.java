@@ -10,8 +10,7 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
- * Takes this coordinator's snapshots while it goes on applying and answering: the core thread
- * freezes the state, which takes no disk, and the caller's thread waits for the rest.
+ * Takes snapshots while the coordinator keeps applying entries and serving requests. The core thread only captures the state, which needs no disk I/O. The calling thread writes the snapshot.
  */
 final class SnapshotTaker {
   private final SnapshotStore snapshots;
@@ -19,9 +18,8 @@ final class SnapshotTaker {
   private final Executor core;
 
   /**
-   * Nothing is taken yet.
-   *
-   * @param state the applied state; asked on the core thread
+   * Creates a snapshot taker.
+   * @param state supplies the applied state; called on the core thread
    */
   SnapshotTaker(SnapshotStore snapshots, Supplier<Stream<Entity>> state, Executor core) {
     this.snapshots = snapshots;
@@ -30,9 +28,8 @@ final class SnapshotTaker {
   }
 
   /**
-   * Takes one, and returns when it is durable. Empty: nothing was applied yet, there is no room, or
-   * another snapshot took the state's place meanwhile. Neither on the core thread nor on Ratis's
-   * updater.
+   * Takes a snapshot and blocks until it is durable. Must not be called on the core thread or on Ratis's updater thread.
+   * @return the snapshot's position, or empty if nothing has been applied yet, disk space is short, or another snapshot replaced the state in the meantime
    */
   Optional<Position> take() {
     return CompletableFuture.supplyAsync(() -> snapshots.draft(state.get()), core)

@@ -16,17 +16,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Ratis's {@code raft-meta}, which holds term and vote, and a copy of it out of Ratis's way: a disk
- * that was full leaves the original empty (trap 7).
- *
- * <p>The copy may be a little older than the original was. So what is restored is not the copy but
- * a term far above it with a vote for oneself: a vote that the copy doesn't know was cast in a term
- * close above the copy's, and can't be cast again.
+ * Keeps a backup copy of Ratis's {@code raft-meta} file, which stores the term and vote. A full disk can leave the original empty (Ratis pitfall 7). The copy is stored outside Ratis's directory.
+ * <p>The copy may be slightly older than the lost original, so it is not restored as is. The restored file has a much higher term and a vote for this coordinator. Any vote that the copy missed was cast in a term just above the copy's, so the coordinator cannot vote twice in one term.
  */
 final class VoteFile {
   private static final Logger LOG = LoggerFactory.getLogger(VoteFile.class);
 
-  /** More elections than there can be between two copies. */
+  /**
+   * More elections than can take place between two copies.
+   */
   private static final long TERMS_SKIPPED = 1_000;
 
   private static final Pattern TERM = Pattern.compile("(?m)^term=(\\d{1,18})\\R");
@@ -43,15 +41,14 @@ final class VoteFile {
   }
 
   /**
-   * Copies the original if it has changed. One thread. Does nothing on Windows, where Ratis could
-   * not replace the file while it is being read, and would then stop holding elections.
+   * Copies the original if it has changed. Must be called from a single thread. Does nothing on Windows, where Ratis could not replace the file while it is being read, and would then stop holding elections.
    */
   void copy() throws IOException {
     if (Directories.isOnWindows(original)) {
       return;
     }
     if (!Files.exists(original)) {
-      return; // Ratis is replacing it
+      return; // Ratis is replacing the file.
     }
     byte[] now = Files.readAllBytes(original);
     if (now.length > 0 && !Arrays.equals(now, copied)) {
@@ -61,16 +58,13 @@ final class VoteFile {
   }
 
   /**
-   * Restores an emptied original; before Ratis starts.
-   *
-   * @throws UnusableDirectoryException it is missing, or there is no copy
+   * Checks the original, and restores it if it is empty. Must be called before Ratis starts.
+   * @throws UnusableDirectoryException if the original is missing, or if it is empty and there is no usable copy
    */
   void check() throws IOException {
     if (!Files.exists(original)) {
       throw new UnusableDirectoryException(
-          original
-              + ", which holds this coordinator's vote, is missing. "
-              + DataDirectory.rejoin());
+          "the Raft vote file " + original + " is missing. " + DataDirectory.rejoin());
     }
     if (Files.size(original) == 0) {
       restore();
@@ -81,9 +75,7 @@ final class VoteFile {
   private void restore() throws IOException {
     if (!Files.exists(copy)) {
       throw new UnusableDirectoryException(
-          original
-              + ", which holds this coordinator's vote, is empty and has no copy. "
-              + DataDirectory.rejoin());
+          "the Raft vote file " + original + " is empty and has no backup copy. " + DataDirectory.rejoin());
     }
     long term =
         TERMS_SKIPPED
@@ -91,16 +83,15 @@ final class VoteFile {
                 .orElseThrow(
                     () ->
                         new UnusableDirectoryException(
-                            original
-                                + ", which holds this coordinator's vote, is empty and its copy is"
-                                + " damaged. "
-                                + DataDirectory.rejoin()));
+                            "the Raft vote file " + original + " is empty and its backup copy is corrupt. " + DataDirectory.rejoin()));
     String restored = "term=" + term + "\nvotedFor=" + self + "\n";
     DurableFiles.write(original, restored.getBytes(StandardCharsets.UTF_8));
-    LOG.warn("restored {} at term {}", original, term);
+    LOG.warn("restored the empty Raft vote file {} with term {}", original, term);
   }
 
-  /** Empty where it names none: to guess one might be to vote twice. */
+  /**
+   * Returns the term in the file, or empty if it has none. Guessing a term could lead to a double vote.
+   */
   static OptionalLong termIn(byte[] file) {
     Matcher term = TERM.matcher(new String(file, StandardCharsets.ISO_8859_1));
     return term.find() ? OptionalLong.of(Long.parseLong(term.group(1))) : OptionalLong.empty();

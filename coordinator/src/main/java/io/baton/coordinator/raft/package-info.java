@@ -1,4 +1,6 @@
-/** Consensus by Apache Ratis: its types stay in here. */
+/**
+ * The Raft adapter, based on Apache Ratis. Ratis types are not used outside this package.
+ */
 @NullMarked
 package io.baton.coordinator.raft;
 

@@ -4,7 +4,9 @@ import org.rocksdb.ColumnFamilyHandle;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.WriteBatch;
 
-/** Many writes to one database, in batches that take little memory. All are made by its close. */
+/**
+ * Splits a large number of database writes into batches of limited size. Closing the writer writes the last batch.
+ */
 final class BatchWriter implements AutoCloseable {
   private static final long BATCH_BYTES = 1 << 20;
 

@@ -5,8 +5,7 @@ import org.rocksdb.RocksDBException;
 import org.rocksdb.Status;
 
 /**
- * A snapshot is not what was written, and no other attempt makes it so. An error of reading or
- * writing is another thing: that may be gone when descriptors or disk space are no longer short.
+ * Thrown if a snapshot is corrupt, so that retrying cannot help. In contrast, an ordinary I/O error may go away once file descriptors or disk space are available again.
  */
 final class CorruptSnapshotException extends IOException {
   private static final long serialVersionUID = 1;
@@ -19,11 +18,13 @@ final class CorruptSnapshotException extends IOException {
     super(message, cause);
   }
 
-  /** What RocksDB says of a file or directory: damage, unless it could not read or write. */
+  /**
+   * Converts a RocksDB error for a file or directory. An I/O error becomes a plain {@link IOException}, and any other error counts as corruption.
+   */
   static IOException of(Object file, RocksDBException said) {
     Status status = said.getStatus();
     return status != null && status.getCode() == Status.Code.IOError
-        ? new IOException(file + " can't be read or copied: " + said.getMessage(), said)
-        : new CorruptSnapshotException(file + " is damaged: " + said.getMessage(), said);
+        ? new IOException("cannot read or copy " + file + ": " + said.getMessage(), said)
+        : new CorruptSnapshotException(file + " is corrupt: " + said.getMessage(), said);
   }
 }

@@ -17,15 +17,13 @@ import org.rocksdb.RocksDBException;
 import org.rocksdb.RocksIterator;
 
 /**
- * State and history of one moment. Made on the core thread, at once and without the disk; written
- * elsewhere.
- *
- * <p>Only that thread writes to the live database, so that a checkpoint of it holds the history of
- * the moment. It shares the live one's tables where there are hard links; the state is written to
- * it, and never to the live one.
+ * A point-in-time view of the state and history, from which a snapshot is written. It is created on the core thread without disk I/O, and written on another thread.
+ * <p>Only the writing thread modifies the live database, so a checkpoint of it contains exactly the history at that point. The checkpoint shares the live database's SST files if hard links are supported. The state is written only to the checkpoint, never to the live database.
  */
 final class FrozenDatabase {
-  /** What a database is read from; the rest is RocksDB's lock, its own log, an empty log. */
+  /**
+   * The files needed to open a database. The others are RocksDB's lock file, its info log and an empty write-ahead log.
+   */
   private static final Pattern NEEDED = Pattern.compile("CURRENT|MANIFEST-.*|OPTIONS-.*|.*\\.sst");
 
   private final LiveDatabase live;
@@ -35,10 +33,9 @@ final class FrozenDatabase {
   private long stateBytes;
 
   /**
-   * Freezes it.
-   *
-   * @param position of the last entry written
-   * @param state all of it
+   * Captures the state and the unsaved history.
+   * @param position the position of the last applied entry
+   * @param state all entities of the state
    */
   FrozenDatabase(HistoryStore history, Position position, List<Entity> state) {
     this.live = history.db;
@@ -47,7 +44,9 @@ final class FrozenDatabase {
     this.state = state;
   }
 
-  /** Brings history to the live database alone; false: that is being closed. */
+  /**
+   * Writes the history to the live database without taking a snapshot. Returns false if the database is closing.
+   */
   boolean save() throws RocksDBException {
     live.copying.lock();
     try {
@@ -61,10 +60,9 @@ final class FrozenDatabase {
   }
 
   /**
-   * Writes it to a directory that doesn't exist; call it once. Blocks for as long as the disk does.
-   *
-   * @param sharing whether tables may be shared by hard links
-   * @return false: the live database is being closed, and the copy is not whole
+   * Writes the snapshot to a directory that must not exist yet. Call this only once. Blocks on disk I/O.
+   * @param sharing whether SST files may be shared through hard links
+   * @return false if the live database is closing, in which case the copy is incomplete
    */
   boolean copyTo(Path directory, boolean sharing) throws IOException, RocksDBException {
     live.copying.lock();
@@ -96,13 +94,15 @@ final class FrozenDatabase {
   }
 
   private void checkpoint(Path directory) throws RocksDBException {
-    live.flush(); // a checkpoint takes what is in files, and in a log that there isn't
+    live.flush(); // There is no WAL, so a checkpoint contains only flushed data.
     try (Checkpoint checkpoint = Checkpoint.create(live.db)) {
       checkpoint.createCheckpoint(directory.toString());
     }
   }
 
-  /** Copies the history; false: the live database is being closed. */
+  /**
+   * Copies the history. Returns false if the live database is closing.
+   */
   private boolean copied(LiveDatabase copy) throws RocksDBException {
     Map<ColumnFamilyHandle, ColumnFamilyHandle> families =
         Map.of(live.history, copy.history, live.lasting, copy.lasting);
@@ -119,12 +119,16 @@ final class FrozenDatabase {
     return !live.isClosing();
   }
 
-  /** What the state takes in the copy that was written. */
+  /**
+   * Returns the size of the state in the written snapshot.
+   */
   long stateBytes() {
     return stateBytes;
   }
 
-  /** False: the live database is being closed. */
+  /**
+   * Writes the state to the copy. Returns false if the live database is closing.
+   */
   private boolean wroteState(LiveDatabase copy) throws RocksDBException {
     try (BatchWriter bulk = new BatchWriter(copy)) {
       for (Entity entity : state) {

@@ -5,8 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
- * Gives a file a second name. Some file systems refuse (FAT, many network and FUSE ones): there a
- * copy does as well, for files that nobody changes.
+ * Creates hard links. Some file systems do not support them, such as FAT and many network and FUSE file systems. For immutable files, a copy can be used instead.
  */
 @FunctionalInterface
 interface HardLinks {
@@ -14,7 +13,9 @@ interface HardLinks {
 
   void create(Path name, Path file) throws IOException;
 
-  /** Whether the file system of a directory has them. Leaves nothing there. */
+  /**
+   * Returns whether the directory's file system supports hard links. Leaves no files behind.
+   */
   default boolean workIn(Path directory) throws IOException {
     Path file = Files.createTempFile(directory, "link", SnapshotDirectory.DRAFT);
     Path name = file.resolveSibling("of-" + file.getFileName());

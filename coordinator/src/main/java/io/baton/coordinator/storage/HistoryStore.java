@@ -15,35 +15,45 @@ import java.util.function.Predicate;
 import org.rocksdb.RocksDBException;
 
 /**
- * History in a database, and in memory what was added since the last snapshot: the Raft log has
- * that, too, and most events of a busy cluster are forgotten before their turn comes. Owned by the
- * core thread, but for {@link Unsaved#save}.
+ * Stores the event history in RocksDB, and buffers the events since the last snapshot in memory. Buffering is safe because the Raft log can reproduce those events, and in a busy cluster most of them are compacted before they would be written. Owned by the core thread, except for {@link Unsaved#save}.
  */
 final class HistoryStore {
-  /** Lasting events in memory are looked through for forgotten ones where there are more. */
+  /**
+   * The minimum number of buffered retained events at which the buffer is scanned for expired ones.
+   */
   private static final int MANY = 4_096;
 
-  /** Each deletion of a range makes later reads slower, until a merge. */
+  /**
+   * The minimum number of events per range deletion. Each range deletion slows down reads until the next RocksDB compaction.
+   */
   private static final int EVENTS_A_DELETION = 256;
 
   final LiveDatabase db;
   private final RecentEvents events = new RecentEvents();
   private final RecentEvents lasting = new RecentEvents();
 
-  /** Revision of the oldest event of each chronicle; what is older is forgotten. */
+  /**
+   * The revision of each group's oldest retained event. Older events have expired.
+   */
   private final Map<String, Long> oldest = new HashMap<>();
 
-  /** The same as the database has it; whoever saves has the database's lock. */
+  /**
+   * The revision of each group's oldest retained event in the database. Guarded by the database's lock.
+   */
   private final Map<String, Long> oldestSaved;
 
-  /** Up to where the database was told to forget; whoever saves has its lock. */
+  /**
+   * The revision up to which events have been deleted from the database. Guarded by the database's lock.
+   */
   private long compactedSaved;
 
   private long compacted;
   private int crowd = MANY;
   private volatile long saved;
 
-  /** All of that state's history is in the database. */
+  /**
+   * Creates a store for a database that contains the complete history of the given state.
+   */
   HistoryStore(LiveDatabase db, ClusterState state) {
     this.db = db;
     this.compacted = state.cluster().compactedRevision();
@@ -51,7 +61,9 @@ final class HistoryStore {
     this.oldestSaved = new HashMap<>(oldest);
   }
 
-  /** Adds what one entry of the log changed. */
+  /**
+   * Adds the changes of one log entry.
+   */
   void add(
       Map<Entity.Key, Optional<Entity>> touched,
       List<HistoryEvent> newEvents,
@@ -107,7 +119,9 @@ final class HistoryStore {
     return with(found, StoredEventReader.backFrom(db, rest, compacted, limit - found.size()));
   }
 
-  /** Of a group's chronicle, or of all (""). */
+  /**
+   * Returns retained events in ascending order, for one group or, if the name is empty, for all groups.
+   */
   List<HistoryEvent> lastingFrom(String group, long from, int limit)
       throws RocksDBException, CorruptDataException {
     List<HistoryEvent> found =
@@ -143,13 +157,17 @@ final class HistoryStore {
 
   // ------------------------------------------------------------------ saving
 
-  /** Freezes what the database lacks; doesn't wait for the disk. */
+  /**
+   * Captures the changes that the database does not have yet. Does no disk I/O.
+   */
   Unsaved draft() {
     lasting.removeIf(event -> !lasts(event));
     return new Unsaved(events.all(), lasting.all(), Map.copyOf(oldest), compacted);
   }
 
-  /** What the database lacked at one moment. */
+  /**
+   * The changes that were missing from the database at one point in time.
+   */
   final class Unsaved {
     private final List<HistoryEvent> events;
     private final List<HistoryEvent> lasting;
@@ -168,8 +186,7 @@ final class HistoryStore {
     }
 
     /**
-     * Gives the database what it lacked, and takes from it what was forgotten. Any thread that has
-     * its lock, in the order of the drafts.
+     * Writes the new events to the database and deletes the expired ones. May be called from any thread that holds the database's lock. Instances must be saved in the order in which they were created.
      */
     void save() throws RocksDBException {
       try (BatchWriter bulk = new BatchWriter(db)) {

@@ -27,31 +27,37 @@ import org.rocksdb.WriteBatch;
 import org.rocksdb.WriteOptions;
 
 /**
- * One open RocksDB: state, history, what lasts of it, and meta as column families, flushed together
- * and without a write-ahead log, since the Raft log is one. A write goes to memory; RocksDB's own
- * threads bring it to the disk. 16 MB wait for that, and more only where the disk is slow.
+ * An open RocksDB instance with column families for the state, the history, the retained history and metadata. They are flushed atomically. There is no write-ahead log, because the Raft log serves as one. Writes go to memory, and RocksDB's background threads flush them. The write buffers take 16 MB, and more only if the disk is slow.
  */
 final class LiveDatabase implements AutoCloseable {
   private static final byte[] APPLIED = "applied".getBytes(StandardCharsets.UTF_8);
   private static final byte[] FORMAT_KEY = "format".getBytes(StandardCharsets.UTF_8);
   private static final int FORMAT = 1;
 
-  /** None begins with this byte. */
+  /**
+   * An upper bound for all entity keys, since none starts with this byte.
+   */
   private static final byte[] ABOVE_ALL_KEYS = {(byte) 0xff};
 
   private static final long WRITE_BUFFER_BYTES = 4 << 20;
   private static final long ALL_WRITE_BUFFERS_BYTES = 16 << 20;
   private static final long BLOCK_CACHE_BYTES = 8 << 20;
 
-  /** By default RocksDB holds writes up with the second buffer, and with the twentieth file. */
+  /**
+   * Raises RocksDB's limits. By default, it stalls writes at the second write buffer and at the twentieth level-0 file.
+   */
   private static final int BUFFERS_BEFORE_A_STALL = 8;
 
   private static final int FILES_BEFORE_A_STALL = 400;
 
-  /** Each snapshot makes a file. Merging goes through all that lasts: by default for every four. */
+  /**
+   * Each snapshot adds a level-0 file, and each compaction rewrites all retained history. RocksDB's default is to compact after four files.
+   */
   private static final int FILES_BEFORE_A_MERGE = 16;
 
-  /** Leaves room on the disk for the log, whose syncs are waited for. */
+  /**
+   * Limits the write rate of snapshots, to leave disk bandwidth for the latency-sensitive fsyncs of the Raft log.
+   */
   private static final long COPY_BYTES_A_SECOND = 32 << 20;
 
   private final Path directory;
@@ -60,7 +66,9 @@ final class LiveDatabase implements AutoCloseable {
   private final WriteOptions unlogged;
   final RocksDB db;
 
-  /** Held by whoever reads on another thread; a close waits for it. */
+  /**
+   * Held by any thread other than the core thread while it uses the database. Closing waits for this lock.
+   */
   final ReentrantLock copying = new ReentrantLock();
 
   private volatile boolean closing;
@@ -69,12 +77,16 @@ final class LiveDatabase implements AutoCloseable {
   final ColumnFamilyHandle lasting;
   private final ColumnFamilyHandle meta;
 
-  /** One to work with. Blocks while RocksDB reads and writes files. */
+  /**
+   * Opens a database for normal use. Blocks on disk I/O.
+   */
   static LiveDatabase open(Path directory) throws RocksDBException {
     return new LiveDatabase(directory, false);
   }
 
-  /** One to be filled once, without haste, and closed: its files are never merged. */
+  /**
+   * Opens a database that is filled once and then closed. Its writes are rate-limited, and compaction is disabled.
+   */
   static LiveDatabase copyAt(Path directory) throws RocksDBException {
     return new LiveDatabase(directory, true);
   }
@@ -129,7 +141,9 @@ final class LiveDatabase implements AutoCloseable {
     }
   }
 
-  /** Of a snapshot, term and index of its last entry. */
+  /**
+   * Returns the term and index of the last entry in this snapshot, if they were recorded.
+   */
   Optional<Position> applied() throws RocksDBException {
     byte[] value = db.get(meta, APPLIED);
     if (value == null) {
@@ -139,14 +153,18 @@ final class LiveDatabase implements AutoCloseable {
     return Optional.of(new Position(buffer.getLong(), buffer.getLong()));
   }
 
-  /** Writes a batch, whole or not at all. */
+  /**
+   * Writes a batch atomically.
+   */
   void write(WriteBatch batch) throws RocksDBException {
     if (batch.count() > 0) {
       db.write(unlogged, batch);
     }
   }
 
-  /** Says to which entry it holds everything. */
+  /**
+   * Records the term and index of the last entry that the database includes.
+   */
   void applied(Position position) throws RocksDBException {
     byte[] value =
         ByteBuffer.allocate(2 * Long.BYTES)
@@ -156,7 +174,9 @@ final class LiveDatabase implements AutoCloseable {
     db.put(meta, unlogged, APPLIED, value);
   }
 
-  /** Deletes the state, once it was read: from then on it is in memory. */
+  /**
+   * Deletes the state after it has been loaded. From then on, the state is kept only in memory.
+   */
   void forgetState() throws RocksDBException {
     db.deleteRange(state, unlogged, new byte[0], ABOVE_ALL_KEYS);
   }
@@ -165,7 +185,9 @@ final class LiveDatabase implements AutoCloseable {
     return db.newIterator(family);
   }
 
-  /** Bytes that a copy of it may take on the disk. Doesn't wait for one. */
+  /**
+   * Returns an upper bound for the disk space that a copy of the database needs, in bytes. Does no disk I/O.
+   */
   long size() throws RocksDBException {
     long size = ALL_WRITE_BUFFERS_BYTES;
     for (ColumnFamilyHandle family : families) {
@@ -174,19 +196,25 @@ final class LiveDatabase implements AutoCloseable {
     return size;
   }
 
-  /** What the state takes in files. */
+  /**
+   * Returns the size of the state's SST files, in bytes.
+   */
   long stateSize() throws RocksDBException {
     return db.getLongProperty(state, "rocksdb.live-sst-files-size");
   }
 
-  /** Writes what is in memory to files, and waits for it. */
+  /**
+   * Flushes all write buffers to disk and waits for completion.
+   */
   void flush() throws RocksDBException {
     try (FlushOptions flush = new FlushOptions().setWaitForFlush(true)) {
       db.flush(flush, families);
     }
   }
 
-  /** Somebody waits for whoever reads it. Any thread. */
+  /**
+   * Returns whether a close has begun, in which case other threads should stop using the database. May be called from any thread.
+   */
   boolean isClosing() {
     return closing;
   }
@@ -197,7 +225,7 @@ final class LiveDatabase implements AutoCloseable {
       db.put(meta, unlogged, FORMAT_KEY, new byte[] {FORMAT});
     } else if (value[0] != FORMAT) {
       throw new RocksDBException(
-          "the store has format " + value[0] + "; this version reads " + FORMAT);
+          "the store has unsupported format " + value[0] + "; this version reads format " + FORMAT);
     }
   }
 
@@ -206,7 +234,9 @@ final class LiveDatabase implements AutoCloseable {
     return resource;
   }
 
-  /** Blocks while RocksDB's threads end what they do. */
+  /**
+   * Closes the database. Blocks until RocksDB's background threads have finished.
+   */
   @Override
   public void close() {
     closing = true;
@@ -220,7 +250,9 @@ final class LiveDatabase implements AutoCloseable {
     }
   }
 
-  /** Closes it and deletes its files. */
+  /**
+   * Closes the database and deletes its files.
+   */
   void discard() throws IOException {
     close();
     DurableFiles.deleteTree(directory);
@@ -231,7 +263,7 @@ final class LiveDatabase implements AutoCloseable {
       try {
         resource.close();
       } catch (Exception e) {
-        throw new IllegalStateException("a RocksDB object can't be freed", e);
+        throw new IllegalStateException("failed to close a RocksDB object", e);
       }
     }
   }

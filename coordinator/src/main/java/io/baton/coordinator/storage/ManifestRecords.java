@@ -6,9 +6,7 @@ import java.util.OptionalInt;
 import java.util.zip.CRC32C;
 
 /**
- * The records of RocksDB's MANIFEST, which says which tables make up a database: a header of seven
- * bytes, then data, neither across the end of a block; zeros where no header fits before it. The
- * format is that of LevelDB's log. Pure.
+ * Validates the records of RocksDB's MANIFEST file, which lists the SST files of a database. The format is that of LevelDB's log: each record has a seven-byte header followed by data, and never crosses a block boundary. If no header fits in the rest of a block, the rest is filled with zeros. Does no I/O.
  */
 final class ManifestRecords {
   static final int BLOCK_BYTES = 32_768;
@@ -21,14 +19,15 @@ final class ManifestRecords {
 
   private final ByteBuffer bytes;
 
-  /** Of that file's content, which must not change meanwhile. */
+  /**
+   * Wraps the contents of a MANIFEST file. The array must not be modified while this object is in use.
+   */
   ManifestRecords(byte[] bytes) {
     this.bytes = ByteBuffer.wrap(bytes).order(ByteOrder.LITTLE_ENDIAN);
   }
 
   /**
-   * Where the first record begins that is not what was written; empty: all of them are, and there
-   * is one.
+   * Returns the offset of the first corrupt record, or empty if all records are valid. An empty file counts as corrupt.
    */
   OptionalInt damaged() {
     int at = 0;
@@ -70,14 +69,18 @@ final class ManifestRecords {
     return bytes.get(at + HEADER_BYTES - 1);
   }
 
-  /** Over type and data. */
+  /**
+   * Computes the checksum of a record's type and data.
+   */
   private int checksum(int at) {
     CRC32C sum = new CRC32C();
     sum.update(bytes.array(), at + HEADER_BYTES - 1, 1 + length(at));
     return (int) sum.getValue();
   }
 
-  /** LevelDB stores no checksum as it is: data may hold checksums of its own. */
+  /**
+   * Masks a checksum as LevelDB does, because the data may itself contain checksums.
+   */
   private static int masked(int checksum) {
     return Integer.rotateRight(checksum, 15) + MASK_DELTA;
   }

@@ -7,7 +7,9 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.function.Predicate;
 
-/** The newest events of a history, in memory and in the order of their revisions. */
+/**
+ * An in-memory buffer of the newest history events, in revision order.
+ */
 final class RecentEvents {
   private final ArrayDeque<HistoryEvent> events = new ArrayDeque<>();
 
@@ -19,7 +21,9 @@ final class RecentEvents {
     return events.size();
   }
 
-  /** Revision of the oldest one: what is older is elsewhere. */
+  /**
+   * Returns the revision of the oldest buffered event, or {@link Long#MAX_VALUE} if the buffer is empty.
+   */
   long begin() {
     HistoryEvent oldest = events.peekFirst();
     return oldest == null ? Long.MAX_VALUE : oldest.revision();
@@ -39,7 +43,9 @@ final class RecentEvents {
     return List.copyOf(events);
   }
 
-  /** Ascending, from a revision on. */
+  /**
+   * Returns matching events in ascending order, starting at revision {@code first}.
+   */
   List<HistoryEvent> from(long first, Predicate<HistoryEvent> wanted, int limit) {
     ArrayDeque<HistoryEvent> found = new ArrayDeque<>();
     for (Iterator<HistoryEvent> newestFirst = events.descendingIterator();
@@ -55,7 +61,9 @@ final class RecentEvents {
     return new ArrayList<>(found).subList(0, Math.min(limit, found.size()));
   }
 
-  /** Descending, from a revision down. */
+  /**
+   * Returns matching events in descending order, starting at revision {@code last}.
+   */
   List<HistoryEvent> backFrom(long last, Predicate<HistoryEvent> wanted, int limit) {
     List<HistoryEvent> found = new ArrayList<>();
     for (Iterator<HistoryEvent> newestFirst = events.descendingIterator();

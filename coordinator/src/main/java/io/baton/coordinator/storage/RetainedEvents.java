@@ -13,8 +13,7 @@ import org.rocksdb.RocksDBException;
 import org.rocksdb.RocksIterator;
 
 /**
- * Events that outlive the newest ones, in a live database: each once under its revision, and a
- * second time, without its content, under its group and revision.
+ * Stores the retained history, which outlives the compaction of recent events. Each event is stored under its revision, and has an index entry with an empty value under its group and revision.
  */
 final class RetainedEvents {
   private static final byte BY_REVISION = 1;
@@ -23,14 +22,18 @@ final class RetainedEvents {
 
   private RetainedEvents() {}
 
-  /** Adds an event whose bytes these are. */
+  /**
+   * Adds an event, given its encoded bytes.
+   */
   static void put(LiveDatabase db, BatchWriter bulk, HistoryEvent event, byte[] bytes)
       throws RocksDBException {
     bulk.put(db.lasting, key(event.revision()), bytes);
     bulk.put(db.lasting, key(event.group(), event.revision()), NOTHING);
   }
 
-  /** Deletes a group's events below a revision. */
+  /**
+   * Deletes a group's events below a revision.
+   */
   static void forget(LiveDatabase db, BatchWriter bulk, String group, long below)
       throws RocksDBException {
     try (RocksIterator iterator = db.iterate(db.lasting)) {
@@ -49,11 +52,9 @@ final class RetainedEvents {
   }
 
   /**
-   * Ascending, up to but without an end.
-   *
-   * @param group empty: of all
-   * @param oldest revision of the oldest event of a group that still counts; others may be deleted
-   *     while this reads
+   * Returns events in ascending order, from {@code first} (inclusive) to {@code end} (exclusive).
+   * @param group the group's name, or empty for all groups
+   * @param oldest returns the revision of a group's oldest retained event. Older events are skipped, because they may be deleted concurrently
    */
   static List<HistoryEvent> from(
       LiveDatabase db, String group, long first, long end, ToLongFunction<String> oldest, int limit)
@@ -73,7 +74,9 @@ final class RetainedEvents {
     return events;
   }
 
-  /** The same, descending. */
+  /**
+   * Returns events in descending order, starting at {@code last}. The other parameters are as for {@link #from}.
+   */
   static List<HistoryEvent> backFrom(
       LiveDatabase db, String group, long last, ToLongFunction<String> oldest, int limit)
       throws RocksDBException, CorruptDataException {
@@ -114,7 +117,7 @@ final class RetainedEvents {
       long revision = revision(at.key());
       byte[] value = db.db.get(db.lasting, key(revision));
       if (value == null) {
-        throw new CorruptDataException("event " + revision + " is named, and not there");
+        throw new CorruptDataException("event " + revision + " is in the group index but is missing from the store");
       }
       events.add(HistoryCodec.decode(value));
     }
@@ -133,7 +136,9 @@ final class RetainedEvents {
     return ByteBuffer.allocate(prefix.length + Long.BYTES).put(prefix).putLong(revision).array();
   }
 
-  /** A name has no byte 0, so that no group's keys are among another's. */
+  /**
+   * Returns the prefix of a group's index keys. It ends with a 0 byte, which names cannot contain, so the key ranges of two groups never overlap.
+   */
   private static byte[] prefix(String group) {
     byte[] name = group.getBytes(StandardCharsets.UTF_8);
     return ByteBuffer.allocate(name.length + 2).put(BY_GROUP).put(name).put((byte) 0).array();

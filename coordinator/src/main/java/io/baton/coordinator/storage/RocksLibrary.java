@@ -13,19 +13,16 @@ import org.rocksdb.RocksDB;
 import org.rocksdb.util.Environment;
 
 /**
- * RocksDB's native code. Left to itself, RocksDB unpacks it into a temporary file that goes at an
- * orderly exit only, so that each kill would leave 18 MB behind. Here the file goes as soon as it
- * is loaded: the process keeps what it has mapped.
+ * Loads RocksDB's native library. By default, RocksDB extracts it to a temporary file that is deleted only on a normal exit, so each killed process would leave 18 MB behind. This class deletes the file as soon as it is loaded, which is safe because the process keeps its mapping.
  */
 final class RocksLibrary {
   private static final String ELSEWHERE =
-      "-Djava.io.tmpdir=DIRECTORY in BATON_JAVA_OPTS names another place";
+      "choose another directory with -Djava.io.tmpdir=DIRECTORY in BATON_JAVA_OPTS";
 
   private RocksLibrary() {}
 
   /**
-   * Unpacks it into that directory, once and for all: starts whose {@code java.library.path} names
-   * the directory load it from there.
+   * Extracts the library permanently to the directory in the first argument. A JVM whose {@code java.library.path} includes that directory loads it from there.
    */
   public static void main(String[] arguments) throws IOException {
     String name = Environment.getJniLibraryFileName("rocksdb");
@@ -35,10 +32,8 @@ final class RocksLibrary {
   }
 
   /**
-   * Loads it, once a process; blocks. Any thread.
-   *
-   * @throws UnusableDirectoryException the temporary directory can't take it, or the system refuses
-   *     to run it from there
+   * Loads the library, once per process. Blocks, and may be called from any thread.
+   * @throws UnusableDirectoryException if the library cannot be extracted to the temporary directory or loaded from it
    */
   static synchronized void load() throws UnusableDirectoryException {
     Path temporary = Path.of(System.getProperty("java.io.tmpdir"));
@@ -46,18 +41,10 @@ final class RocksLibrary {
       loadFrom(temporary);
     } catch (IOException e) {
       throw new UnusableDirectoryException(
-          "RocksDB's native library (18 MB) can't be unpacked into the temporary directory "
-              + FileErrors.at(temporary, e)
-              + "; make room there, or "
-              + ELSEWHERE);
+          "cannot extract RocksDB's native library (18 MB) to the temporary directory " + FileErrors.at(temporary, e) + "; free up space there, or " + ELSEWHERE);
     } catch (UnsatisfiedLinkError e) {
       throw new UnusableDirectoryException(
-          "RocksDB's native library can't be loaded from "
-              + temporary
-              + " ("
-              + e.getMessage()
-              + "); "
-              + ELSEWHERE);
+          "cannot load RocksDB's native library from " + temporary + " (" + e.getMessage() + "); " + ELSEWHERE);
     }
   }
 

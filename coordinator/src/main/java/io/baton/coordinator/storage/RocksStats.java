@@ -5,11 +5,15 @@ import io.baton.coordinator.service.StoreStats;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
 
-/** What RocksDB says of itself. It answers from memory. */
+/**
+ * Reads RocksDB's statistics. They are kept in memory, so this does no disk I/O.
+ */
 public final class RocksStats {
   private RocksStats() {}
 
-  /** Of the live database. On the core thread, which may replace it. */
+  /**
+   * Returns the statistics of the live database. Must be called on the core thread, which may replace that database.
+   */
   public static StoreStats of(RocksStore store) {
     RocksDB db = store.history().db.db;
     return new StoreStats(
@@ -28,7 +32,9 @@ public final class RocksStats {
     long read() throws RocksDBException;
   }
 
-  /** -1 where RocksDB does not tell it: a scrape must not end a coordinator. */
+  /**
+   * Returns the property's value, or -1 on an error, because a metrics scrape must not stop the coordinator.
+   */
   private static long told(Property property) {
     try {
       return property.read();

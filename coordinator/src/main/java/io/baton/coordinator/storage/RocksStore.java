@@ -26,16 +26,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * History in RocksDB, and snapshots of it together with the state, which is in memory alone
- * meanwhile. The live database of the last run is discarded at a start: Ratis replays from the
- * newest snapshot, so that is where the store begins too (trap 26). Owned by the core thread, but
- * for what {@link SnapshotStore} gives to any thread. Whatever fails goes to the fault handler.
- * Long, since writing, snapshots and restarts are about one database and its life.
+ * Stores the history in RocksDB, and takes snapshots of the history and the state. Between snapshots, the state is kept only in memory. The previous run's live database is discarded at startup, because Ratis replays the log from the newest snapshot and the store must not be ahead of it (Ratis pitfall 26).
+ * <p>Owned by the core thread, except for the methods that {@link SnapshotStore} allows on any thread. Storage failures are passed to the fault handler.
  */
 public final class RocksStore implements EventStore, SnapshotStore, AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(RocksStore.class);
 
-  /** A log that can't shrink takes more. */
+  /**
+   * A state up to this size is snapshotted without a free-space check. A log that cannot be purged would take more space.
+   */
   private static final long NEXT_TO_NOTHING = 16 << 20;
 
   private final Path live;
@@ -51,12 +50,8 @@ public final class RocksStore implements EventStore, SnapshotStore, AutoCloseabl
   private boolean cramped;
 
   /**
-   * A store in a directory that nobody else uses; {@link #load} opens it. Deletes what the last run
-   * left unfinished before it asks for room. Reads the newest snapshot whole, and blocks for as
-   * long as that takes; damage goes to the fault handler.
-   *
-   * @throws IOException the directory can't be read or written, has no room, or RocksDB can't be
-   *     loaded
+   * Creates a store in a directory that it uses exclusively. Call {@link #load} to open it. The constructor deletes the previous run's leftovers before it checks the free space. It then verifies the entire newest snapshot, which blocks, and reports corruption to the fault handler.
+   * @throws IOException if the directory cannot be read or written, disk space is short, or RocksDB cannot be loaded
    */
   public RocksStore(Path directory, DiskSpaceGuard disk, FaultHandler faults) throws IOException {
     this(directory, HardLinks.OF_SYSTEM, disk, faults);
@@ -79,7 +74,7 @@ public final class RocksStore implements EventStore, SnapshotStore, AutoCloseabl
     }
   }
 
-  // ------------------------------------------------------------------ Store
+  // ------------------------------------------------------------------ EventStore
 
   @Override
   public void write(
@@ -126,11 +121,11 @@ public final class RocksStore implements EventStore, SnapshotStore, AutoCloseabl
     try {
       return reading.of(history());
     } catch (RocksDBException | CorruptDataException e) {
-      throw failed("the history can't be read", e);
+      throw failed("cannot read the history", e);
     }
   }
 
-  // ------------------------------------------------------------------ Snapshots
+  // ------------------------------------------------------------------ SnapshotStore
 
   @Override
   public Optional<Position> newest() {
@@ -142,7 +137,9 @@ public final class RocksStore implements EventStore, SnapshotStore, AutoCloseabl
     return stateBytes;
   }
 
-  /** Loads the newest snapshot and uses it at once: for a start, when nobody waits for answers. */
+  /**
+   * Loads the newest snapshot and switches to it immediately. Intended for startup, when no requests are waiting.
+   */
   public ClusterState reload() {
     try (Loaded loaded = load()) {
       loaded.use();
@@ -169,7 +166,7 @@ public final class RocksStore implements EventStore, SnapshotStore, AutoCloseabl
       opened.forgetState();
       return new OpenedSnapshot(from, new HistoryStore(opened, state), state);
     } catch (IOException | RocksDBException e) {
-      throw failed(from == null ? "the store can't be opened" : unreadable(from), e);
+      throw failed(from == null ? "cannot open the store" : unreadable(from), e);
     }
   }
 
@@ -211,7 +208,7 @@ public final class RocksStore implements EventStore, SnapshotStore, AutoCloseabl
         try {
           discarded.db.discard();
         } catch (IOException e) {
-          throw failed("the last live store can't be deleted", e);
+          throw failed("cannot delete the previous live database", e);
         }
       }
     }
@@ -226,10 +223,7 @@ public final class RocksStore implements EventStore, SnapshotStore, AutoCloseabl
   }
 
   private String unreadable(Position position) {
-    return "snapshot "
-        + checkpoints.path(position)
-        + " can't be read: unless descriptors or disk space are short, remove this coordinator from"
-        + " the cluster and add it under a new id with an empty directory";
+    return "cannot read snapshot " + checkpoints.path(position) + ". Unless the cause is a lack of file descriptors or disk space, remove this coordinator from the cluster and add it again with a new id and an empty data directory";
   }
 
   @Override
@@ -244,7 +238,9 @@ public final class RocksStore implements EventStore, SnapshotStore, AutoCloseabl
     return Optional.of(() -> room ? publish(frozen, position) : save(frozen));
   }
 
-  /** One that shares its tables takes what the state does, and lets the log shrink. */
+  /**
+   * Returns whether there is enough disk space for a snapshot. With hard links, a snapshot needs space only for the state, and allows the log to be purged.
+   */
   private boolean hasRoom() {
     if (sharing && stateBytes <= NEXT_TO_NOTHING) {
       return true;
@@ -255,22 +251,24 @@ public final class RocksStore implements EventStore, SnapshotStore, AutoCloseabl
       cramped = !disk.hasRoomFor(size);
       if (cramped && !crampedBefore) {
         LOG.warn(
-            "no snapshot is taken, and the log grows, until {} MB are free above the watermark",
+            "not enough disk space for a snapshot; the log will grow until {} MB are free above the watermark",
             size >> 20);
       }
       return !cramped;
     } catch (RocksDBException e) {
-      throw failed("its size can't be told", e);
+      throw failed("cannot determine the database size", e);
     }
   }
 
-  /** Where there is no room for a snapshot: or memory would hold history until there is. */
+  /**
+   * Writes only the history, if there is no space for a snapshot. Otherwise, the history would accumulate in memory.
+   */
   private Optional<Position> save(FrozenDatabase frozen) {
     try {
       boolean unused = frozen.save();
       return Optional.empty();
     } catch (RocksDBException e) {
-      throw failed("the history can't be written", e);
+      throw failed("cannot write the history", e);
     }
   }
 
@@ -285,25 +283,27 @@ public final class RocksStore implements EventStore, SnapshotStore, AutoCloseabl
       publishing(() -> checkpoints.publish(draft, position));
       return Optional.of(position);
     } catch (RocksDBException | IOException e) {
-      throw failed("a snapshot can't be taken", e);
+      throw failed("cannot take a snapshot", e);
     }
   }
 
-  /** What makes one snapshot durable. */
+  /**
+   * An action that makes one snapshot durable.
+   */
   private interface Publication {
     void run() throws IOException;
   }
 
-  /** One at a time, whichever thread it is on: {@code newest} only goes forward. */
+  /**
+   * Runs publications one at a time across all threads, so that {@code newest} only moves forward.
+   */
   private synchronized void publishing(Publication publication) throws IOException {
     publication.run();
     newest = checkpoints.newest().orElseThrow();
   }
 
   /**
-   * A damaged one goes nowhere, and neither does this coordinator: its disk can't be trusted. None
-   * is published or deleted meanwhile, so that what is missing is damage. One that can't be read or
-   * copied now is not sent now.
+   * Verifies the newest snapshot and opens it for sending. A corrupt snapshot is fatal, because the disk can no longer be trusted. No snapshot is published or deleted during the check, so a missing file means corruption. Other I/O errors fail only this transfer.
    */
   @Override
   public synchronized Optional<Outgoing> openNewest() throws IOException {

@@ -15,11 +15,8 @@ import org.rocksdb.RocksDBException;
 import org.rocksdb.SstFileReader;
 
 /**
- * Whether a snapshot still says what was written: RocksDB keeps a checksum with every block of its
- * tables, which it looks at only when it reads that block. Without this look a bit that turned
- * round on one coordinator's disk travels with its snapshot to others. RocksDB itself is not asked
- * about the MANIFEST: where one bit has made a record another kind of record, it reads that for
- * ever.
+ * Verifies the integrity of a snapshot. RocksDB stores a checksum with every SST block, but checks it only when it reads that block. Without a full check, a bit flip on one coordinator's disk could spread to the others with its snapshot.
+ * <p>The MANIFEST is checked without RocksDB, which loops forever if a bit flip has changed a record's type.
  */
 final class SnapshotCheck {
   private static final Pattern MANIFEST = Pattern.compile("MANIFEST-\\d+\n");
@@ -27,10 +24,9 @@ final class SnapshotCheck {
   private SnapshotCheck() {}
 
   /**
-   * Reads all of it; blocks for as long as that takes. Any thread.
-   *
-   * @throws CorruptSnapshotException names the file
-   * @throws IOException it can't be read
+   * Reads the whole snapshot and verifies its checksums. Blocks, and may be called from any thread.
+   * @throws CorruptSnapshotException if a file is corrupt; the message names it
+   * @throws IOException if the snapshot cannot be read
    */
   static void verify(Path snapshot) throws IOException {
     verifyManifest(snapshot);
@@ -42,11 +38,9 @@ final class SnapshotCheck {
   }
 
   /**
-   * The same, and opens a copy of it: what is no longer there has no checksum. Blocks for as long
-   * as that takes. Any thread; one at a time for one snapshot.
-   *
-   * @throws CorruptSnapshotException also where it holds another position than it should
-   * @throws IOException it can't be read or copied
+   * Verifies the snapshot's checksums and then opens a copy of it, because checksums cannot detect missing data. Blocks. May be called from any thread, but not concurrently for the same snapshot.
+   * @throws CorruptSnapshotException if the snapshot is corrupt or is not at the expected position
+   * @throws IOException if it cannot be read or copied
    */
   static void tryOut(Path snapshot, Position position, HardLinks links) throws IOException {
     verify(snapshot);
@@ -64,12 +58,14 @@ final class SnapshotCheck {
     }
   }
 
-  /** Throws where the database ends somewhere else. */
+  /**
+   * Throws if the database's last applied entry is not at the given position.
+   */
   static void holds(Position position, LiveDatabase database) throws IOException, RocksDBException {
     Position written = database.applied().orElse(null);
     if (!position.equals(written)) {
       throw new CorruptSnapshotException(
-          "snapshot " + position + " is damaged: it holds " + written);
+          "snapshot " + position + " is corrupt: its recorded position is " + written);
     }
   }
 
@@ -81,11 +77,11 @@ final class SnapshotCheck {
     String name = new String(Files.readAllBytes(current), StandardCharsets.ISO_8859_1);
     Path manifest = snapshot.resolve(MANIFEST.matcher(name).matches() ? name.strip() : "MANIFEST");
     if (!Files.exists(manifest)) {
-      throw new CorruptSnapshotException(current + " is damaged: it names no MANIFEST");
+      throw new CorruptSnapshotException(current + " is corrupt: it does not name an existing MANIFEST");
     }
     OptionalInt damaged = new ManifestRecords(Files.readAllBytes(manifest)).damaged();
     if (damaged.isPresent()) {
-      throw new CorruptSnapshotException(manifest + " is damaged at byte " + damaged.getAsInt());
+      throw new CorruptSnapshotException(manifest + " is corrupt at byte " + damaged.getAsInt());
     }
   }
 

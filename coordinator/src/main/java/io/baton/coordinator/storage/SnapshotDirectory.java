@@ -13,15 +13,17 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * The snapshots on disk: directories named {@code <term>_<index>}, outside of Ratis's own (its
- * install replaces the whole {@code sm/}, trap 14). One has its name only once it is durable: files
- * are synced, then renamed from {@code .tmp}, then the directory that holds them is synced.
+ * Manages the snapshots on disk, each in a directory named {@code <term>_<index>}. They are kept outside Ratis's storage, because Ratis's own snapshot installation replaces the whole {@code sm/} directory (Ratis pitfall 14). A snapshot gets its final name only once it is durable: its files are synced, the {@code .tmp} directory is renamed, and the parent directory is synced.
  */
 final class SnapshotDirectory {
-  /** One to start from, and the one before it, which somebody may be copying. */
+  /**
+   * Keeps the newest snapshot, and the previous one because it may still be being copied.
+   */
   private static final int KEPT = 2;
 
-  /** How the names of directories end that are deleted at the next start. */
+  /**
+   * The suffix of temporary directories, which are deleted at the next start.
+   */
   static final String DRAFT = ".tmp";
 
   private static final Pattern NAME = Pattern.compile("(\\d+)_(\\d+)");
@@ -36,12 +38,16 @@ final class SnapshotDirectory {
     deleteDrafts();
   }
 
-  /** How their tables are shared. */
+  /**
+   * Returns the hard link implementation that is used to share SST files.
+   */
   HardLinks links() {
     return links;
   }
 
-  /** All complete ones, newest first. */
+  /**
+   * Returns all complete snapshots, newest first.
+   */
   List<Position> all() throws IOException {
     try (Stream<Path> paths = Files.list(directory)) {
       return paths
@@ -60,8 +66,8 @@ final class SnapshotDirectory {
   }
 
   /**
-   * A place for a snapshot that is being made; {@code what} tells apart those made at the same
-   * time.
+   * Returns an unused temporary path for a snapshot in progress.
+   * @param what distinguishes snapshots that are written concurrently for the same position
    */
   Path draft(Position position, String what) throws IOException {
     Path draft = directory.resolve(path(position).getFileName() + "-" + what + DRAFT);
@@ -70,7 +76,7 @@ final class SnapshotDirectory {
   }
 
   /**
-   * Makes a draft durable, gives it its name and forgets the oldest. Two callers never run at once.
+   * Syncs a draft, renames it to its final name, and deletes old snapshots. Calls are serialized.
    */
   synchronized void publish(Path draft, Position position) throws IOException {
     DurableFiles.syncTree(draft);

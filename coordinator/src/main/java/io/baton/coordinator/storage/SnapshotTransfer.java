@@ -18,14 +18,20 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Snapshots on their way from one coordinator to another. */
+/**
+ * Reads and writes snapshot files for transfers between coordinators.
+ */
 final class SnapshotTransfer {
-  /** No separators, no dots alone: a name from the wire stays within its directory. */
+  /**
+   * Excludes path separators and leading dots, so that a file name from a peer cannot escape the snapshot directory.
+   */
   private static final Pattern FILE = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]{0,127}");
 
   private SnapshotTransfer() {}
 
-  /** Opens every file at once: what is deleted later stays readable. */
+  /**
+   * A snapshot that is being sent. All files are opened up front, so they remain readable if the snapshot is deleted.
+   */
   static final class Reading implements SnapshotStore.Outgoing {
     private final SnapshotStore.Position position;
     private final SortedMap<String, FileChannel> channels = new TreeMap<>();
@@ -56,7 +62,7 @@ final class SnapshotTransfer {
     public ReadableByteChannel file(String name) {
       FileChannel channel = channels.get(name);
       if (channel == null) {
-        throw new IllegalArgumentException("no file " + name);
+        throw new IllegalArgumentException("the snapshot has no file " + name);
       }
       return channel;
     }
@@ -69,7 +75,9 @@ final class SnapshotTransfer {
     }
   }
 
-  /** Written into a draft that counts only once it is published. */
+  /**
+   * A snapshot that is being received. It is written to a temporary directory, and becomes visible only when it is published.
+   */
   static class Writing implements SnapshotStore.Incoming {
     private final SnapshotDirectory checkpoints;
     private final SnapshotStore.Position position;
@@ -85,7 +93,7 @@ final class SnapshotTransfer {
     @Override
     public void append(String file, ByteBuffer data) throws IOException {
       if (!FILE.matcher(file).matches()) {
-        throw new IOException("a snapshot has no file named '" + file + "'");
+        throw new IOException("invalid snapshot file name '" + file + "'");
       }
       try (FileChannel channel = FileChannel.open(draft.resolve(file), CREATE, APPEND)) {
         while (data.hasRemaining()) {
@@ -106,7 +114,9 @@ final class SnapshotTransfer {
     }
   }
 
-  /** Tables, which are never changed, are shared where that is possible. */
+  /**
+   * Copies a snapshot to the target directory. SST files are immutable, so they are hard-linked if possible.
+   */
   static void cloneInto(Path snapshot, Path target, HardLinks links) throws IOException {
     DurableFiles.deleteTree(target);
     Files.createDirectory(target);

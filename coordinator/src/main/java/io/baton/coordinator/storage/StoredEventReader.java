@@ -12,7 +12,9 @@ import org.rocksdb.RocksIterator;
 final class StoredEventReader {
   private StoredEventReader() {}
 
-  /** Ascending, up to but without an end. */
+  /**
+   * Returns events in ascending order, from {@code first} (inclusive) to {@code end} (exclusive).
+   */
   static List<HistoryEvent> from(LiveDatabase db, long first, long end, int limit)
       throws RocksDBException, CorruptDataException {
     List<HistoryEvent> events = new ArrayList<>();
@@ -30,7 +32,9 @@ final class StoredEventReader {
     return events;
   }
 
-  /** Descending, down to but without the compacted ones. */
+  /**
+   * Returns events in descending order, from {@code last} down to the first one that is not compacted.
+   */
   static List<HistoryEvent> backFrom(LiveDatabase db, long last, long compacted, int limit)
       throws RocksDBException, CorruptDataException {
     List<HistoryEvent> events = new ArrayList<>();

@@ -1,4 +1,6 @@
-/** Applied state and history in RocksDB, and their snapshots. */
+/**
+ * Stores the history and the snapshots of the applied state in RocksDB.
+ */
 @NullMarked
 package io.baton.coordinator.storage;
 
