@@ -26,11 +26,12 @@ import io.grpc.stub.StreamObserver;
 import java.util.List;
 import java.util.Optional;
 
-/** Serves admins who list and change accounts, and agents who guard their ports by them. */
+/**
+ * Implements the gRPC access service. Admins use it to list and change accounts, and agents use it to fetch the access list for their own ports.
+ */
 final class AccessEndpoint extends AccessServiceGrpc.AccessServiceImplBase {
   private static final String PLAINTEXT =
-      "roles protect nothing while a Raft port takes plaintext: set tls.mode to require everywhere"
-          + " first";
+      "cannot enable access control while a Raft port accepts plaintext connections; first set tls.mode to require on every coordinator";
 
   private final CoordinatorApi api;
   private final CoreQueue core;
@@ -99,7 +100,11 @@ final class AccessEndpoint extends AccessServiceGrpc.AccessServiceImplBase {
     }
   }
 
-  /** What the state has against a change, and the coordinators that have to require TLS for it. */
+  /**
+   * The result of checking an access change against the current state.
+   * @param obstacle the reason to reject the change, or empty if there is none
+   * @param toAsk the coordinators that must confirm that they require TLS before the change is submitted
+   */
   private record Precheck(Optional<String> obstacle, List<CoordinatorInfo> toAsk) {}
 
   private Precheck look(StateView view, Caller caller, ChangeAccessRequest request) {
@@ -125,7 +130,7 @@ final class AccessEndpoint extends AccessServiceGrpc.AccessServiceImplBase {
                   if (lenient.isEmpty()) {
                     submit(change, out);
                   } else {
-                    refuse(PLAINTEXT + "; not so, or silent: " + String.join(", ", lenient), out);
+                    refuse(PLAINTEXT + "; these coordinators do not require TLS or did not respond: " + String.join(", ", lenient), out);
                   }
                 },
                 core);
@@ -146,11 +151,13 @@ final class AccessEndpoint extends AccessServiceGrpc.AccessServiceImplBase {
     out.onError(GrpcErrors.of(new Outcome.Rejected(Outcome.Code.PRECONDITION, "", why)));
   }
 
-  /** An account that just anybody has made would outlast the time in which anybody could. */
+  /**
+   * Returns the reason to reject the change, if there is one. Unauthenticated callers may not change accounts even while access control is off, because their accounts would remain valid after it is turned on.
+   */
   private Optional<String> obstacle(
       AccessControl access, Caller caller, ChangeAccessRequest request) {
     if (!caller.isProven()) {
-      return Optional.of("accounts are changed only by who proves a name: set up TLS first");
+      return Optional.of("only an authenticated client can change accounts; set up TLS first");
     }
     if (!request.getEnforce()) {
       return Optional.empty();
@@ -167,7 +174,7 @@ final class AccessEndpoint extends AccessServiceGrpc.AccessServiceImplBase {
     return admin
         ? Optional.empty()
         : Optional.of(
-            "that would lock you out; first: baton access grant " + caller.name() + " admin");
+            "enabling access control would lock you out; first run: baton access grant " + caller.name() + " admin");
   }
 
   private void enqueue(StreamObserver<?> out, Runnable work) {

@@ -75,8 +75,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
- * Serves operators. Each call is parsed on a gRPC thread and goes on on the core thread; nothing
- * waits. Long, since it has a method for every call of the API.
+ * Implements the gRPC admin service. Each request is parsed on a gRPC thread and then processed on the core thread. No method blocks.
  */
 final class AdminEndpoint extends AdminServiceGrpc.AdminServiceImplBase {
   private final CoordinatorApi api;
@@ -108,7 +107,7 @@ final class AdminEndpoint extends AdminServiceGrpc.AdminServiceImplBase {
     this.level = new FeatureLevelUpgrade(api, core, membership);
   }
 
-  // ------------------------------------------------------------------ the cluster
+  // ------------------------------------------------------------------ cluster
 
   @Override
   public void hello(HelloRequest request, StreamObserver<HelloResponse> out) {
@@ -247,7 +246,8 @@ final class AdminEndpoint extends AdminServiceGrpc.AdminServiceImplBase {
         out,
         () -> {
           CommandRequest asked = RequestCodec.switchover(request);
-          // Below feature level 3 every switchover revokes at once, and the flag cannot be logged.
+          // Below feature level 3, every switchover revokes the lease immediately, and the force
+          // flag cannot be written to the Raft log.
           CommandRequest plain = RequestCodec.switchover(request.toBuilder().clearForce().build());
           enqueue(
               out,
@@ -446,9 +446,11 @@ final class AdminEndpoint extends AdminServiceGrpc.AdminServiceImplBase {
     parse(out, () -> read(request.getLocal(), EventQueries.list(request), out));
   }
 
-  // ------------------------------------------------------------------ the steps of every call
+  // ------------------------------------------------------------------ shared steps
 
-  /** A request that can't be taken ends here, before it reaches the core thread. */
+  /**
+   * Runs the parsing step of a call. An invalid request fails here, before it reaches the core thread.
+   */
   private static void parse(StreamObserver<?> out, Runnable call) {
     try {
       call.run();
@@ -472,7 +474,9 @@ final class AdminEndpoint extends AdminServiceGrpc.AdminServiceImplBase {
     enqueue(out, () -> limit.submit(request, UnaryResponse.applied(out, taken)));
   }
 
-  /** The group as it is now that the command is applied; it may be gone again already. */
+  /**
+   * Passes the group's current state to the consumer. Does nothing if the group has been deleted since the command was applied.
+   */
   private void withGroup(String name, Consumer<Group> group) {
     LocalRead.of(api, view -> groups.find(view, name), Optional.<Group>empty()).ifPresent(group);
   }

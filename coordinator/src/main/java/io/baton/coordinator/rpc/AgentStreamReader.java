@@ -22,12 +22,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One agent's stream, inwards. The next message is asked for when the core thread has taken the one
- * before and wants another, so that a stream never has more than one in the queue: a flood waits
- * with its sender.
- *
- * <p>gRPC calls it, one call at a time; {@code connection}, {@code resumed} and {@code ended}
- * belong to the core thread.
+ * Reads the inbound side of one agent's session stream. The next message is requested from gRPC only after the core thread has processed the previous one and is ready for more. A stream therefore has at most one message in the core queue, and an agent that sends too fast is slowed by flow control. <p>gRPC makes one call at a time. The fields {@code connection}, {@code resumedSession} and {@code ended} are owned by the core thread.
  */
 final class AgentStreamReader implements StreamObserver<AgentMessage> {
   private final CoordinatorApi api;
@@ -78,7 +73,9 @@ final class AgentStreamReader implements StreamObserver<AgentMessage> {
     end();
   }
 
-  /** The stream has ended, whoever ended it. */
+  /**
+   * Closes the connection on the core thread. Called when either side has ended the stream.
+   */
   void end() {
     core.execute(
         () -> {
@@ -143,8 +140,7 @@ final class AgentStreamReader implements StreamObserver<AgentMessage> {
   }
 
   /**
-   * A join that no state would take is refused here: it is not worth an entry of the log, which
-   * keeps what it is given.
+   * Passes a message to the connection. A join that is invalid or not authorized is rejected here, so that it is never stored in the Raft log.
    */
   private void take(CoordinatorApi.AgentConnection to, FromAgent message) {
     if (message instanceof FromAgent.Join join) {

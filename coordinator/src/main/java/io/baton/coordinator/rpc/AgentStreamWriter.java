@@ -14,17 +14,11 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * One agent's stream, outwards. An agent that does not read is cut off before its unread messages
- * fill the memory. Who is active waits until it has read the rest, the newest view of each group:
- * it may be large, and cuts nobody off.
- *
- * <p>The core thread sends and owns {@code session}; any thread may end it. The rest is guarded by
- * its own monitor, held for no longer than it takes to hand a message to gRPC.
+ * Writes the outbound side of one agent's session stream. If the agent stops reading, the stream is closed before the unread messages can exhaust memory. Group views can be large, so they never cause this: while the stream is not ready, only the newest view of each group is held back, and it is sent once the agent has caught up. <p>The core thread sends messages and owns {@code session}. Any thread may end the stream. All other fields are guarded by this object's monitor, which is held only while a message is handed to gRPC.
  */
 final class AgentStreamWriter implements AgentStream {
   /**
-   * What may wait for an agent beyond what its connection buffers; more than any agent is told at
-   * once.
+   * The maximum number of bytes queued for an agent beyond the connection's own buffer. It exceeds the largest burst that an agent is sent.
    */
   static final int MAX_UNREAD_BYTES = 4 << 20;
 
@@ -65,12 +59,16 @@ final class AgentStreamWriter implements AgentStream {
     fail(GrpcErrors.overloaded());
   }
 
-  /** 0 before its welcome. Core thread. */
+  /**
+   * Returns the session id, or 0 if the welcome message has not been sent yet. Must be called on the core thread.
+   */
   long session() {
     return session;
   }
 
-  /** The agent has read what waited for it. */
+  /**
+   * Sends the views that were held back. Called by gRPC when the stream can accept messages again.
+   */
   synchronized void ready() {
     if (!ended) {
       sendHeldViews();
@@ -86,12 +84,17 @@ final class AgentStreamWriter implements AgentStream {
     }
   }
 
-  /** Refuses a join; {@code revision} is that of the applied state. Core thread. */
+  /**
+   * Sends the rejection of a join. Must be called on the core thread.
+   * @param revision the revision of the applied state
+   */
   void refuse(FromAgent.Join join, Outcome.Rejected why, long revision) {
     send(new ToAgent.JoinAnswer(session, revision, join.joinId(), join.group(), null, why));
   }
 
-  /** Core thread. */
+  /**
+   * Fails the stream with the status for the given failure. Must be called on the core thread.
+   */
   @Override
   public void close(RequestFailure why) {
     fail(codec.encode(why));

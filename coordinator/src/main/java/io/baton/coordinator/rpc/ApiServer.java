@@ -34,12 +34,12 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The API's port: our services, gRPC's health service and reflection. Asked without a name, the
- * health service says whether the process lives; asked for a service, whether this coordinator is
- * ready. Thread-safe; {@link #close} blocks for at most a second.
+ * The gRPC server on the API port. It serves Baton's services, the standard health service and server reflection. A health check without a service name reports liveness; a check for a named service reports whether this coordinator is ready. <p>Thread-safe. {@link #close} blocks for at most one second.
  */
 public final class ApiServer implements AutoCloseable {
-  /** Largest message taken from a client, in bytes. */
+  /**
+   * The maximum size of an inbound message, in bytes.
+   */
   public static final int MAX_MESSAGE_BYTES = 256 * 1024;
 
   private static final int THREADS = 4;
@@ -63,13 +63,12 @@ public final class ApiServer implements AutoCloseable {
   }
 
   /**
-   * Opens the port. Until {@link #serving}, our services answer that this coordinator is starting.
-   *
-   * @param core where everything that arrives is handed to {@code api}
-   * @param wallMillis for people
-   * @param stateHash SHA-256 of the canonical state, hex
-   * @param unguarded served from the beginning: what coordinators ask each other before they serve
-   * @throws IOException the port can't be bound
+   * Starts the server. Until {@link #serving} is called, Baton's services reject every call with a "coordinator is starting" error.
+   * @param core the queue through which requests reach {@code api} on the core thread
+   * @param wallMillis the wall clock, used only for timestamps that are shown to users
+   * @param stateHash computes the SHA-256 hash of the canonical state, in hex
+   * @param unguarded services that are available immediately, because coordinators call them on each other during startup
+   * @throws IOException if the port cannot be bound
    */
   public static ApiServer start(
       InetSocketAddress bind,
@@ -116,8 +115,7 @@ public final class ApiServer implements AutoCloseable {
   }
 
   /**
-   * Our services never wait, and run on the thread that reads for them: a wake-up would cost more
-   * than they do. What coordinators ask each other waits for disks.
+   * Selects the executor for each call. The admin, session and watch services never block, so they run on the transport thread: a thread handoff would cost more than their work. All other services use the thread pool, since calls between coordinators may wait for disk I/O.
    */
   private record Blocking(Executor threads) implements ServerCallExecutorSupplier {
     private static final Set<String> NEVER_WAIT =
@@ -150,22 +148,30 @@ public final class ApiServer implements AutoCloseable {
     }
   }
 
-  /** The port it listens on. */
+  /**
+   * Returns the port on which the server listens.
+   */
   public int port() {
     return server.getPort();
   }
 
-  /** The same services for callers in this process. */
+  /**
+   * Returns a client for calling the same services from within this process.
+   */
   public InProcessApi inProcess() {
     return new InProcessApi(access, server.getServices());
   }
 
-  /** Requests are taken from now on. */
+  /**
+   * Starts accepting requests.
+   */
   public void serving() {
     gate.open();
   }
 
-  /** What the health service says of every service by its name. */
+  /**
+   * Sets the status that the health service reports for every named service.
+   */
   public void ready(boolean ready) {
     if (ready) {
       access.caughtUp();
@@ -176,7 +182,9 @@ public final class ApiServer implements AutoCloseable {
     }
   }
 
-  /** Tells health watchers, ends every call, and closes the port. */
+  /**
+   * Notifies health watchers, cancels all calls and closes the port.
+   */
   @Override
   public void close() {
     health.enterTerminalState();

@@ -19,7 +19,9 @@ import java.io.OutputStream;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 
-/** Sends backups, a few at a time, each on a thread of its own that waits for its reader. */
+/**
+ * Implements the gRPC backup service. Each backup is streamed by its own thread, which blocks while the client is not reading. The number of concurrent backups is limited.
+ */
 final class BackupEndpoint extends BackupServiceGrpc.BackupServiceImplBase {
   private static final int AT_ONCE = 2;
   private static final int PART_BYTES = 64 << 10;
@@ -102,7 +104,7 @@ final class BackupEndpoint extends BackupServiceGrpc.BackupServiceImplBase {
       try {
         while (!call.isReady()) {
           if (call.isCancelled() || !news.tryAcquire(STUCK_SECONDS, TimeUnit.SECONDS)) {
-            throw new IOException("the reader is gone or stuck");
+            throw new IOException("the client cancelled the backup download or stopped reading it");
           }
         }
       } catch (InterruptedException e) {

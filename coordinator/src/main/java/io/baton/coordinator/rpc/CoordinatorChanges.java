@@ -22,7 +22,9 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** Adds and removes coordinators. A linearizable read first finds out whether this one leads. */
+/**
+ * Handles requests to add and remove coordinators. Each request begins with a linearizable read, which fails unless this coordinator is the leader.
+ */
 final class CoordinatorChanges {
   private final CoordinatorApi api;
   private final CoreQueue core;
@@ -59,7 +61,11 @@ final class CoordinatorChanges {
                 out, RemoveCoordinatorResponse.newBuilder().addAllCoordinators(all).build()));
   }
 
-  /** What the cluster asks of a coordinator. */
+  /**
+   * The requirements that a new coordinator must meet.
+   * @param level the cluster's feature level, which the coordinator must support
+   * @param guarded whether access control is on, in which case the coordinator must require TLS
+   */
   private record Demands(int level, boolean guarded) {
     static Demands of(StateView view) {
       return new Demands(view.state().cluster().featureLevel(), view.state().access().enforced());
@@ -93,7 +99,9 @@ final class CoordinatorChanges {
     }
   }
 
-  /** What failed for any other reason than a refusal may have happened. */
+  /**
+   * Converts a failure to a gRPC error. Anything other than a rejection is reported as an unknown outcome, because the change may have taken effect.
+   */
   private static StatusRuntimeException error(Throwable failure) {
     Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
     return cause instanceof VoterChanges.MembershipException refused

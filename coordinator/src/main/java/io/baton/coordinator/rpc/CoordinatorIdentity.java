@@ -1,10 +1,9 @@
 package io.baton.coordinator.rpc;
 
 /**
- * What this coordinator says of itself.
- *
- * @param safeTtlMillis the smallest TTL that survives the loss of a coordinator leader
- * @param devCluster whether the cluster ends with this process, so that agents may follow a restart
+ * The information that this coordinator reports about itself to clients.
+ * @param safeTtlMillis the shortest TTL with which leases survive the loss of the coordinator leader
+ * @param devCluster whether this is a development cluster whose state is lost when the process exits, so that agents may join the new cluster after a restart
  */
 public record CoordinatorIdentity(
     String clusterName,
@@ -12,7 +11,9 @@ public record CoordinatorIdentity(
     String version,
     long safeTtlMillis,
     boolean devCluster) {
-  /** The identity of a coordinator of a real cluster. */
+  /**
+   * Creates the identity of a coordinator that is not part of a development cluster.
+   */
   public CoordinatorIdentity(
       String clusterName, String coordinatorId, String version, long safeTtlMillis) {
     this(clusterName, coordinatorId, version, safeTtlMillis, false);

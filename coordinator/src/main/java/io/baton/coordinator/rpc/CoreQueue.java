@@ -3,12 +3,12 @@ package io.baton.coordinator.rpc;
 import java.util.concurrent.Executor;
 
 /**
- * The way onto the core thread. Any thread may call it; neither method blocks.
- *
- * <p>{@link #execute} is for what must not be lost and is bounded by nature: the end of a stream,
- * say, of which there is one a stream.
+ * The queue of work for the core thread. Any thread may call it, and neither method blocks. <p>{@link #execute} never rejects work. Use it only for work that must not be lost and that is naturally bounded, such as the single close event of each stream.
  */
 public interface CoreQueue extends Executor {
-  /** Queues a client's work; false, and nothing is done, where too much waits already. */
+  /**
+   * Queues work for a client request.
+   * @return false if the queue is full, in which case the work is not run
+   */
   boolean offer(Runnable work);
 }

@@ -21,8 +21,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
 /**
- * What {@code baton doctor} asks. It needs neither a log nor a leader, and waits little for the
- * core thread: it is asked when these are broken. A request names no address and no file.
+ * Implements the gRPC service behind {@code baton doctor}. It must work while the cluster is broken, so it needs neither the Raft log nor a leader, and waits only briefly for the core thread. A request cannot name an address or a file to probe.
  */
 public final class DoctorEndpoint extends DoctorServiceGrpc.DoctorServiceImplBase {
   private static final long CORE_MILLIS = 500;
@@ -32,7 +31,9 @@ public final class DoctorEndpoint extends DoctorServiceGrpc.DoctorServiceImplBas
   private final CoreQueue core;
   private final Diagnostics checkup;
 
-  /** Measures nothing before it is asked. */
+  /**
+   * Creates the endpoint. No measurement runs until a request arrives.
+   */
   public DoctorEndpoint(
       CoordinatorIdentity identity, CoordinatorApi api, CoreQueue core, Diagnostics checkup) {
     this.identity = identity;
@@ -67,7 +68,9 @@ public final class DoctorEndpoint extends DoctorServiceGrpc.DoctorServiceImplBas
                 });
   }
 
-  /** None, where the state can't be asked who the others are. */
+  /**
+   * Probes the other coordinators. The result is empty if their list cannot be read from the state in time.
+   */
   private CompletableFuture<List<Diagnostics.Way>> ways() {
     CompletableFuture<List<CoordinatorInfo>> known = new CompletableFuture<>();
     if (!core.offer(() -> api.read(false, DoctorEndpoint::present, ResponseHandler.into(known)))) {
@@ -120,7 +123,7 @@ public final class DoctorEndpoint extends DoctorServiceGrpc.DoctorServiceImplBas
     try {
       return ByteString.copyFrom(certificate.getEncoded());
     } catch (CertificateEncodingException e) {
-      throw new IllegalStateException("it was read from its encoding", e);
+      throw new IllegalStateException("cannot encode a certificate that was parsed from its encoded form", e);
     }
   }
 }

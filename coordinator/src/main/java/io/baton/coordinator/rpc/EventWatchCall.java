@@ -7,10 +7,14 @@ import io.baton.proto.v1.WatchResponse;
 import io.grpc.stub.ServerCallStreamObserver;
 import java.util.List;
 
-/** One watch of events. Owned by the core thread. */
+/**
+ * The gRPC call of one event watch. Owned by the core thread.
+ */
 final class EventWatchCall extends SubscribedCall<WatchResponse>
     implements CoordinatorApi.WatchSink {
-  /** Keeps a message far below what clients take. */
+  /**
+   * Keeps each response far below the clients' maximum message size.
+   */
   static final int EVENTS_A_MESSAGE = 200;
 
   private final EncodedEventCache encoded;

@@ -20,8 +20,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 
 /**
- * Raises the cluster's feature level, once every coordinator has said that it knows the next:
- * whoever didn't would end at the first entry of the new level.
+ * Raises the cluster's feature level after every coordinator has confirmed that it supports the new level. A coordinator without that support would exit at the first log entry of the new level.
  */
 final class FeatureLevelUpgrade {
   private final CoordinatorApi api;
@@ -36,7 +35,9 @@ final class FeatureLevelUpgrade {
 
   private record PresentLevel(int level, List<CoordinatorInfo> coordinators) {}
 
-  /** A linearizable read first finds out whether this one leads. */
+  /**
+   * Handles the request. It begins with a linearizable read, which fails unless this coordinator is the leader.
+   */
   void raise(RaiseLevelRequest request, StreamObserver<RaiseLevelResponse> out) {
     Actor actor = RequestCodec.actor(request.getActor());
     boolean taken =
@@ -102,14 +103,13 @@ final class FeatureLevelUpgrade {
             .map(
                 each ->
                     each.getValue() == 0
-                        ? each.getKey() + " does not answer"
-                        : each.getKey() + " knows level " + each.getValue())
+                        ? each.getKey() + " did not respond"
+                        : each.getKey() + " supports only level " + each.getValue())
             .collect(Collectors.joining(", "));
     return new Outcome.Rejected(
         Outcome.Code.PRECONDITION,
         "level",
-        "is %d and can't be raised before every coordinator knows the next: %s"
-            .formatted(level, who));
+        "cannot raise the feature level above %d until every coordinator supports the next level: %s".formatted(level, who));
   }
 
   private static RaiseLevelResponse response(int level, SortedMap<String, Integer> known) {

@@ -28,12 +28,12 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Many groups in one request: one look at all of them, and as few rounds as hold their changes. A
- * group that is already what it is to be costs no command, so a retry finds what the first try has
- * done. Owned by the core thread after its construction.
+ * Handles a request that creates or updates many groups. All groups are checked in one read, and their commands are submitted together so that they share as few rounds as possible. A group that already has the requested spec needs no command, so a retry skips whatever the first attempt completed. <p>Owned by the core thread after construction.
  */
 final class GroupBatchUpdate {
-  /** A core thread that reads more at once would let others wait. */
+  /**
+   * The maximum number of groups per request. A larger read would delay other work on the core thread.
+   */
   private static final int MOST = 500;
 
   private final CoordinatorApi api;
@@ -50,8 +50,8 @@ final class GroupBatchUpdate {
   private boolean ended;
 
   /**
-   * Throws {@link InvalidRequestException}; what is wrong with a single group is said in its
-   * result.
+   * Validates the request as a whole. An error in a single group is reported later, in that group's result.
+   * @throws InvalidRequestException if the request is invalid
    */
   GroupBatchUpdate(
       GroupLimit limit,
@@ -67,7 +67,7 @@ final class GroupBatchUpdate {
     this.out = out;
     if (request.getGroupsCount() > MOST) {
       throw InvalidRequestException.field(
-          "groups", request.getGroupsCount() + " are more than " + MOST);
+          "groups", "has " + request.getGroupsCount() + " entries; the maximum is " + MOST);
     }
   }
 
@@ -75,9 +75,13 @@ final class GroupBatchUpdate {
     api.read(true, this::plan, UnaryResponse.then(out, this::submit));
   }
 
-  // ------------------------------------------------------------------ what there is to do
+  // ------------------------------------------------------------------ planning
 
-  /** A group's result as far as it is known, and the command that is left; null: none. */
+  /**
+   * The plan for one group.
+   * @param result the group's result as far as it is known before the command runs
+   * @param command the command to submit, or null if none is needed
+   */
   private record GroupStep(AppliedGroup result, @Nullable GroupCommand command) {}
 
   private List<GroupStep> plan(StateView view) {
@@ -129,7 +133,9 @@ final class GroupBatchUpdate {
             wanted.getName(), after, request.getValidateOnly() ? 0 : given);
   }
 
-  /** A first try of this very request may have been what changed it: its answer is kept. */
+  /**
+   * Returns whether an earlier attempt of this same request could have caused the rejection. If so, the command is still submitted, and the cluster returns the stored response of that attempt.
+   */
   private static boolean mayHaveBeenDone(Outcome.Rejected refused) {
     return refused.code() == Outcome.Code.CONFLICT || refused.code() == Outcome.Code.ALREADY_EXISTS;
   }
@@ -148,7 +154,7 @@ final class GroupBatchUpdate {
     return result.clearAfter().clearWarnings().setRefusal(why).build();
   }
 
-  // ------------------------------------------------------------------ doing it
+  // ------------------------------------------------------------------ submitting
 
   private void submit(List<GroupStep> steps) {
     steps.forEach(step -> results.add(step.result()));
@@ -180,7 +186,9 @@ final class GroupBatchUpdate {
     }
   }
 
-  /** What became of one group. */
+  /**
+   * Records the outcome of one group's command.
+   */
   private final class Reply implements ResponseHandler<Outcome> {
     private final int group;
 
@@ -201,8 +209,7 @@ final class GroupBatchUpdate {
     }
 
     /**
-     * The whole request may be tried again: what was done by then is not done twice. That nothing
-     * was done can only be said of a single command.
+     * Fails the whole request. The client can retry it safely, because completed changes are not applied twice. If more than one command was submitted, the outcome is reported as unknown, since the others may have been applied.
      */
     @Override
     public void refuse(RequestFailure why) {

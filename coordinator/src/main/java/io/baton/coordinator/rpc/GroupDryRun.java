@@ -10,11 +10,15 @@ import io.grpc.stub.StreamObserver;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** What a create or an update would be answered now; nothing is done. */
+/**
+ * Checks whether a group create or update would currently be accepted, without changing anything.
+ */
 final class GroupDryRun {
   private GroupDryRun() {}
 
-  /** Core thread. Ends the call: with the group as it would be stored, or with the refusal. */
+  /**
+   * Completes the call with the group as it would be stored, or fails it with the rejection. Must be called on the core thread.
+   */
   static <R> void run(
       CoordinatorApi api,
       GroupQueries groups,

@@ -8,9 +8,13 @@ import io.baton.coordinator.state.command.CommandRequest;
 import io.baton.coordinator.state.command.GroupCommand;
 import io.baton.coordinator.state.command.Outcome;
 
-/** Refuses a new group where the cluster has as many as it takes. Owned by the core thread. */
+/**
+ * Rejects the creation of a group if the cluster already has the maximum number of groups. Owned by the core thread.
+ */
 record GroupLimit(CoordinatorApi api, int most) {
-  /** As {@link CoordinatorApi#submit}. Groups that are on their way do not count yet. */
+  /**
+   * Submits a command like {@link CoordinatorApi#submit}, unless it would exceed the limit. Groups whose creation is still in flight are not counted.
+   */
   void submit(CommandRequest request, ResponseHandler<Outcome> reply) {
     if (request.command() instanceof GroupCommand.CreateGroup create
         && LocalRead.of(

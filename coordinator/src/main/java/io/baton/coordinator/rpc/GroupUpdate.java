@@ -21,18 +21,12 @@ import io.grpc.stub.StreamObserver;
 import java.util.Optional;
 
 /**
- * One update of a group's spec. On the wire a field that is not set keeps its value, or takes its
- * default, whereas the command replaces the whole spec: so the request is merged with the spec that
- * this coordinator has applied, and stored on condition that it is still that one. Where it is not,
- * somebody else was faster: that is the client's business if the client named a revision
- * (CONFLICT), and tried anew if it did not, until it succeeds or the client has gone. Each time
- * another's update was stored, so some update always gets on.
- *
- * <p>A group that is not there is updated all the same: the command itself answers NOT_FOUND, or,
- * to a retry, what it answered first. Owned by the core thread after its construction.
+ * Handles one request to update a group's spec. In the gRPC API, an unset field keeps its value or takes its default, but the command replaces the whole spec. The request is therefore merged with the spec that this coordinator has applied, and the result is stored only if that spec is still current. <p>If a concurrent update wins, a client that specified a revision gets a CONFLICT error. Otherwise the update is retried until it succeeds or the client cancels. Every retry means that another update was stored, so the system as a whole makes progress. <p>The command is submitted even if the group does not exist. The state machine then returns NOT_FOUND or, for a retried request, the original response. <p>Owned by the core thread after construction.
  */
 final class GroupUpdate {
-  /** No spec has it: of a group that is made meanwhile nothing is known yet. */
+  /**
+   * A revision that no spec has. It makes the update conflict if the group is created concurrently, since that group's spec has not been read.
+   */
   private static final long NONE = Long.MAX_VALUE;
 
   private final CoordinatorApi api;
@@ -40,7 +34,10 @@ final class GroupUpdate {
   private final UpdateGroupRequest request;
   private final StreamObserver<UpdateGroupResponse> out;
 
-  /** Throws {@link InvalidRequestException} where no present spec could make the request good. */
+  /**
+   * Validates the request.
+   * @throws InvalidRequestException if the request is invalid regardless of the group's current spec
+   */
   GroupUpdate(
       CoordinatorApi api,
       GroupQueries groups,
@@ -54,7 +51,9 @@ final class GroupUpdate {
     RequestCodec.update(withoutUnknown(request), GroupSpec.DEFAULT, 0);
   }
 
-  /** What this version doesn't know may be what the group has stored: {@link #store} sees. */
+  /**
+   * Removes the spec fields that this version does not recognize. They may match fields that the group has stored, so they are validated later, in {@link #store}.
+   */
   private static UpdateGroupRequest withoutUnknown(UpdateGroupRequest request) {
     UnknownFieldSet none = UnknownFieldSet.getDefaultInstance();
     return request.toBuilder()
@@ -63,7 +62,7 @@ final class GroupUpdate {
   }
 
   void start() {
-    // A revision that the client names may be one that is not applied here yet.
+    // The client may specify a revision that this coordinator has not applied yet.
     boolean named = request.getValidateOnly() || request.getIfRevision() != 0;
     api.read(named, this::present, UnaryResponse.then(out, this::store));
   }
@@ -134,7 +133,9 @@ final class GroupUpdate {
     return response.build();
   }
 
-  /** What a create or an update stored, whatever has come after it. */
+  /**
+   * Returns the spec revision that a create or update stored, regardless of later changes.
+   */
   static long specRevision(Outcome.Applied applied) {
     return applied.result() instanceof Outcome.GroupStored stored ? stored.specRevision() : 0;
   }

@@ -13,22 +13,30 @@ import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.grpc.protobuf.ProtoUtils;
 
-/** The table of errors: each code has one gRPC status, and its detail rides in a trailer. */
+/**
+ * Converts Baton's errors to gRPC errors. Each error code maps to one gRPC status code, and the {@link ErrorDetail} is sent in a trailer.
+ */
 public final class GrpcErrors {
-  /** The trailer {@code baton-error-bin}. */
+  /**
+   * The key of the {@code baton-error-bin} trailer.
+   */
   public static final Metadata.Key<ErrorDetail> DETAIL =
       Metadata.Key.of(
           "baton-error" + Metadata.BINARY_HEADER_SUFFIX,
           ProtoUtils.metadataMarshaller(ErrorDetail.getDefaultInstance()));
 
-  /** With the description, and in Base64, they fit into the 8 KB of headers that a client takes. */
+  /**
+   * Limits the message so that the Base64-encoded detail and the status description together fit into the 8 KB of headers that a client accepts.
+   */
   private static final int MOST_MESSAGE_BYTES = 3_600;
 
   private static final int MOST_FIELD_BYTES = 300;
 
   private GrpcErrors() {}
 
-  /** The gRPC status of a code (types.proto names each). */
+  /**
+   * Returns the gRPC status code for an error code, as documented in types.proto.
+   */
   public static Status.Code status(ErrorCode code) {
     return switch (code) {
       case ERROR_CODE_INVALID -> Status.Code.INVALID_ARGUMENT;
@@ -92,9 +100,7 @@ public final class GrpcErrors {
         detail(
             ErrorCode.ERROR_CODE_PRECONDITION,
             "open.seen_revision",
-            "the cluster has not reached revision "
-                + seen
-                + ", so it runs on an older copy of its data: see baton recover --help"));
+            "the agent has seen revision " + seen + ", which the cluster has not reached, so the cluster is running on an older copy of its data; see baton recover --help"));
   }
 
   static StatusRuntimeException overloaded() {
@@ -106,9 +112,7 @@ public final class GrpcErrors {
         detail(
             ErrorCode.ERROR_CODE_COMPACTED,
             field,
-            "events up to revision "
-                + compactedRevision
-                + " are gone: read the present state, then watch from its revision"));
+            "events up to revision " + compactedRevision + " have been compacted; read the current state, then watch from its revision"));
   }
 
   public static ErrorCode code(Outcome.Code code) {
@@ -135,17 +139,17 @@ public final class GrpcErrors {
       return detail(
           ErrorCode.ERROR_CODE_OVERLOADED,
           "",
-          "too much is waiting; nothing was done: try again with back-off");
+          "the coordinator is overloaded and did not execute the request; retry with backoff");
     } else if (refusal instanceof RequestFailure.ReadOnly) {
       return detail(
           ErrorCode.ERROR_CODE_READ_ONLY,
           "",
-          "the coordinator leader is short of disk space and takes no changes: free some space");
+          "the coordinator leader is low on disk space and rejects all changes; free some space");
     } else if (refusal instanceof RequestFailure.OutcomeUnknown) {
       return detail(
           ErrorCode.ERROR_CODE_OUTCOME_UNKNOWN,
           "",
-          "it may have happened or may yet: repeat it with the same request id");
+          "the outcome is unknown: the request may have been applied, or may be applied later; retry with the same request id");
     }
     return refusedStream(refusal);
   }
@@ -155,21 +159,18 @@ public final class GrpcErrors {
       return detail(
           ErrorCode.ERROR_CODE_WRONG_CLUSTER,
           "open.cluster_id",
-          "this is cluster " + other.clusterId() + ": check the endpoints");
+          "wrong cluster: this coordinator belongs to cluster " + other.clusterId() + "; check the endpoints");
     } else if (refusal instanceof RequestFailure.Replaced replaced) {
       return detail(ErrorCode.ERROR_CODE_CONFLICT, "open.stream_number", replaced.why());
     }
-    throw new IllegalArgumentException("no error for " + refusal);
+    throw new IllegalArgumentException("no gRPC error is defined for " + refusal);
   }
 
   private static ErrorDetail notLeader(LeaderHint hint) {
     String message =
         hint.apiAddress().isEmpty()
-            ? "no coordinator leader is known at the moment; nothing was done: try again"
-            : "coordinator "
-                + hint.leaderId()
-                + " leads; nothing was done: ask "
-                + hint.apiAddress();
+            ? "no coordinator leader is currently known, so the request was not executed; try again"
+            : "this coordinator is not the leader and did not execute the request; send it to coordinator " + hint.leaderId() + " at " + hint.apiAddress();
     return detail(ErrorCode.ERROR_CODE_NOT_LEADER, "", message).toBuilder()
         .setLeader(leader(hint))
         .build();

@@ -27,18 +27,15 @@ import java.util.function.BiConsumer;
 import javax.net.ssl.SSLSession;
 
 /**
- * The API for who came by another port. A visitor's call passes the same gate as one by gRPC: it is
- * identified, counted, judged, audited and signed there. Calls fail with gRPC's statuses, and may
- * be answered on the core thread. Thread-safe; nothing blocks.
+ * Calls the gRPC services in-process on behalf of clients that connected to another port, such as the status page. These calls pass through the same {@link AuthInterceptor} as remote calls, so they are authenticated, counted against quotas, authorized, audited and stamped with the caller's name. Calls fail with gRPC statuses, and their futures may complete on the core thread. <p>Thread-safe. No method blocks.
  */
 public final class InProcessApi {
   private final AuthInterceptor gate;
   private final List<ServerServiceDefinition> services;
 
   /**
-   * Who is at the other end of a connection, before anything is proven.
-   *
-   * @param authorization as the header of that name; empty: none
+   * A client's connection details and credentials, before authentication.
+   * @param authorization the value of the Authorization header, or an empty string if there is none
    */
   public record Visitor(String address, Optional<SSLSession> tls, String authorization) {
     @Override
@@ -52,19 +49,26 @@ public final class InProcessApi {
     this.services = services;
   }
 
-  /** A visitor's call. */
+  /**
+   * Calls a method on behalf of a client.
+   */
   public <Q, A> CompletableFuture<A> call(
       Visitor visitor, MethodDescriptor<Q, A> method, Q request) {
     return gated(visitor, method, request, handler(method));
   }
 
-  /** A call of this coordinator itself, which nobody judges. */
+  /**
+   * Calls a method as this coordinator itself, without authentication or authorization.
+   */
   public <Q, A> CompletableFuture<A> own(MethodDescriptor<Q, A> method, Q request) {
     return new InProcessCall<>(method, Attributes.EMPTY)
         .start(handler(method), new Metadata(), request);
   }
 
-  /** Judges a visitor's call and does not make it: the request as its service would get it. */
+  /**
+   * Authorizes a client's call without executing it.
+   * @return the request as the service would receive it, with the authenticated actor filled in
+   */
   public <Q, A> CompletableFuture<Q> admit(
       Visitor visitor, MethodDescriptor<Q, A> method, Q request) {
     CompletableFuture<Q> signed = new CompletableFuture<>();
@@ -79,7 +83,9 @@ public final class InProcessApi {
     return signed;
   }
 
-  /** Lets a visitor in who may watch everything. */
+  /**
+   * Authorizes a client to read all groups. The future fails unless the client may watch all events.
+   */
   public CompletableFuture<Pass> enter(Visitor visitor) {
     CompletableFuture<Pass> pass = new CompletableFuture<>();
     CompletableFuture<Status> ended = new CompletableFuture<>();
@@ -99,7 +105,9 @@ public final class InProcessApi {
     return pass;
   }
 
-  /** A visitor's leave to see everything. To the gate it is an open watch, until it is closed. */
+  /**
+   * A client's permission to read all groups. Until it is closed, the interceptor counts it as an open watch.
+   */
   public final class Pass implements AutoCloseable {
     private final ServerCall<WatchRequest, WatchResponse> call;
     private final Caller caller;
@@ -114,18 +122,25 @@ public final class InProcessApi {
       this.ended = ended;
     }
 
-    /** Why it holds no more, by the accounts as they are now; empty: it holds. */
+    /**
+     * Checks the permission against the current accounts.
+     * @return the status with which the permission was revoked, or empty if it is still valid
+     */
     public Optional<Status> withdrawn() {
       call.sendMessage(WatchResponse.getDefaultInstance());
       return Optional.ofNullable(ended.getNow(null));
     }
 
-    /** As history would name its holder; empty where no name is proven. */
+    /**
+     * Returns the client's name as it appears in the history, or an empty string if the client is not authenticated.
+     */
     public String who() {
       return caller.words();
     }
 
-    /** Whether its holder has proven a name that may order a switchover. */
+    /**
+     * Returns whether the client is authenticated and may request a switchover.
+     */
     public boolean mayOperate() {
       String method = AdminServiceGrpc.getSwitchoverMethod().getFullMethodName();
       return Permissions.refusal(
@@ -161,7 +176,9 @@ public final class InProcessApi {
     }
   }
 
-  /** In the place of a service. */
+  /**
+   * Returns a handler that stands in for the service and passes the request to the given callback.
+   */
   private static <Q, A> ServerCallHandler<Q, A> taking(BiConsumer<ServerCall<Q, A>, Q> take) {
     return (call, headers) ->
         new ServerCall.Listener<>() {
@@ -172,7 +189,7 @@ public final class InProcessApi {
         };
   }
 
-  @SuppressWarnings("unchecked") // a method's name tells its types
+  @SuppressWarnings("unchecked") // the method name determines the types
   private <Q, A> ServerCallHandler<Q, A> handler(MethodDescriptor<Q, A> method) {
     return (ServerCallHandler<Q, A>)
         services.stream()

@@ -10,8 +10,7 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A call that no connection carries: one request, and the last message as its answer. Any thread
- * may answer it.
+ * A server call without a network connection. It carries one request, and its response is the last message that the service sends. Any thread may complete it.
  */
 final class InProcessCall<Q, A> extends ServerCall<Q, A> {
   private final MethodDescriptor<Q, A> method;
@@ -24,7 +23,9 @@ final class InProcessCall<Q, A> extends ServerCall<Q, A> {
     this.connection = connection;
   }
 
-  /** Does what gRPC would: hands the request on, and tells the handler when the call is over. */
+  /**
+   * Runs the call as gRPC would: delivers the request to the handler, and notifies the handler when the call completes.
+   */
   CompletableFuture<A> start(ServerCallHandler<Q, A> handler, Metadata headers, Q request) {
     Listener<Q> listener = handler.startCall(this, headers);
     try {

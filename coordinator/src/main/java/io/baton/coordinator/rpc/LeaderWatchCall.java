@@ -7,8 +7,7 @@ import io.grpc.stub.ServerCallStreamObserver;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tells one client who leads. A client that is slow to read gets the latest hint only. Owned by the
- * core thread.
+ * Streams leader hints to one client. A slow client receives only the latest hint. Owned by the core thread.
  */
 final class LeaderWatchCall {
   private final ServerCallStreamObserver<io.baton.proto.v1.LeaderHint> call;
@@ -27,7 +26,9 @@ final class LeaderWatchCall {
     this.codec = codec;
   }
 
-  /** gRPC thread, within the call's method: handlers can't be set later. */
+  /**
+   * Starts the watch. Must be called on the gRPC thread before the service method returns, because gRPC does not allow the handlers to be set later.
+   */
   void start(CoordinatorApi api) {
     call.setOnCancelHandler(() -> core.execute(this::end));
     call.setOnReadyHandler(() -> core.execute(this::sendUnsent));

@@ -15,7 +15,9 @@ import io.baton.proto.v1.SetLogLevelsRequest;
 import io.grpc.stub.StreamObserver;
 import java.time.Duration;
 
-/** Tells and sets this coordinator's log levels. It needs neither the core thread nor a leader. */
+/**
+ * Implements the gRPC service that gets and sets this coordinator's log levels. It needs neither the core thread nor a leader.
+ */
 public final class LoggingEndpoint extends LoggingServiceGrpc.LoggingServiceImplBase {
   private static final Duration LONGEST = Duration.ofDays(365);
 
@@ -23,7 +25,9 @@ public final class LoggingEndpoint extends LoggingServiceGrpc.LoggingServiceImpl
   private final AuthInterceptor gate;
   private final LogLevelController levels;
 
-  /** Of the coordinator with that id. */
+  /**
+   * Creates the endpoint for the coordinator with the given id.
+   */
   public LoggingEndpoint(String id, AuthInterceptor gate, LogLevelController levels) {
     this.id = id;
     this.gate = gate;
@@ -64,7 +68,7 @@ public final class LoggingEndpoint extends LoggingServiceGrpc.LoggingServiceImpl
     Duration lasting =
         Duration.ofMillis(FieldValidation.number("for_millis", request.getForMillis()));
     if (lasting.compareTo(LONGEST) > 0) {
-      throw InvalidRequestException.field("for_millis", "is more than a year");
+      throw InvalidRequestException.field("for_millis", "must not exceed one year");
     }
     return lasting;
   }

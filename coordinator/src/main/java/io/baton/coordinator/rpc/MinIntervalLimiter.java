@@ -4,7 +4,9 @@ import io.baton.coordinator.service.Ticker;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** Allows what is dear to the core thread at most once in some time. Thread-safe. */
+/**
+ * Allows an operation at most once per interval. It protects the core thread from expensive requests. Thread-safe.
+ */
 final class MinIntervalLimiter {
   private final long pauseNanos;
   private final Ticker ticker;

@@ -12,7 +12,9 @@ import io.baton.proto.v1.WatchLeaderRequest;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
 
-/** Serves agents. Any thread; what it starts goes on on the core thread. */
+/**
+ * Implements the gRPC session service for agents. Its methods may run on any thread, and hand their work to the core thread.
+ */
 final class SessionEndpoint extends SessionServiceGrpc.SessionServiceImplBase {
   private final CoordinatorApi api;
   private final CoreQueue core;

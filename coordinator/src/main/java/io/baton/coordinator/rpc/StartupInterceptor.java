@@ -10,7 +10,9 @@ import io.grpc.ServerInterceptors;
 import io.grpc.ServerServiceDefinition;
 import io.grpc.StatusRuntimeException;
 
-/** Turns calls away until the coordinator serves: its port is open before its log is. */
+/**
+ * Rejects calls until the coordinator has started. This is needed because the API port opens before the Raft log does.
+ */
 final class StartupInterceptor implements ServerInterceptor {
   private volatile boolean open;
 
@@ -33,7 +35,7 @@ final class StartupInterceptor implements ServerInterceptor {
             GrpcErrors.detail(
                 ErrorCode.ERROR_CODE_NOT_LEADER,
                 "",
-                "this coordinator is starting; nothing was done: try again, or another one"));
+                "this coordinator is starting and did not execute the request; retry, or try another coordinator"));
     GrpcErrors.close(call, starting);
     return new ServerCall.Listener<>() {};
   }

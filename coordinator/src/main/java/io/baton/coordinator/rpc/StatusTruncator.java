@@ -13,12 +13,11 @@ import java.nio.charset.CodingErrorAction;
 import java.nio.charset.StandardCharsets;
 
 /**
- * Cuts the description of a status. One that repeats a long request, as gRPC's health service does,
- * is more than a client takes in a header: that ends its connection, with every call on it.
+ * Truncates long status descriptions. A description that echoes a long request, as those of gRPC's health service do, can exceed the client's header size limit. The client would then close its connection and fail every call on it.
  */
 final class StatusTruncator implements ServerInterceptor {
   /**
-   * A client takes 8 KB. A byte of this may take three there; the rest is for {@link GrpcErrors}.
+   * Clients accept 8 KB of headers, and percent-encoding can triple the size of the description. The remaining space is reserved for the trailer from {@link GrpcErrors}.
    */
   private static final int MOST_BYTES = 600;
 
@@ -40,7 +39,9 @@ final class StatusTruncator implements ServerInterceptor {
     return text == null ? status : status.withDescription(cut(text, MOST_BYTES));
   }
 
-  /** The whole characters that fit into so many bytes of UTF-8, and a mark if there were more. */
+  /**
+   * Truncates the text at a character boundary to at most the given number of UTF-8 bytes, and appends "..." if anything was removed.
+   */
   static String cut(String text, int mostBytes) {
     CharBuffer rest = CharBuffer.wrap(text);
     CoderResult result =

@@ -6,8 +6,7 @@ import io.grpc.stub.ServerCallStreamObserver;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A stream to a client that watches. One that is slow to read holds up nobody: the service stops
- * delivering to it and goes on where it was when the client is ready. Owned by the core thread.
+ * The base class of streaming watch calls. A slow client does not block other work: delivery to it pauses, and resumes at the same position when the client is ready again. Owned by the core thread.
  */
 abstract class SubscribedCall<T> {
   private final ServerCallStreamObserver<T> call;
@@ -20,10 +19,14 @@ abstract class SubscribedCall<T> {
     this.core = core;
   }
 
-  /** Core thread. */
+  /**
+   * Creates the subscription. Called on the core thread.
+   */
   abstract CoordinatorApi.Subscription subscribe(CoordinatorApi api);
 
-  /** gRPC thread, within the call's method: handlers can't be set later. */
+  /**
+   * Starts the watch. Must be called on the gRPC thread before the service method returns, because gRPC does not allow the handlers to be set later.
+   */
   final void start(CoordinatorApi api) {
     call.setOnCancelHandler(() -> core.execute(this::end));
     call.setOnReadyHandler(() -> core.execute(this::resume));
@@ -56,19 +59,25 @@ abstract class SubscribedCall<T> {
     }
   }
 
-  /** Whether the client takes more. */
+  /**
+   * Returns whether the client can accept another message.
+   */
   public final boolean ready() {
     return !ended && call.isReady();
   }
 
-  /** Sends a message, unless the call is over. */
+  /**
+   * Sends a message, unless the call has ended.
+   */
   final void send(T message) {
     if (!ended) {
       call.onNext(message);
     }
   }
 
-  /** Ends the call with an error, unless it is over. */
+  /**
+   * Fails the call with an error, unless it has already ended.
+   */
   final void fail(StatusRuntimeException error) {
     if (!ended) {
       end();

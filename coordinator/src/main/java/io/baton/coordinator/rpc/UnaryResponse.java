@@ -7,7 +7,9 @@ import io.grpc.stub.StreamObserver;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/** The end of one unary call: what the service answers, or the status of its refusal. */
+/**
+ * A response handler for a unary gRPC call. It passes a successful result to a callback, and converts a {@link RequestFailure} to a gRPC error.
+ */
 public final class UnaryResponse<T> implements ResponseHandler<T> {
   private final StreamObserver<?> out;
   private final Consumer<T> answered;
@@ -17,17 +19,23 @@ public final class UnaryResponse<T> implements ResponseHandler<T> {
     this.answered = answered;
   }
 
-  /** Goes on with the answer, which may take further steps. */
+  /**
+   * Returns a handler that passes the result to a callback, which must complete the call or start the next step.
+   */
   static <T> ResponseHandler<T> then(StreamObserver<?> out, Consumer<T> answered) {
     return new UnaryResponse<>(out, answered);
   }
 
-  /** Sends a query's answer as it is. */
+  /**
+   * Returns a handler that sends the result as the response.
+   */
   static <R> ResponseHandler<R> to(StreamObserver<R> out) {
     return then(out, response -> send(out, response));
   }
 
-  /** Sends a query's answer; empty is NOT_FOUND. */
+  /**
+   * Returns a handler that sends the result as the response, or fails the call with NOT_FOUND if the result is empty.
+   */
   static <R> ResponseHandler<Optional<R>> found(StreamObserver<R> out, String field, String group) {
     return then(
         out,
@@ -36,7 +44,9 @@ public final class UnaryResponse<T> implements ResponseHandler<T> {
                 r -> send(out, r), () -> out.onError(GrpcErrors.of(noGroup(field, group)))));
   }
 
-  /** Goes on with a command that was taken; a rejection ends the call. */
+  /**
+   * Returns a handler that passes the outcome of an applied command to a callback, and fails the call if the command was rejected.
+   */
   static ResponseHandler<Outcome> applied(StreamObserver<?> out, Consumer<Outcome.Applied> taken) {
     return then(
         out,

@@ -13,7 +13,9 @@ import io.baton.proto.v1.WatchServiceGrpc;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
 
-/** Serves watches, on any coordinator. */
+/**
+ * Implements the gRPC watch service. Followers serve watches as well as the leader.
+ */
 final class WatchEndpoint extends WatchServiceGrpc.WatchServiceImplBase {
   private final CoordinatorApi api;
   private final CoreQueue core;

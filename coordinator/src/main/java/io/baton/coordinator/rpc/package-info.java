@@ -1,6 +1,5 @@
 /**
- * The gRPC adapter: parses and validates requests, hands them to the service on the core thread,
- * and answers. Decides nothing.
+ * The gRPC adapter. It parses and validates requests, passes them to the service layer on the core thread, and sends the responses. It makes no decisions about the cluster state.
  */
 @NullMarked
 package io.baton.coordinator.rpc;

@@ -14,8 +14,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What of a group's picture some events are about. They say where to look; what is there now, the
- * state says. For one call on the core thread.
+ * The slots and members of a group that a batch of events touched. The events only identify what changed; the values are read from the current state. An instance is used for one call, on the core thread.
  */
 final class AffectedParts {
   private final ClusterState state;
@@ -50,9 +49,8 @@ final class AffectedParts {
   }
 
   /**
-   * What is there now, in parts; none where nothing was touched.
-   *
-   * @param more whether the picture is not whole after the last of them
+   * Returns the current values of everything that was touched, split into chunks. The list is empty if nothing was touched.
+   * @param more whether more updates must follow these before the watcher's view is complete
    */
   List<GroupViewUpdate.Update> news(boolean more) {
     if (group == null) {
@@ -77,7 +75,9 @@ final class AffectedParts {
     return parts;
   }
 
-  /** Its leases and members had ended before. */
+  /**
+   * Returns the update for a deleted group. It lists no slots or members, because its leases and memberships have already ended.
+   */
   private GroupViewUpdate.Update deleted(boolean more) {
     return new GroupViewUpdate.Update(
         state.revision(),

@@ -28,25 +28,27 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One agent's stream: takes what the agent says, puts it into rounds, and says what came of it. A
- * refusal ends the stream, and its agent tries elsewhere. Owned by the core thread.
+ * The leader's side of one agent's stream. It turns the agent's messages into commands and renewals, and sends the results back. A {@link RequestFailure} closes the stream, and the agent then reconnects, possibly to another coordinator. Owned by the core thread.
  */
 final class AgentConnection implements CoordinatorApi.AgentConnection {
-  /** Commands that may be on their way; the next message waits for one of them. */
+  /**
+   * The number of outstanding commands at which the stream stops reading messages until one of them completes.
+   */
   static final int MAX_UNANSWERED = 64;
 
   /**
-   * Commands of this stream that may be in the queue, which all streams share; the rest of what one
-   * message asks for waits here.
+   * The maximum number of this stream's commands in the queue that all streams share. If one message produces more, the rest wait in {@code backlog}.
    */
   static final int MAX_QUEUED = RoundBatcher.MAX_OPERATIONS;
 
-  /** The slots of a group that is created for a member with a shard listener. */
+  /**
+   * The number of slots of a group that is created automatically for a member with a shard listener.
+   */
   private static final int DEFAULT_SHARDS = 16;
 
   private static final Outcome.Rejected NO_LOCKS_YET =
       new Outcome.Rejected(
-          Outcome.Code.PRECONDITION, "", "locks need feature level 2: baton cluster raise-level");
+          Outcome.Code.PRECONDITION, "", "locks require feature level 2; run baton cluster raise-level");
 
   private final String agentId;
   private final long number;
@@ -55,7 +57,9 @@ final class AgentConnection implements CoordinatorApi.AgentConnection {
   private final PendingTakeovers takeovers;
   private final Consumer<AgentConnection> ended;
 
-  /** The membership the agent was last told of, by group. */
+  /**
+   * The join revision of the last assignment that was sent to the agent, by group.
+   */
   private final Map<String, Long> told = new HashMap<>();
 
   private final ArrayDeque<CommandRequest> backlog = new ArrayDeque<>();
@@ -66,9 +70,8 @@ final class AgentConnection implements CoordinatorApi.AgentConnection {
   private @Nullable Runnable takeNext;
 
   /**
-   * A stream that has just opened.
-   *
-   * @param ended told once, when it has ended, whoever ended it
+   * Creates the connection for a newly opened stream.
+   * @param ended called once, when either side has ended the stream
    */
   AgentConnection(
       OpenRequest open,
@@ -93,7 +96,9 @@ final class AgentConnection implements CoordinatorApi.AgentConnection {
     return number;
   }
 
-  /** 0 until its first welcome, where it did not bring one. */
+  /**
+   * Returns the session id. If the agent did not resume a session, this is 0 until the welcome message is sent.
+   */
   long session() {
     return session;
   }
@@ -102,7 +107,9 @@ final class AgentConnection implements CoordinatorApi.AgentConnection {
     return closed;
   }
 
-  /** Begins to count: the welcome and the complete set go before everything else (rule 13). */
+  /**
+   * Activates the stream. The welcome message and the complete set of assignments are sent before any other message (protocol rule 13).
+   */
   void welcome(Session welcomed) {
     session = welcomed.id();
     ClusterState state = core.state();
@@ -120,7 +127,9 @@ final class AgentConnection implements CoordinatorApi.AgentConnection {
     welcomed.memberships().keySet().forEach(this::view);
   }
 
-  /** Says who is active in a group. */
+  /**
+   * Sends the current view of a group's active members.
+   */
   void view(String group) {
     stream.send(core.view(session, group));
   }
@@ -149,9 +158,9 @@ final class AgentConnection implements CoordinatorApi.AgentConnection {
     } else if (message instanceof FromAgent.Report report) {
       send(ReportedCommands.of(core.state(), session, report));
     } else if (message instanceof FromAgent.Acquire acquire) {
-      claim(new ClaimRef(session, acquire.group(), acquire.number()), acquire.command(session));
+      proposeLockCommand(new ClaimRef(session, acquire.group(), acquire.number()), acquire.command(session));
     } else if (message instanceof FromAgent.Release release) {
-      claim(new ClaimRef(session, release.group(), release.number()), release.command(session));
+      proposeLockCommand(new ClaimRef(session, release.group(), release.number()), release.command(session));
     } else if (message instanceof FromAgent.Close) {
       send(List.of(new AgentCommand.CloseSession(session)));
     }
@@ -182,13 +191,17 @@ final class AgentConnection implements CoordinatorApi.AgentConnection {
     }
   }
 
-  /** A stream counts before its welcome, but only for a session that its own agent opened. */
+  /**
+   * Returns whether the stream's session exists and was opened by this agent. Messages are accepted before the welcome message only under this condition.
+   */
   private boolean speaksForItself() {
     Session own = core.state().session(session);
     return own != null && own.agent().equals(agentId);
   }
 
-  /** What is said of groups that the session is no member of changes nothing, and goes nowhere. */
+  /**
+   * Drops the progress reported for groups that the session is not a member of. It would have no effect, so it is kept out of the Raft log.
+   */
   private Map<String, ReplicationProgress> ofMembers(Map<String, ReplicationProgress> said) {
     Session own = core.state().session(session);
     if (own == null || said.isEmpty()) {
@@ -216,8 +229,10 @@ final class AgentConnection implements CoordinatorApi.AgentConnection {
     }
   }
 
-  /** What the cluster's feature level does not know would end a coordinator of an older version. */
-  private void claim(ClaimRef ref, LockCommand command) {
+  /**
+   * Proposes a lock command. It is rejected here if the cluster's feature level is too low, because an older coordinator would exit on reading it from the log.
+   */
+  private void proposeLockCommand(ClaimRef ref, LockCommand command) {
     if (command.neededLevel() > core.state().cluster().featureLevel()) {
       tell(ref, NO_LOCKS_YET);
       return;
@@ -227,7 +242,9 @@ final class AgentConnection implements CoordinatorApi.AgentConnection {
     core.propose(List.of(CommandRequest.of(command)), List.of(reply));
   }
 
-  /** Says where a claim stands after the whole round. */
+  /**
+   * Sends the state of a lock claim as of the end of the round.
+   */
   void tell(ClaimRef ref, Outcome.@Nullable Rejected refused) {
     if (!closed) {
       LockClaimState claim = core.state().claim(ref);
@@ -286,7 +303,9 @@ final class AgentConnection implements CoordinatorApi.AgentConnection {
     }
   }
 
-  /** What a join gave that still stands after its whole round. */
+  /**
+   * Returns the coverage of the membership that a join created, or null if the join was rejected or the membership ended later in the same round.
+   */
   private ToAgent.@Nullable Coverage covered(AgentCommand.Join join, Outcome outcome) {
     if (outcome instanceof Outcome.Applied applied
         && applied.result() instanceof Outcome.Joined joined) {
@@ -304,10 +323,12 @@ final class AgentConnection implements CoordinatorApi.AgentConnection {
         : new Outcome.Rejected(
             Outcome.Code.NOT_FOUND,
             "group",
-            "the membership of " + join.group() + " ended in the round in which it began");
+            "the membership in group " + join.group() + " ended in the same round in which it was created");
   }
 
-  /** Says what the agent is to do in a group. */
+  /**
+   * Sends the agent's current assignment for a group.
+   */
   void assign(String group) {
     long toldBefore = told.getOrDefault(group, 0L);
     ToAgent.Assignment assignment =
@@ -326,21 +347,27 @@ final class AgentConnection implements CoordinatorApi.AgentConnection {
     ended.accept(this);
   }
 
-  /** Ends a stream that never counted. */
+  /**
+   * Closes a stream that was never registered.
+   */
   void ignore(RequestFailure why) {
     closed = true;
     stream.close(why);
   }
 
-  /** Says that its session is gone, and ends it. */
+  /**
+   * Notifies the agent that its session has ended, and closes the stream.
+   */
   void gone(Cause cause) {
     if (!closed) {
       stream.send(new ToAgent.SessionGone(session, core.state().revision(), cause));
-      close(new RequestFailure.Replaced("the session is gone"));
+      close(new RequestFailure.Replaced("the session has ended"));
     }
   }
 
-  /** Ends it. */
+  /**
+   * Closes the stream with the given failure.
+   */
   void close(RequestFailure why) {
     if (!closed) {
       closed();
@@ -349,8 +376,7 @@ final class AgentConnection implements CoordinatorApi.AgentConnection {
   }
 
   /**
-   * Turns an outcome into what the stream says; a refusal ends the stream, and its agent tries
-   * elsewhere.
+   * Returns a handler for one outstanding command. An outcome is passed to the callback. A failure closes the stream, so that the agent reconnects.
    */
   ResponseHandler<Outcome> reply(Consumer<Outcome> answer) {
     unanswered++;

@@ -1,13 +1,16 @@
 package io.baton.coordinator.service;
 
 /**
- * The way back to one agent. Called on the core thread; neither method blocks, nor calls back
- * before it returns.
+ * The outbound side of one agent's stream. Both methods are called on the core thread. They must not block or call back into the service layer before they return.
  */
 public interface AgentStream {
-  /** Sends a message, in order. */
+  /**
+   * Sends a message. Messages are delivered in order.
+   */
   void send(ToAgent message);
 
-  /** Ends the stream; the agent opens another. */
+  /**
+   * Closes the stream with an error. The agent then opens a new stream.
+   */
   void close(RequestFailure why);
 }

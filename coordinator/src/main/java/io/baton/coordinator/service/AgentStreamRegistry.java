@@ -22,9 +22,7 @@ import java.util.Map;
 import java.util.function.Consumer;
 
 /**
- * The agents' streams of a leader. One stream of a session counts, the newest (⚠ rule 13): orders
- * and acknowledgements go there, and an order goes before any acknowledgement or join answer of the
- * same or a later round.
+ * Tracks the agent streams that are connected to the leader. Only the newest stream of a session is valid, and it receives all assignments and acknowledgements. An assignment is always sent before any acknowledgement or join response of the same or a later round (protocol rule 13).
  */
 final class AgentStreamRegistry {
   private final Core core;
@@ -32,12 +30,16 @@ final class AgentStreamRegistry {
   private final PendingTakeovers takeovers;
   private final Map<Long, AgentConnection> bySession = new LinkedHashMap<>();
 
-  /** The highest stream number seen, by agent; kept for as long as its session. */
+  /**
+   * The highest stream number seen from each agent. An entry is kept as long as the agent's session exists.
+   */
   private final Map<String, Long> highestNumber = new HashMap<>();
 
   private final Map<Long, String> agentBySession = new HashMap<>();
 
-  /** What the streams need of the node around them. */
+  /**
+   * The operations that streams need from the coordinator core.
+   */
   interface Core {
     ClusterState state();
 
@@ -48,15 +50,21 @@ final class AgentStreamRegistry {
     /** See {@link CoreSettings#createsGroups}. */
     boolean createsGroups();
 
-    /** Puts commands into one round, in order. */
+    /**
+     * Submits the commands together and in order, for the next round.
+     */
     void propose(List<CommandRequest> requests, List<ResponseHandler<Outcome>> replies);
 
     void renew(Renewal renewal);
 
-    /** The session's stream has ended, or there is a new one. */
+    /**
+     * Records that a session has lost its stream or has a new one.
+     */
     void connected(long session, boolean connected);
 
-    /** Who is active in a group. */
+    /**
+     * Returns the view of a group's active members, addressed to the given session.
+     */
     ToAgent.GroupView view(long session, String group);
 
     void readInRound(Runnable answer, Consumer<RequestFailure> refuse);
@@ -68,7 +76,9 @@ final class AgentStreamRegistry {
     this.takeovers = takeovers;
   }
 
-  /** Accepts a stream; it is welcomed once a round has confirmed or opened its session. */
+  /**
+   * Accepts a new stream. The welcome message is sent after a round has opened or confirmed its session.
+   */
   CoordinatorApi.AgentConnection open(OpenRequest open, AgentStream stream) {
     AgentConnection connection = new AgentConnection(open, stream, core, takeovers, this::ended);
     long highest = highestNumber.getOrDefault(open.agentId(), 0L);
@@ -101,7 +111,9 @@ final class AgentStreamRegistry {
                 })));
   }
 
-  /** Only a round can tell that a session is gone: a deposed leader may not know it yet. */
+  /**
+   * Resumes a session after a linearizable read. A local read is not enough to report that the session has ended, because this coordinator may have lost leadership without having noticed.
+   */
   private void resume(AgentConnection connection) {
     core.readInRound(
         () -> {
@@ -124,14 +136,16 @@ final class AgentStreamRegistry {
     }
     AgentConnection before = bySession.put(sessionId, connection);
     if (before != null && before != connection) {
-      before.close(new RequestFailure.Replaced("a newer stream of this session"));
+      before.close(new RequestFailure.Replaced("the stream was replaced by a newer stream of the same session"));
     }
     agentBySession.put(sessionId, connection.agentId());
     core.connected(sessionId, true);
     connection.welcome(session);
   }
 
-  /** Sends what a round changed, before anything of that round is acknowledged. */
+  /**
+   * Sends the assignments, claim states and views that a round changed. Must be called before anything from that round is acknowledged.
+   */
   void sendOrders(RoundResult result, long nowNanos) {
     for (MembershipRef ref : result.orders()) {
       AgentConnection connection = bySession.get(ref.session());
@@ -149,7 +163,9 @@ final class AgentStreamRegistry {
     sendViews(nowNanos);
   }
 
-  /** Says who is active where that has changed and may be said again. */
+  /**
+   * Sends the views of groups whose active members have changed, subject to the rate limit of {@link GroupViewPublisher}.
+   */
   void sendViews(long nowNanos) {
     for (String name : views.due(nowNanos)) {
       Group group = core.state().group(name);
@@ -167,8 +183,7 @@ final class AgentStreamRegistry {
   }
 
   /**
-   * Acknowledges the renewals of a round. Whose session ended in it is told so by {@link
-   * #forgetEnded}, which knows why.
+   * Acknowledges the renewals of a round. Sessions that ended in the round are skipped; {@link #forgetEnded} notifies their agents and includes the cause.
    */
   void acknowledge(RoundResult result) {
     for (RenewalResult renewal : result.renewals()) {
@@ -180,7 +195,9 @@ final class AgentStreamRegistry {
     }
   }
 
-  /** Forgets what belongs to sessions that ended. */
+  /**
+   * Closes the streams of sessions that ended or were superseded in a round, and removes their entries.
+   */
   void forgetEnded(RoundResult result) {
     for (HistoryEvent event : result.events()) {
       if (event.type() == HistoryEvent.Type.SESSION_ENDED
@@ -214,7 +231,9 @@ final class AgentStreamRegistry {
     }
   }
 
-  /** Leadership is lost: every agent goes elsewhere. */
+  /**
+   * Closes all streams after the loss of leadership, so that the agents reconnect to the new leader.
+   */
   void closeAll(RequestFailure why) {
     List<AgentConnection> all = new ArrayList<>(bySession.values());
     bySession.clear();

@@ -19,11 +19,15 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Says in messages what the state says of a session. Pure: state in, messages out. */
+/**
+ * Builds the messages that describe a session's state to its agent. All methods are pure functions of the cluster state.
+ */
 final class AssignmentBuilder {
   private AssignmentBuilder() {}
 
-  /** Every membership of the session, and what has still to stop of those that ended. */
+  /**
+   * Returns the assignments and lock claims for all of a session's groups. This includes ended memberships that still hold a lease that must be stopped.
+   */
   static ToAgent.CompleteSet completeSet(ClusterState state, Session session) {
     List<ToAgent.Assignment> all = new ArrayList<>();
     List<ToAgent.ClaimState> claims = new ArrayList<>();
@@ -38,10 +42,8 @@ final class AssignmentBuilder {
   }
 
   /**
-   * The present orders of one membership, or that it has ended.
-   *
-   * @param toldJoinRevision the membership the agent was last told of; names it where the state has
-   *     forgotten it
+   * Returns the current assignment of one membership. If the membership has ended, the assignment includes the cause.
+   * @param toldJoinRevision the join revision that was last sent to the agent; it identifies the membership if the state no longer has it
    */
   static ToAgent.Assignment assignment(
       ClusterState state, long sessionId, String groupName, long toldJoinRevision) {
@@ -108,7 +110,9 @@ final class AssignmentBuilder {
     return Cause.SESSION_EXPIRED;
   }
 
-  /** A release that the holder started itself is only named once the holder must cut it short. */
+  /**
+   * Returns the order for one lease. A release that the holder started itself is included only once the lease is revoked and the holder must stop early.
+   */
   private static ToAgent.Order order(Lease lease) {
     Lease.Revocation revocation = lease.revocation();
     GracefulRelease release = lease.release();
@@ -124,8 +128,7 @@ final class AssignmentBuilder {
   }
 
   /**
-   * What an acknowledgement covers: the living memberships, each with the TTL it grants (rules 8
-   * and 11).
+   * Returns the memberships that an acknowledgement renews, each with its group's current TTL. The agent computes its deadline from that TTL and the time at which it sent the keepalive (protocol rules 8 and 11).
    */
   static List<ToAgent.Coverage> coverage(ClusterState state, Session session) {
     List<ToAgent.Coverage> covered = new ArrayList<>(session.memberships().size());
@@ -150,7 +153,9 @@ final class AssignmentBuilder {
             PlacementExplanation.drained(state, group, member));
   }
 
-  /** Who is active in a group. */
+  /**
+   * Returns the view of a group's active members.
+   */
   static ToAgent.GroupView view(ClusterState state, long session, String groupName) {
     List<ToAgent.Active> active = new ArrayList<>();
     Group group = state.group(groupName);

@@ -3,17 +3,27 @@ package io.baton.coordinator.service;
 import java.io.IOException;
 import java.io.OutputStream;
 
-/** Copies of the state for people to keep. */
+/**
+ * Creates backups of the cluster state.
+ */
 public interface BackupSource {
-  /** Freezes what the view shows, which is quick. Core thread. */
+  /**
+   * Captures the state that the view shows. This is fast, and must be called on the core thread.
+   */
   Frozen freeze(StateView view);
 
-  /** A state that is not written yet. */
+  /**
+   * A captured state that has not been written yet.
+   */
   interface Frozen {
-    /** Of its last change; 0: there is no cluster yet. */
+    /**
+     * Returns the revision of the captured state, or 0 if the cluster has not been bootstrapped.
+     */
     long revision();
 
-    /** Writes the file's bytes. Blocks; not on the core thread. */
+    /**
+     * Writes the backup file to the stream. This blocks, so it must not be called on the core thread.
+     */
     void writeTo(OutputStream out) throws IOException;
   }
 }

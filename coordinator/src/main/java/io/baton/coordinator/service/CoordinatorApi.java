@@ -8,105 +8,128 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
- * What the adapters may ask of a coordinator. Every method must be called on the core thread, and
- * every callback comes on it; none blocks.
+ * The interface through which adapters use the coordinator core. Every method must be called on the core thread, and every callback runs on that thread. No method blocks.
  */
 public interface CoordinatorApi {
   /**
-   * Opens an agent's stream. Where this coordinator does not lead, the stream is closed before this
-   * returns.
+   * Opens an agent's stream. If this coordinator is not the leader, the stream is closed before this method returns.
    */
   AgentConnection open(OpenRequest open, AgentStream stream);
 
-  /** Puts a command into the next round; answers once that round is applied (rule 2). */
+  /**
+   * Adds a command to the next round. The outcome is reported only after that round has been applied, so a deposed leader cannot confirm anything (protocol rule 2).
+   */
   void submit(CommandRequest request, ResponseHandler<Outcome> reply);
 
   /**
-   * Runs a query. Linearizable: once a round proposed after this call is applied. Otherwise at
-   * once, on whatever this coordinator has applied.
+   * Runs a query. A linearizable query runs after a round that was proposed after this call has been applied. Any other query runs immediately, against the state that this coordinator has applied.
    */
   <T> void read(boolean linearizable, Function<StateView, T> query, ResponseHandler<T> reply);
 
-  /** Delivers every event from a revision on, in order, for as long as the sink takes them. */
+  /**
+   * Delivers all events from the given revision on, in order, whenever the sink is ready.
+   */
   Subscription watch(long fromRevision, String group, WatchSink sink);
 
   /**
-   * Delivers a group's picture and what changes in it, for as long as the sink takes it
-   * (admin.proto has the contract).
-   *
-   * @param fromRevision the first change to deliver; 0: begins with a snapshot
-   * @param clusterId of which {@code fromRevision} is; empty: any
+   * Delivers a group's view and its subsequent changes, whenever the sink is ready. See admin.proto for the contract.
+   * @param fromRevision the revision of the first change to deliver, or 0 to start with a snapshot
+   * @param clusterId the cluster to which {@code fromRevision} refers, or an empty string to accept any cluster
    */
   Subscription watchGroup(String group, long fromRevision, String clusterId, GroupSink sink);
 
-  /** Tells who leads, at once and at every change. */
+  /**
+   * Reports the current leader to the listener, immediately and after every change.
+   */
   Subscription leaders(Consumer<LeaderHint> listener);
 
-  /** Refuses new commands, reads and streams from now on: this coordinator is going down. */
+  /**
+   * Rejects new commands, linearizable reads and agent streams from now on. Called when this coordinator is shutting down.
+   */
   void drain();
 
-  /** One agent's stream, as the adapter holds it. */
+  /**
+   * The adapter's handle for one agent's stream.
+   */
   interface AgentConnection {
-    /** A message has arrived. */
+    /**
+     * Processes a message from the agent.
+     */
     void received(FromAgent message);
 
     /**
-     * Runs {@code takeNext} when the next message is wanted, at once or later: not while many
-     * commands of this stream are unanswered, so that a flood waits with its sender.
+     * Runs the callback, immediately or later, when the connection can accept another message. It is delayed while many of the stream's commands are outstanding, which applies backpressure to the agent.
      */
     default void whenReady(Runnable takeNext) {
       takeNext.run();
     }
 
-    /** The stream is gone. That proves nothing about the agent (rule 19). */
+    /**
+     * Reports that the stream has closed. This does not end the session, because a broken connection does not prove that the agent has stopped (protocol rule 19).
+     */
     void closed();
   }
 
-  /** Something that goes on until it is cancelled; cancelling twice is harmless. */
+  /**
+   * A subscription that stays active until it is cancelled.
+   */
   interface Subscription {
-    /** Stops it. */
+    /**
+     * Cancels the subscription. Calling this more than once is harmless.
+     */
     void cancel();
 
-    /** The sink is ready for more. */
+    /**
+     * Resumes delivery after the sink has become ready again.
+     */
     default void resume() {}
   }
 
-  /** Where a watch delivers. */
+  /**
+   * Receives the events of a watch.
+   */
   interface WatchSink {
     /**
-     * Whether it takes another batch now; if not, {@link Subscription#resume} is called when it
-     * does.
+     * Returns whether the sink can accept another batch. After returning false, the sink must call {@link Subscription#resume} when it is ready again.
      */
     boolean ready();
 
     /**
-     * Events in order (none: a heartbeat), and the revision up to which everything that matches was
-     * delivered.
+     * Receives a batch of events.
+     * @param events the events in order; an empty list is a heartbeat
+     * @param revision the revision up to which all matching events have been delivered
      */
     void deliver(List<HistoryEvent> events, long revision);
 
     /**
-     * History does not reach back that far; the last call. Events at or below {@code
-     * compactedRevision} are gone.
+     * Reports that the watch needs events that have been compacted. No further calls follow.
+     * @param compactedRevision the revision at or below which events are no longer available
      */
     void compacted(long compactedRevision);
   }
 
-  /** Where a group's picture is delivered. */
+  /**
+   * Receives the updates of a group watch.
+   */
   interface GroupSink {
     /**
-     * Whether it takes another message now; if not, {@link Subscription#resume} is called when it
-     * does.
+     * Returns whether the sink can accept another update. After returning false, the sink must call {@link Subscription#resume} when it is ready again.
      */
     boolean ready();
 
-    /** The next message. What it holds is the state's: it may be kept, since none of it changes. */
+    /**
+     * Receives the next update. The update shares objects with the cluster state, but they are immutable, so the sink may keep it.
+     */
     void deliver(GroupViewUpdate news);
 
-    /** As {@link WatchSink#compacted}; the last call. */
+    /**
+     * Reports that the watch needs events that have been compacted, like {@link WatchSink#compacted}. No further calls follow.
+     */
     void compacted(long compactedRevision);
 
-    /** It is not served at all; the last call. */
+    /**
+     * Reports that the watch was rejected. No further calls follow.
+     */
     void refuse(RequestFailure why);
   }
 }

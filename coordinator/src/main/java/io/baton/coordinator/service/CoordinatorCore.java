@@ -21,12 +21,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A coordinator, between its adapters: applies what the log commits, answers what waited for it,
- * tells agents and watches what changed, and does the leader's duties.
- *
- * <p>Sans-I/O: time, messages and committed rounds come in, messages and proposals go out. The core
- * thread owns it; every method is called there and none blocks. The simulation drives the same
- * class. Long as a map is: whatever a coordinator may hear is a short method here.
+ * The core of a coordinator. It applies committed rounds to the state, responds to the requests that waited for them, notifies agents and watches of changes, and runs the leader tasks. <p>This class performs no I/O of its own. Its inputs are time, messages and committed rounds, and its outputs are messages and proposals, so the simulation can drive the same class. It is owned by the core thread: every method except {@link #access} must be called there, and none blocks.
  */
 public final class CoordinatorCore implements CoordinatorApi, LogListener {
   private final CoreSettings settings;
@@ -56,12 +51,10 @@ public final class CoordinatorCore implements CoordinatorApi, LogListener {
   private String waitedFor = "";
 
   /**
-   * What a node is plugged into.
-   *
-   * @param proposer one per start of the process
-   * @param founding the first commands of a new cluster, all for one round; asked only by its first
-   *     leader
-   * @param readOnly whether disk space is below the watermark
+   * The external dependencies of the core.
+   * @param proposer an id that is unique to this start of the process
+   * @param founding supplies the commands that bootstrap a new cluster, which all go into one round; called only on the cluster's first leader
+   * @param readOnly returns whether free disk space is below the watermark
    */
   public record Ports(
       UUID proposer,
@@ -73,7 +66,9 @@ public final class CoordinatorCore implements CoordinatorApi, LogListener {
       BooleanSupplier readOnly,
       EventJournal journal) {}
 
-  /** A node whose state is as loaded from its store. */
+  /**
+   * Creates a core with the state that was loaded from the store.
+   */
   public CoordinatorCore(CoreSettings settings, Ports ports, ClusterState loaded) {
     this.settings = settings;
     this.ports = ports;
@@ -99,7 +94,7 @@ public final class CoordinatorCore implements CoordinatorApi, LogListener {
             new HistoryRetentionScanner(ports.wallMillis()),
             rests,
             (command, reply) -> rounds.submit(CommandRequest.of(command), reply),
-            () -> ports.log().transferLeadership("suspects itself"),
+            () -> ports.log().transferLeadership("the leader lost contact with most of its sessions at once"),
             ports.journal());
     this.streams = new AgentStreamRegistry(new StreamCore(), views, takeovers);
     this.watches = new WatchRegistry(ports.store());
@@ -110,8 +105,7 @@ public final class CoordinatorCore implements CoordinatorApi, LogListener {
   // ------------------------------------------------------------------ time
 
   /**
-   * Does what time asks for; to be called every few milliseconds, and at {@link #nextTickNanos} at
-   * the latest.
+   * Runs all time-driven work. Must be called every few milliseconds, and no later than {@link #nextTickNanos}.
    */
   public void tick() {
     long now = ports.ticker().nanos();
@@ -128,7 +122,9 @@ public final class CoordinatorCore implements CoordinatorApi, LogListener {
     watches.pump(state, now);
   }
 
-  /** When {@link #tick} is due at the latest, on the ticker's scale. */
+  /**
+   * Returns the ticker time by which {@link #tick} must next be called.
+   */
   public long nextTickNanos() {
     long now = ports.ticker().nanos();
     long idle = now + LeaseClock.TICK_NANOS;
@@ -143,7 +139,9 @@ public final class CoordinatorCore implements CoordinatorApi, LogListener {
     return LeaseTiming.gather(shortestTtl.millis());
   }
 
-  /** A leader's turn: what is due, what may go on, and the next rounds. */
+  /**
+   * Runs the leader's periodic work: bootstraps the cluster if necessary, submits the commands that are due, releases held joins, and proposes the next rounds.
+   */
   private void turn(long now) {
     if (state.cluster().id().isEmpty() && !founding && everyLogHasBegun()) {
       found();
@@ -156,8 +154,7 @@ public final class CoordinatorCore implements CoordinatorApi, LogListener {
   }
 
   /**
-   * Ratis counts no vote of an empty log for one that has begun (trap 28): a cluster founded before
-   * all have begun could not survive the loss of one that has.
+   * Returns whether every voter has at least one log entry. Ratis ignores the vote of a peer with an empty log if the candidate's log is not empty (Ratis pitfall 28). A cluster that was bootstrapped any earlier might therefore not survive the loss of a coordinator that has entries.
    */
   private boolean everyLogHasBegun() {
     String without =
@@ -167,12 +164,14 @@ public final class CoordinatorCore implements CoordinatorApi, LogListener {
             .collect(Collectors.joining(", "));
     if (!without.isEmpty() && !without.equals(waitedFor)) {
       waitedFor = without;
-      ports.journal().said("founds the cluster once it has heard from: " + without);
+      ports.journal().said("Waiting for these coordinators to respond before bootstrapping the cluster: " + without);
     }
     return without.isEmpty();
   }
 
-  /** Proposes the founding, and again where that came to nothing. */
+  /**
+   * Submits the bootstrap commands. If they do not take effect, the next leader step submits them again.
+   */
   private void found() {
     founding = true;
     ResponseHandler<Outcome> tried =
@@ -201,14 +200,13 @@ public final class CoordinatorCore implements CoordinatorApi, LogListener {
         .ifPresent(
             why -> {
               steppedDownNanos = now;
-              ports.journal().said("steps down: " + why);
+              ports.journal().said("Stepping down as leader: " + why);
               ports.log().stepDown(why);
             });
   }
 
   /**
-   * Whether this coordinator may answer: it leads, has applied all before its term, and the cluster
-   * is founded.
+   * Returns whether this coordinator may serve requests: it is the leader, it has applied all entries of earlier terms, it is not shutting down, and the cluster is bootstrapped.
    */
   private boolean serving() {
     return leading() && !draining && !state.cluster().id().isEmpty();
@@ -218,7 +216,7 @@ public final class CoordinatorCore implements CoordinatorApi, LogListener {
     return readyTerm != 0;
   }
 
-  // ------------------------------------------------------------------ the log
+  // ------------------------------------------------------------------ Raft log callbacks
 
   @Override
   public void applied(long term, long index, Round round) {
@@ -254,7 +252,9 @@ public final class CoordinatorCore implements CoordinatorApi, LogListener {
     }
   }
 
-  /** ⚠ Rule 13: orders go before any acknowledgement or answer of the same round. */
+  /**
+   * Sends everything that results from an applied round. Assignments must be sent before the round's acknowledgements and command responses (protocol rule 13).
+   */
   private void answer(RoundResult result, long now) {
     RoundBatcher.AppliedRound answers = rounds.applied(result);
     if (answers != null) {
@@ -287,14 +287,14 @@ public final class CoordinatorCore implements CoordinatorApi, LogListener {
     long suspected = state.cluster().suspectedTerm();
     duties.begin(term, suspected != 0 && suspected >= term - 2);
     news.listen();
-    ports.journal().said("leads: term=" + term + " revision=" + state.revision());
+    ports.journal().said("This coordinator now leads: term=" + term + " revision=" + state.revision());
     turn(ports.ticker().nanos());
   }
 
   @Override
   public void notLeader() {
     if (leading()) {
-      ports.journal().said("leads no more: term=" + readyTerm);
+      ports.journal().said("This coordinator leads no more: term=" + readyTerm);
     }
     readyTerm = 0;
     leadership.lostBy(settings.coordinatorId(), state);
@@ -323,7 +323,7 @@ public final class CoordinatorCore implements CoordinatorApi, LogListener {
     watches.pump(state, ports.ticker().nanos());
   }
 
-  // ------------------------------------------------------------------ the adapters
+  // ------------------------------------------------------------------ adapter API
 
   @Override
   public AgentConnection open(OpenRequest open, AgentStream stream) {
@@ -361,7 +361,9 @@ public final class CoordinatorCore implements CoordinatorApi, LogListener {
     }
   }
 
-  /** What the cluster's feature level does not know would end a coordinator of an older version. */
+  /**
+   * Submits a command if the cluster's feature level supports it, and rejects it otherwise. An older coordinator would exit on reading such a command from the log.
+   */
   private void submitKnown(CommandRequest request, ResponseHandler<Outcome> reply) {
     if (request.command().neededLevel() <= state.cluster().featureLevel()) {
       rounds.submit(request, reply);
@@ -375,9 +377,7 @@ public final class CoordinatorCore implements CoordinatorApi, LogListener {
             : new Outcome.Rejected(
                 Outcome.Code.PRECONDITION,
                 "",
-                "needs feature level "
-                    + request.command().neededLevel()
-                    + ": raise the cluster's"));
+                "this request requires feature level " + request.command().neededLevel() + "; run baton cluster raise-level"));
   }
 
   @Override
@@ -393,7 +393,9 @@ public final class CoordinatorCore implements CoordinatorApi, LogListener {
     }
   }
 
-  /** Who may do what, by the applied state. The one method that any thread may call. */
+  /**
+   * Returns the access control settings of the applied state. This is the only method that any thread may call.
+   */
   public AccessControl access() {
     return access;
   }
@@ -410,7 +412,9 @@ public final class CoordinatorCore implements CoordinatorApi, LogListener {
         watches.size());
   }
 
-  /** A coordinator that goes down sends nobody back to itself. */
+  /**
+   * Returns the failure for a request that cannot be served. During shutdown it carries no leader hint, so that clients are not redirected back to this coordinator.
+   */
   private RequestFailure notServing() {
     return new RequestFailure.NotLeader(draining ? LeaderHint.NONE : leadership.hint());
   }

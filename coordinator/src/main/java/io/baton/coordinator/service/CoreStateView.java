@@ -6,7 +6,9 @@ import io.baton.coordinator.state.model.PendingDelay;
 import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 
-/** What one query sees of a node; good for as long as that query runs, on the core thread. */
+/**
+ * The {@link StateView} of a {@link CoordinatorCore}. It is valid only while one query runs, on the core thread.
+ */
 record CoreStateView(
     ClusterState state,
     CoordinatorCore.Ports ports,
@@ -42,7 +44,9 @@ record CoreStateView(
         0, wait.millis() - TimeUnit.NANOSECONDS.toMillis(now - notes.waited(wait, now)));
   }
 
-  /** A snapshot tells of no round, but its newest event had one. */
+  /**
+   * Returns the time of the last applied round. A snapshot does not record that time, so the time of the newest event is used until another round is applied.
+   */
   @Override
   public long knownAtMillis() {
     return roundAtMillis != 0

@@ -7,31 +7,34 @@ import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * What a coordinator can find out about its own surroundings, for {@code baton doctor}. Any thread
- * may call it and nothing blocks; what it returns completes within seconds, and never fails.
+ * Measures a coordinator's environment for {@code baton doctor}. Any thread may call it, and no method blocks. The returned futures complete within seconds, and never exceptionally.
  */
 public interface Diagnostics {
-  /** Tries the disk of the data directory. */
+  /**
+   * Tests the disk that holds the data directory.
+   */
   CompletableFuture<Disk> disk();
 
   /**
-   * Tries the ways to the others.
-   *
-   * @param coordinators those of the state; none: those that the configuration lists
+   * Tests the connections to the other coordinators.
+   * @param coordinators the coordinators that are registered in the state; if the list is empty, those in the configuration are tested
    */
   CompletableFuture<List<Way>> ways(List<CoordinatorInfo> coordinators);
 
-  /** What it runs with now. */
+  /**
+   * Returns the settings that this coordinator is currently running with.
+   */
   Setup setup();
 
   /**
-   * How a disk did.
-   *
-   * @param fsyncMicros of each write; empty, and no failure: they have not ended in time
-   * @param failure empty: none
+   * The result of a disk test.
+   * @param fsyncMicros the duration of each test write; if the list is empty and there is no failure, the writes timed out
+   * @param failure the error message, or an empty string if there was no error
    */
   record Disk(List<Long> fsyncMicros, String failure, OptionalLong freeBytes) {
-    /** Of writes that have not ended. */
+    /**
+     * The result of a test whose writes timed out.
+     */
     public static final Disk STALLED = new Disk(List.of(), "", OptionalLong.empty());
 
     public Disk {
@@ -39,7 +42,9 @@ public interface Diagnostics {
     }
   }
 
-  /** How another coordinator's ports did; a failure is empty where there was none. */
+  /**
+   * The result of testing another coordinator's API and Raft ports. A failure is an empty string if that port's test succeeded.
+   */
   record Way(
       String id,
       String apiAddress,
@@ -49,10 +54,9 @@ public interface Diagnostics {
       String raftFailure) {}
 
   /**
-   * Settings that matter beyond this coordinator.
-   *
-   * @param tlsMode as it is configured; empty without a certificate
-   * @param exposed whether other machines are served without a proof of who they are
+   * The settings of this coordinator that affect the rest of the cluster.
+   * @param tlsMode the configured TLS mode, or an empty string if there is no certificate
+   * @param exposed whether clients on other machines are served without authentication
    */
   record Setup(
       long electionMinMillis,

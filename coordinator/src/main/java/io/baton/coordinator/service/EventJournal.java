@@ -3,15 +3,23 @@ package io.baton.coordinator.service;
 import io.baton.coordinator.state.model.HistoryEvent;
 import java.util.function.Consumer;
 
-/** Where a node says what happens, one line each. Called on the core thread. */
+/**
+ * Receives a coordinator's state changes and status messages, and logs one line for each. Called on the core thread.
+ */
 public interface EventJournal {
-  /** A change was applied. */
+  /**
+   * Logs a change that was applied to the state.
+   */
   void changed(HistoryEvent event);
 
-  /** Something about this node itself: leadership, suspicion, stepping down. */
+  /**
+   * Logs a message about this coordinator itself, such as a change of leadership.
+   */
   void said(String line);
 
-  /** This, and somebody else who hears of each change. */
+  /**
+   * Returns a journal that writes to this one, and also passes each change to the listener.
+   */
   default EventJournal and(Consumer<HistoryEvent> listener) {
     EventJournal first = this;
     return new EventJournal() {
@@ -28,7 +36,9 @@ public interface EventJournal {
     };
   }
 
-  /** Says nothing. */
+  /**
+   * A journal that discards everything.
+   */
   EventJournal SILENT =
       new EventJournal() {
         @Override

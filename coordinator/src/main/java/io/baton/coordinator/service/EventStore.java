@@ -8,17 +8,14 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * History on disk, and how far it goes. Owned by the core thread. Any failure stops the process: it
- * is never an answer. The state itself is in memory, and in {@link SnapshotStore}.
+ * Stores the event history on disk, together with the index of the last applied log entry. The cluster state itself is kept in memory and in the {@link SnapshotStore}. <p>Owned by the core thread. Any storage failure stops the process; it is never reported to a client as an error.
  */
 public interface EventStore {
   /**
-   * Writes what one log entry added to history.
-   *
-   * @param touched what else it changed: new values by key; empty: the entity is gone
-   * @param lasting those of the events that outlive the newest ones, until their {@link
-   *     HistoryRetention} has lost the page that they are on
-   * @param compactedRevision other events at or below it are to be forgotten
+   * Writes the changes of one log entry.
+   * @param touched the new value of each entity that the entry changed, or empty if the entity was removed
+   * @param lasting the events that also go into the retained history, where they survive compaction until their {@link HistoryRetention} drops their page
+   * @param compactedRevision the revision at or below which all other events are to be deleted
    */
   void write(
       long term,
@@ -28,22 +25,30 @@ public interface EventStore {
       List<HistoryEvent> lasting,
       long compactedRevision);
 
-  /** Remembers the index of an entry that changed nothing of ours. */
+  /**
+   * Records the index of a log entry that did not change the state.
+   */
   void mark(long term, long index);
 
-  /** Events with {@code revision >= from}, ascending, at most {@code limit}. */
+  /**
+   * Returns at most {@code limit} events with {@code revision >= from}, in ascending order.
+   */
   List<HistoryEvent> eventsFrom(long from, int limit);
 
-  /** Events with {@code revision <= from}, descending, at most {@code limit}. */
+  /**
+   * Returns at most {@code limit} events with {@code revision <= from}, in descending order.
+   */
   List<HistoryEvent> eventsBackFrom(long from, int limit);
 
   /**
-   * Lasting events with {@code revision >= from}, ascending, at most {@code limit}.
-   *
-   * @param group empty: of all
+   * Returns at most {@code limit} retained events with {@code revision >= from}, in ascending order.
+   * @param group the group whose events to return, or an empty string for all events
    */
   List<HistoryEvent> lastingFrom(String group, long from, int limit);
 
-  /** The same with {@code revision <= from}, descending. */
+  /**
+   * Returns at most {@code limit} retained events with {@code revision <= from}, in descending order.
+   * @param group the group whose events to return, or an empty string for all events
+   */
   List<HistoryEvent> lastingBackFrom(String group, long from, int limit);
 }

@@ -18,15 +18,15 @@ import java.util.TreeSet;
 import java.util.function.LongSupplier;
 
 /**
- * What has run out, by the leader's own notes: silent sessions (rule 7), revoked leases whose
- * holder did not stop (rule 16), lowerings of a TTL whose old TTL has passed (rule 8). Says so in
- * commands that {@code apply} can still reject.
+ * Finds the deadlines that have passed according to the leader's own {@link RenewalTimes}. These include sessions that were not renewed (protocol rule 7), revoked leases whose holder did not stop (protocol rule 16), and TTL reductions whose old TTL has elapsed (protocol rule 8). <p>Each finding becomes a command. The state machine can still reject it, for example if a later renewal is applied first.
  */
 final class ExpiryScanner {
   private final LeaseTiming timing;
   private final RenewalTimes notes;
 
-  /** By which any session can expire. */
+  /**
+   * Supplies the shortest TTL by which any session can expire.
+   */
   private final LongSupplier shortestTtlMillis;
 
   ExpiryScanner(LeaseTiming timing, RenewalTimes notes, LongSupplier shortestTtlMillis) {
@@ -36,10 +36,9 @@ final class ExpiryScanner {
   }
 
   /**
-   * Every verdict that stands now.
-   *
-   * @param leaseNanos the leader's lease time
-   * @param readyNanos lease time at which it became ready
+   * Returns a command for every deadline that has passed.
+   * @param leaseNanos the leader's current lease time
+   * @param readyNanos the lease time at which this leader became ready
    */
   List<Command> due(ClusterState state, long leaseNanos, long readyNanos) {
     List<Command> due = new ArrayList<>();
@@ -54,12 +53,12 @@ final class ExpiryScanner {
   private void waits(ClusterState state, long leaseNanos, List<Command> due) {
     for (PendingDelay wait : state.waits()) {
       if (leaseNanos - notes.waited(wait, leaseNanos) > wait.millis() * 1_000_000) {
-        due.add(passed(state, wait));
+        due.add(elapsedDelayCommand(state, wait));
       }
     }
   }
 
-  private static Command passed(ClusterState state, PendingDelay wait) {
+  private static Command elapsedDelayCommand(ClusterState state, PendingDelay wait) {
     Group group = state.group(wait.group());
     return wait.kind() == PendingDelay.Kind.RELEASE && group != null
         ? new LeaderCommand.ReleaseOverdue(
@@ -67,7 +66,9 @@ final class ExpiryScanner {
         : new LeaderCommand.WaitOver(wait.group(), wait.kind(), wait.number(), wait.revision());
   }
 
-  /** Rule 19: only where a group's spec says that a broken connection means something. */
+  /**
+   * Adds commands for sessions that have been disconnected for too long. A broken connection ends a lease only in a group that sets {@code disconnect-grace} (protocol rule 19).
+   */
   private void disconnects(ClusterState state, long leaseNanos, List<Command> due) {
     notes
         .disconnected()
@@ -155,8 +156,7 @@ final class ExpiryScanner {
   }
 
   /**
-   * Rule 9: the last applied renewal plus the TTL, and never before the living had time to
-   * reconnect.
+   * Returns the lease time at which a session expires: its last applied renewal plus the TTL and the drift bound. After a leader change, the deadline is never earlier than the end of the grace period in which agents reconnect (protocol rule 9).
    */
   private long deadline(long renewedNanos, GroupSpec spec, boolean holdsLeases, long readyNanos) {
     return Math.max(
@@ -165,8 +165,7 @@ final class ExpiryScanner {
   }
 
   /**
-   * Sessions that have been silent for more than half of the shortest TTL they live by, or live by
-   * their connection and have none: they are about to run out, unless they are heard of.
+   * Returns the sessions that are likely to expire soon. These are the sessions that have not renewed for more than half of their shortest TTL, and the disconnected sessions in a group that sets {@code disconnect-grace}.
    */
   Set<Long> silent(ClusterState state, long leaseNanos) {
     Set<Long> silent = new TreeSet<>();
@@ -244,7 +243,9 @@ final class ExpiryScanner {
     }
   }
 
-  /** ⚠ Rule 8: nothing ends before the old TTL of each lowering has passed. */
+  /**
+   * Returns whether the old TTL of every TTL reduction has elapsed. No lease may expire before then, because an agent may still be using the old TTL (protocol rule 8).
+   */
   private boolean holdsPassed(GroupInfo info, long leaseNanos) {
     for (GroupInfo.Hold hold : info.holds()) {
       if (!passed(info, hold, leaseNanos)) {

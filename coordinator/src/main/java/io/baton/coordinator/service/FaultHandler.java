@@ -3,15 +3,13 @@ package io.baton.coordinator.service;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where broken invariants and failed disks go: better a restart than a wrong answer. Production's
- * form logs a last line and stops the process; a test's records the fault and returns.
+ * Handles fatal errors such as broken invariants and disk failures, where a restart is safer than a wrong response. The production implementation logs the error and stops the process. Test implementations record the error and return.
  */
 @FunctionalInterface
 public interface FaultHandler {
   /**
-   * Stops the process; any thread may call it.
-   *
-   * @return for tests, where it does return: what the caller throws next
+   * Stops the process. Any thread may call this method.
+   * @return the exception that the caller must throw; only test implementations return
    */
   IllegalStateException fatal(String what, @Nullable Throwable cause);
 }

@@ -10,18 +10,19 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What an agent says on its stream, parsed and validated. The open is not among them: it makes the
- * stream.
+ * A parsed and validated message from an agent's stream. The first message of a stream is an {@link OpenRequest} instead.
  */
 public sealed interface FromAgent {
   /**
-   * Renews the session (rule 5). Numbers never restart within an agent.
-   *
-   * @param progress how far its members are, by group; what is absent has not changed
+   * Renews the session. Each coordinator records when it applied the renewal (protocol rule 5).
+   * @param number a sequence number that is never reset during the agent's lifetime
+   * @param progress the replication progress of the agent's members, by group; a missing group is unchanged
    */
   record KeepAlive(long number, Map<String, ReplicationProgress> progress) implements FromAgent {}
 
-  /** Asks for a membership; {@code joinId} is echoed. */
+  /**
+   * Requests membership in a group. The response echoes {@code joinId}.
+   */
   record Join(
       long joinId,
       String group,
@@ -39,7 +40,9 @@ public sealed interface FromAgent {
       boolean handlesReleaseRequests)
       implements FromAgent {
 
-    /** The join of an agent from before feature level 3. */
+    /**
+     * Creates the join of an agent that predates feature level 3.
+     */
     public Join(
         long joinId,
         String group,
@@ -71,12 +74,16 @@ public sealed interface FromAgent {
           false);
     }
 
-    /** The command that this asks for, in the name of a session, as every feature level logs it. */
+    /**
+     * Returns the join command for a session, in the form that every feature level can log.
+     */
     public AgentCommand.Join command(long session) {
       return command(session, false);
     }
 
-    /** The same, with what feature level 3 adds if the cluster {@code hasReleases}. */
+    /**
+     * Returns the join command for a session. It includes the fields of feature level 3 if {@code hasReleases} is true.
+     */
     AgentCommand.Join command(long session, boolean hasReleases) {
       return new AgentCommand.Join(
           session,
@@ -100,12 +107,11 @@ public sealed interface FromAgent {
   record Leave(String group, long joinRevision) implements FromAgent {}
 
   /**
-   * The state of one membership as the agent sees it; level-triggered.
-   *
-   * @param peersRevision the list of peers that it asks; 0: none
-   * @param stoppedEpoch all that this process had up to that epoch has stopped; 0: not said
-   * @param returns it is closing, and comes back
-   * @param releases what it reports about graceful releases
+   * The state of one membership as the agent sees it. Every report contains the full state, not only the changes.
+   * @param peersRevision the revision of the peer list that the agent uses, or 0 if it has none
+   * @param stoppedEpoch the epoch up to which all of this process's leases have stopped, or 0 if not reported
+   * @param returns whether the agent is shutting down and is expected to return
+   * @param releases the state of its graceful releases
    */
   record Report(
       String group,
@@ -120,7 +126,9 @@ public sealed interface FromAgent {
       boolean returns,
       Releases releases)
       implements FromAgent {
-    /** The report of an agent from before feature level 3. */
+    /**
+     * Creates the report of an agent that predates feature level 3.
+     */
     public Report(
         String group,
         long joinRevision,
@@ -155,11 +163,15 @@ public sealed interface FromAgent {
    * @param forced the reason for each stop that was forced
    */
   record Releases(boolean handlesRequests, List<Lapse> releasing, Map<SlotEpoch, String> forced) {
-    /** What an agent from before feature level 3 reports. */
+    /**
+     * The value for an agent that predates feature level 3.
+     */
     public static final Releases NONE = new Releases(false, List.of(), Map.of());
   }
 
-  /** Asks for a lock; see {@link LockCommand.Acquire}. */
+  /**
+   * Requests a lock; see {@link LockCommand.Acquire}.
+   */
   record Acquire(
       String group,
       long joinRevision,
@@ -175,7 +187,9 @@ public sealed interface FromAgent {
     }
   }
 
-  /** Gives a lock back, or waits for it no longer. */
+  /**
+   * Releases a lock, or stops waiting for it.
+   */
   record Release(String group, long number, long restMillis) implements FromAgent {
     LockCommand command(long session) {
       return new LockCommand.Release(session, group, number, restMillis);
@@ -185,9 +199,13 @@ public sealed interface FromAgent {
   /** Ends the session. */
   record Close() implements FromAgent {}
 
-  /** One grant. */
+  /**
+   * Identifies one lease by its slot and epoch.
+   */
   record SlotEpoch(int slot, long epoch) {}
 
-  /** A grant that ended by itself. */
+  /**
+   * A lease that the agent ended, or is ending, on its own initiative.
+   */
   record Lapse(int slot, long epoch, Cause cause, String detail) {}
 }

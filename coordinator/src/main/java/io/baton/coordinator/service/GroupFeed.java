@@ -8,13 +8,12 @@ import java.util.function.BooleanSupplier;
 import java.util.function.LongFunction;
 
 /**
- * Tells one watch a group's picture, and then what changes in it. It is a place in the history and,
- * while it tells a snapshot, a place in the state; nothing waits in it for a slow reader. The
- * events since its place say which slots and members to look at, and the state says what they are:
- * so changes that a reader was too slow for become one.
+ * Delivers a group's view to one watch, followed by the changes to it. <p>The feed buffers nothing for a slow reader. It stores only a position in the history and, while it delivers a snapshot, a position in the state. The events after its position identify the slots and members that changed, and their values are read from the current state. Changes that a slow reader missed are therefore merged into one update.
  */
 final class GroupFeed implements WatchRegistry.Cursor {
-  /** The rest of what there is to tell waits for the next pump: others want the thread, too. */
+  /**
+   * Limits the work per call of {@link #pump}, so that one watch cannot monopolize the core thread.
+   */
   private static final int STEPS_A_PUMP = 10;
 
   private static final long BOOKMARK_NANOS = TimeUnit.SECONDS.toNanos(1);
@@ -27,18 +26,23 @@ final class GroupFeed implements WatchRegistry.Cursor {
   private boolean walking;
   private boolean begun;
 
-  /** Whether what was delivered is not a whole picture. */
+  /**
+   * Whether the updates delivered so far do not yet form a complete view.
+   */
   private boolean unfinished;
 
-  /** The first revision whose event was not looked at. */
+  /**
+   * The revision of the first event that has not been processed.
+   */
   private long next;
 
   private long lastNanos;
   private boolean ended;
 
   /**
-   * @param from 0: begins with a snapshot
-   * @param historyFrom some events from a revision on, in order; none: there are none up to now
+   * Creates a feed.
+   * @param from the revision of the first change to deliver, or 0 to start with a snapshot
+   * @param historyFrom returns a batch of events in order, starting at a revision; an empty batch means that there are no more events yet
    */
   GroupFeed(
       String group,
@@ -83,7 +87,9 @@ final class GroupFeed implements WatchRegistry.Cursor {
     return !ended && sink.ready();
   }
 
-  /** Before there is a cluster there is no picture either. */
+  /**
+   * Returns whether there is anything to deliver. A snapshot is not delivered until the cluster is bootstrapped.
+   */
   private boolean isBehind(ClusterState state) {
     return walking ? !state.cluster().id().isEmpty() : next <= state.revision();
   }

@@ -10,8 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A walk over a group's picture, a part at a time. It remembers where it is and nothing more: the
- * state may change between two parts, and the events since its beginning say where to look again.
+ * Iterates over a group's view in chunks. The cursor stores only its position, so the state may change between two chunks. The caller makes up for that by processing the events that were applied after the first chunk.
  */
 final class GroupViewCursor {
   private final String groupName;
@@ -27,7 +26,9 @@ final class GroupViewCursor {
     return ended;
   }
 
-  /** The next part: of the outline, the held slots in order, the members in order. */
+  /**
+   * Returns the next chunk. The chunks contain the group's outline, then its held slots in order, and then its members in order.
+   */
   GroupViewUpdate.Things next(ClusterState state) {
     Group group = state.group(groupName);
     if (group == null) {

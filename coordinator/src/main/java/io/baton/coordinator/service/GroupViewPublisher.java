@@ -10,8 +10,7 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * When to tell the members of a group who is active: at once, and then once a tick at most, since a
- * view holds every slot and the last one wins. Owned by the core thread.
+ * Decides when to send a group's view of active members to its agents. The first change is sent immediately, and later changes at most once per tick. Intermediate views can be skipped, because each view covers every slot. Owned by the core thread.
  */
 final class GroupViewPublisher {
   private final Set<String> changed = new LinkedHashSet<>();
@@ -19,12 +18,16 @@ final class GroupViewPublisher {
   private final Map<String, ToAgent.GroupView> built = new HashMap<>();
   private long builtRevision = -1;
 
-  /** These have another active, or one that has started. */
+  /**
+   * Marks groups whose active members have changed or started.
+   */
   void changed(Collection<String> groups) {
     changed.addAll(groups);
   }
 
-  /** The groups whose members are to be told now. */
+  /**
+   * Returns the groups whose view should be sent now, and records them as sent.
+   */
   List<String> due(long nowNanos) {
     sentNanos.values().removeIf(at -> nowNanos - at >= LeaseClock.TICK_NANOS);
     List<String> due = new ArrayList<>(changed);
@@ -34,7 +37,9 @@ final class GroupViewPublisher {
     return due;
   }
 
-  /** The view for one session; what all sessions share of it is built once a revision. */
+  /**
+   * Returns a group's view for one session. The part that all sessions share is built once per revision.
+   */
   ToAgent.GroupView view(ClusterState state, long session, String group) {
     if (state.revision() != builtRevision) {
       built.clear();
@@ -45,7 +50,9 @@ final class GroupViewPublisher {
         .to(session);
   }
 
-  /** Leadership is lost. */
+  /**
+   * Discards all state. Called when leadership is lost.
+   */
   void clear() {
     changed.clear();
     sentNanos.clear();

@@ -6,25 +6,27 @@ import io.baton.coordinator.state.model.Member;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** What a watch of a group's picture is told; states, never steps (admin.proto). */
+/**
+ * A message of a group watch. It carries current values, never individual transitions. See admin.proto for the contract.
+ */
 public sealed interface GroupViewUpdate {
-  /** Applied when it was said. */
+  /**
+   * Returns the revision that had been applied when this message was created.
+   */
   long revision();
 
   /**
-   * A part of the whole picture.
-   *
-   * @param more the picture is whole only after messages that follow
-   * @param begins what was said before is void
+   * One chunk of a full snapshot of the group.
+   * @param more whether more messages must follow before the view is complete
+   * @param begins whether this is the first chunk, which invalidates everything delivered earlier
    */
   record Snapshot(long revision, boolean more, boolean begins, String clusterId, Things present)
       implements GroupViewUpdate {}
 
   /**
-   * What some slots and members are now.
-   *
-   * @param more as in {@link Snapshot}
-   * @param deleted there is no such group any more
+   * The current values of the slots and members that changed.
+   * @param more whether more messages must follow before the view is complete
+   * @param deleted whether the group no longer exists
    */
   record Update(
       long revision,
@@ -40,13 +42,14 @@ public sealed interface GroupViewUpdate {
     }
   }
 
-  /** Nothing else has changed up to here. */
+  /**
+   * Confirms that nothing else has changed up to this revision.
+   */
   record Bookmark(long revision, boolean leaderKnown) implements GroupViewUpdate {}
 
   /**
-   * What there is.
-   *
-   * @param group null: not told
+   * The group information, leases and members that one message carries.
+   * @param group the group's information, or null if this message does not include it
    */
   record Things(@Nullable GroupInfo group, List<Lease> actives, List<Present> members) {
     public Things {
@@ -56,9 +59,8 @@ public sealed interface GroupViewUpdate {
   }
 
   /**
-   * A member that is there.
-   *
-   * @param drained by itself or with its host
+   * A member that is present in the group.
+   * @param drained whether the member or its host is drained
    */
   record Present(Member member, boolean drained) {}
 }

@@ -13,8 +13,7 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds lasting events that are older than their group wants them. The state machine has no clock,
- * so the leader says what to forget, by its wall clock; it looks once a minute.
+ * Finds retained events that are older than their group's retention period. The state machine has no clock, so the leader checks its own wall clock once a minute and proposes commands that delete them.
  */
 final class HistoryRetentionScanner {
   private static final long EVERY_NANOS = TimeUnit.MINUTES.toNanos(1);
@@ -26,7 +25,9 @@ final class HistoryRetentionScanner {
     this.wallMillis = wallMillis;
   }
 
-  /** The oldest page of each group where even its last event is too old. */
+  /**
+   * Returns a command to delete the oldest page of each group in which even that page's newest event is past the retention period.
+   */
   List<Command> due(ClusterState state, long leaseNanos) {
     if (leaseNanos - lookedNanos < EVERY_NANOS) {
       return List.of();
@@ -43,7 +44,9 @@ final class HistoryRetentionScanner {
     return due;
   }
 
-  /** The cluster's own history, and that of groups that are gone, is kept as by default. */
+  /**
+   * Returns the retention period. The default applies to the cluster's own history and to deleted groups.
+   */
   private static long keptMillis(@Nullable Group group) {
     return group == null
         ? GroupSetting.HISTORY.otherwise()

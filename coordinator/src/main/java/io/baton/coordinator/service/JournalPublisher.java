@@ -4,9 +4,7 @@ import io.baton.coordinator.state.model.HistoryEvent;
 import java.util.List;
 
 /**
- * Tells the journal what happens, and not what a start only catches up on: entries that were there
- * before this coordinator heard a leader. Those are counted, and their number is told once. The
- * core thread owns it.
+ * Writes applied events to the journal, except those that are only replayed during startup. An entry counts as replayed if it existed before this coordinator first had contact with a leader. Replayed events are counted, and the total is logged once. Owned by the core thread.
  */
 final class JournalPublisher {
   private final ReplicatedLog log;
@@ -22,7 +20,9 @@ final class JournalPublisher {
     this.journal = journal;
   }
 
-  /** Learns where the past ends, as soon as a leader says how far it has committed. */
+  /**
+   * Records the index at which the replay ends, as soon as a leader has reported its commit index.
+   */
   void listen() {
     if (!heard) {
       log.committedByLeader()
@@ -35,7 +35,9 @@ final class JournalPublisher {
     }
   }
 
-  /** An entry was applied; its events are news, or are not. */
+  /**
+   * Logs the events of an applied entry if they are new, and counts them if they are replayed.
+   */
   void applied(long term, long index, List<HistoryEvent> events) {
     listen();
     if (heard && term >= firstTerm && index > pastIndex) {
@@ -47,7 +49,7 @@ final class JournalPublisher {
       replayed++;
       revision = event.revision();
     }
-    // What earlier leaders left may be committed only now, by the first entry of this one.
+    // Entries from earlier terms may only be committed now, by the current leader's first entry.
     if (heard && term >= firstTerm && index == pastIndex) {
       tellReplayed();
     }
@@ -55,7 +57,7 @@ final class JournalPublisher {
 
   private void tellReplayed() {
     if (replayed > 0) {
-      journal.said("has caught up: replayed events=" + replayed + " up to revision=" + revision);
+      journal.said("Caught up with the Raft log: replayed events=" + replayed + " up to revision=" + revision);
       replayed = 0;
     }
   }

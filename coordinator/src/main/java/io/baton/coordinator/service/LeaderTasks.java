@@ -14,11 +14,12 @@ import java.util.Set;
 import java.util.function.BiConsumer;
 
 /**
- * What a ready leader does by itself: finds what has run out, doubts itself where it should, and
- * proposes the verdicts, each once at a time.
+ * Runs the tasks that a ready leader performs on its own. It proposes a command for each deadline that has passed, with at most one copy of each command in flight. If most sessions are about to expire at once, it tries to transfer leadership first.
  */
 final class LeaderTasks {
-  /** Verdicts in flight; more would take the places of what clients ask. */
+  /**
+   * The maximum number of these commands in flight. More would crowd out client requests.
+   */
   private static final int MAX_PENDING = 1_000;
 
   private final CoreSettings settings;
@@ -50,19 +51,26 @@ final class LeaderTasks {
     this.suspicion = new MassExpiryDetector(settings.electionMillisMax());
   }
 
-  /** Leadership begins; {@code handedOn}: the leader before suspected itself. */
+  /**
+   * Resets the tasks for a new term as leader.
+   * @param handedOn whether the previous leader transferred leadership because it lost most of its sessions
+   */
   void begin(long newTerm, boolean handedOn) {
     term = newTerm;
     pending.clear();
     suspicion.begin(handedOn);
   }
 
-  /** Leadership ends. */
+  /**
+   * Discards the pending commands when leadership ends.
+   */
   void end() {
     pending.clear();
   }
 
-  /** Takes in an applied round. */
+  /**
+   * Updates the mass expiry detector with an applied round.
+   */
   void observe(RoundResult result) {
     for (RenewalResult renewal : result.renewals()) {
       if (!renewal.gone()) {
@@ -76,11 +84,13 @@ final class LeaderTasks {
     }
   }
 
-  /** Proposes what is due. */
+  /**
+   * Proposes the commands that are due.
+   */
   void run(ClusterState state, long nowNanos, long leaseNanos, long readyNanos) {
     List<Command> due = deadlines.due(state, leaseNanos, readyNanos);
     due.addAll(oldHistory.due(state, leaseNanos));
-    // Half, so that expiries always find room.
+    // Use only half of the limit, so that there is always room for expiry commands.
     due.addAll(rests.due(leaseNanos, MAX_PENDING / 2));
     if (due.isEmpty()) {
       return;
@@ -99,8 +109,7 @@ final class LeaderTasks {
   }
 
   /**
-   * ⚠ Rule 10: all who have fallen silent count, not only those whose time is up, or half of them
-   * would be expired one by one before the leader doubts itself.
+   * Returns whether sessions may be expired now, or the leader should suspect a fault of its own first (protocol rule 10). The check counts all sessions that have stopped renewing, not only those that are due. Otherwise half of them would expire one by one before the mass expiry was detected.
    */
   private boolean mayExpire(ClusterState state, long nowNanos, long leaseNanos, long readyNanos) {
     Set<Long> silent = deadlines.silent(state, leaseNanos);
@@ -117,7 +126,7 @@ final class LeaderTasks {
 
   private void suspect() {
     journal.said(
-        "suspects itself: lost " + suspicion.lost() + " of " + suspicion.renewed() + " sessions");
+        "Lost contact with " + suspicion.lost() + " of " + suspicion.renewed() + " sessions at once; transferring leadership before expiring them, in case this coordinator is at fault");
     Command command =
         new LeaderCommand.SuspectSelf(
             settings.coordinatorId(), term, suspicion.lost(), suspicion.renewed());
@@ -140,7 +149,9 @@ final class LeaderTasks {
         || command instanceof LeaderCommand.Disconnected;
   }
 
-  /** A verdict that is found again is the same one, though more time has passed. */
+  /**
+   * Removes the elapsed time from a command, so that the same deadline yields an equal command in a later scan.
+   */
   private static Command timeless(Command command) {
     if (command instanceof LeaderCommand.Expire expire) {
       return expire.timeless();
@@ -148,7 +159,9 @@ final class LeaderTasks {
     return command instanceof LeaderCommand.Disconnected broken ? broken.timeless() : command;
   }
 
-  /** Lets a verdict be proposed again once its fate is known. */
+  /**
+   * Allows a command to be proposed again once it has completed or failed.
+   */
   private final class VerdictReply implements ResponseHandler<Outcome> {
     private final Command command;
 

@@ -8,9 +8,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 
 /**
- * Who leads, as far as this coordinator knows, and whoever wants to be told: of another leader, and
- * of other coordinators, so that an agent outlives the last one it was configured with. An id is
- * worth a hint once the state knows its address. Owned by the core thread.
+ * Tracks the current leader as this coordinator knows it, and notifies listeners when the leader or the set of coordinators changes. The latter lets an agent keep working after all coordinators in its configuration have been replaced. A hint names the leader only once the state contains the leader's address. Owned by the core thread.
  */
 final class LeaderTracker {
   private final Set<Consumer<LeaderHint>> listeners = new LinkedHashSet<>();
@@ -23,7 +21,10 @@ final class LeaderTracker {
     return hint;
   }
 
-  /** The log knows of a leader, or of none (empty); what is said of an older term is void. */
+  /**
+   * Records the leader that the Raft log reports. Reports for an older term are ignored.
+   * @param newLeaderId the leader's id, or an empty string if no leader is known
+   */
   void changed(long newTerm, String newLeaderId, ClusterState state) {
     if (newTerm >= term) {
       term = newTerm;
@@ -32,7 +33,9 @@ final class LeaderTracker {
     }
   }
 
-  /** This coordinator leads no more; who does is not known yet. */
+  /**
+   * Records that this coordinator has lost leadership and that the new leader is not known yet.
+   */
   void lostBy(String self, ClusterState state) {
     if (leaderId.equals(self)) {
       leaderId = "";
@@ -40,7 +43,9 @@ final class LeaderTracker {
     }
   }
 
-  /** The state, and with it somebody's address, may have changed. */
+  /**
+   * Recomputes the hint after a state change, which may have changed the coordinators or their addresses.
+   */
   void refresh(ClusterState state) {
     CoordinatorInfo leader = state.coordinators().get(leaderId);
     LeaderHint next =
@@ -54,7 +59,9 @@ final class LeaderTracker {
     }
   }
 
-  /** Tells the hint, at once and at every change. */
+  /**
+   * Passes the hint to the listener, immediately and after every change.
+   */
   CoordinatorApi.Subscription subscribe(Consumer<LeaderHint> listener) {
     listeners.add(listener);
     listener.accept(hint);

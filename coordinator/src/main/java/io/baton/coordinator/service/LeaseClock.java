@@ -3,15 +3,17 @@ package io.baton.coordinator.service;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Lease time: this coordinator's monotonic time minus what it lost (⚠ rule 6). A pause of the
- * process, a stalled disk or a lost quorum makes it slower than real time and never faster, so what
- * is judged by it only waits longer, which is safe.
+ * Measures lease time, which is this coordinator's monotonic time minus the time it lost to stalls (protocol rule 6). A process pause, a stalled disk or a lost quorum makes lease time run slower than real time, never faster. Leases can therefore only expire late, which is safe.
  */
 final class LeaseClock {
-  /** Between two readings that count whole; a longer gap counts as two of these. */
+  /**
+   * The expected interval between two readings. A gap of more than two ticks advances the clock by only two ticks.
+   */
   static final long TICK_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
-  /** The leader's clock stands while its oldest round in flight is older than this. */
+  /**
+   * The leader's clock is paused while its oldest round in flight is older than this.
+   */
   static final long STALL_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
 
   private long leaseNanos;
@@ -22,10 +24,8 @@ final class LeaseClock {
   }
 
   /**
-   * Advances to now and returns lease time. Lost time is never made up.
-   *
-   * @param stalled this coordinator leads and its oldest round in flight is older than {@link
-   *     #STALL_NANOS}
+   * Advances the clock and returns the lease time. Lost time is never made up.
+   * @param stalled whether this coordinator is the leader and its oldest round in flight is older than {@link #STALL_NANOS}
    */
   long advance(long nowNanos, boolean stalled) {
     long elapsed = Math.max(0, nowNanos - lastNanos);
@@ -36,7 +36,9 @@ final class LeaseClock {
     return leaseNanos;
   }
 
-  /** Lease time at the last advance. */
+  /**
+   * Returns the lease time as of the last call to {@link #advance}.
+   */
   long nanos() {
     return leaseNanos;
   }

@@ -4,8 +4,7 @@ import io.baton.coordinator.state.spec.GroupSpec;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The relations between a TTL and what is derived from it, in one place. Results are nanoseconds
- * where their names say nothing else.
+ * Computes the durations that are derived from a TTL. All results are in nanoseconds.
  */
 final class LeaseTiming {
   private static final long MAX_KEEPALIVE_MILLIS = 2_000;
@@ -18,14 +17,15 @@ final class LeaseTiming {
   }
 
   /**
-   * TTL plus the drift bound: after that long, by this coordinator's clock, the agent's has run out
-   * too.
+   * Returns the TTL plus the drift bound. After this much time on the coordinator's clock, the TTL has also elapsed on the agent's clock.
    */
   long expiry(long ttlMillis) {
     return TimeUnit.MICROSECONDS.toNanos(ttlMillis * (1000 + driftPermille));
   }
 
-  /** How often a holder of the group's leases renews: as its spec says, or a fifth of the TTL. */
+  /**
+   * Returns the keepalive interval of a lease holder: the value from the spec if it has one, and otherwise a fifth of the TTL, up to two seconds.
+   */
   static long keepalive(GroupSpec spec) {
     return TimeUnit.MILLISECONDS.toNanos(
         spec.keepaliveMillis() == 0
@@ -34,22 +34,25 @@ final class LeaseTiming {
   }
 
   /**
-   * How often a member renews at least: one that holds no lease does so every third of the TTL, and
-   * one whose agent is old may not know what the spec says.
+   * Returns the longest keepalive interval that a member may be using. A member without a lease renews only every third of the TTL, and an older agent may ignore the interval in the spec.
    */
   static long slowestKeepalive(GroupSpec spec, boolean holdsLeases) {
     long byItself = Math.min(spec.ttlMillis() / (holdsLeases ? 5 : 3), MAX_KEEPALIVE_MILLIS);
     return Math.max(keepalive(spec), TimeUnit.MILLISECONDS.toNanos(byItself));
   }
 
-  /** Rule 9: how long a new leader waits for the living to reconnect. */
+  /**
+   * Returns how long a new leader waits for agents to reconnect before it expires their sessions (protocol rule 9).
+   */
   static long grace(GroupSpec spec, boolean holdsLeases) {
     long keepalive = holdsLeases ? keepalive(spec) : slowestKeepalive(spec, false);
     long reconnect = 2 * keepalive + TimeUnit.MILLISECONDS.toNanos(GRACE_SLACK_MILLIS);
     return Math.min(TimeUnit.MILLISECONDS.toNanos(spec.ttlMillis()), reconnect);
   }
 
-  /** Rule 1: how long renewals alone may wait for company: by then a round goes anyway (rule 3). */
+  /**
+   * Returns how long renewals may wait to be batched if nothing else is queued (protocol rule 1). The delay is at most one tick, after which a round is proposed anyway (protocol rule 3).
+   */
   static long gather(long ttlMillis) {
     return Math.min(TimeUnit.MILLISECONDS.toNanos(ttlMillis / 25), LeaseClock.TICK_NANOS);
   }

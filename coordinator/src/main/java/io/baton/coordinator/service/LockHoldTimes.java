@@ -16,12 +16,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
 /**
- * Until when each resting claim rests, in this coordinator's lease time: counted from when it
- * applied the claim's end. Soft state, as {@link RenewalTimes} are.
- *
- * <p>A restart would begin each rest anew, and a daily job would miss its turn. So the wall clock
- * ends a rest that it finds a minute overdue. Nobody holds a lock that rests: a wrong clock can't
- * make two holders.
+ * Tracks when the minimum hold time of each released lock claim ends, in this coordinator's lease time. The time is counted from when this coordinator applied the end of the claim. Like {@link RenewalTimes}, this state is local and not replicated. <p>A coordinator restart would start every hold time again, which could make a daily job miss its run. A hold time therefore also ends once it is a minute overdue by the wall clock. This is safe even if the wall clock is wrong: no member holds the lock during that time, so ending it early cannot create two holders.
  */
 final class LockHoldTimes {
   private record Rest(long untilNanos, long epoch) {}
@@ -37,7 +32,9 @@ final class LockHoldTimes {
     this.wallMillis = wallMillis;
   }
 
-  /** Notes what a round that was just applied has changed. */
+  /**
+   * Records the claims that an applied round has changed.
+   */
   void observe(Map<Entity.Key, Optional<Entity>> touched, long leaseNanos) {
     touched.forEach(
         (key, value) -> {
@@ -49,7 +46,9 @@ final class LockHoldTimes {
         });
   }
 
-  /** Notes a state that was loaded or installed; what rested before keeps its note. */
+  /**
+   * Synchronizes with a state that was loaded or installed from a snapshot. Hold times that are already tracked keep their deadlines.
+   */
   void adopt(ClusterState state, long leaseNanos) {
     List.copyOf(byEpoch.keySet()).stream()
         .filter(epoch -> state.locks().claim(epoch) == null)
@@ -74,7 +73,9 @@ final class LockHoldTimes {
     }
   }
 
-  /** The first so many verdicts that stand now. */
+  /**
+   * Returns the commands that end the elapsed hold times, oldest first, up to the given number.
+   */
   List<Command> due(long leaseNanos, int most) {
     List<Command> due = new ArrayList<>();
     for (Rest rest : byEnd) {

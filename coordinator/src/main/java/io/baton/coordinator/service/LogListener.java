@@ -5,27 +5,42 @@ import io.baton.coordinator.state.command.Round;
 import io.baton.coordinator.state.command.RoundId;
 
 /**
- * What the log tells the service. Every method is called on the core thread, in the log's order.
+ * Receives notifications from the {@link ReplicatedLog}. Every method is called on the core thread, in log order.
  */
 public interface LogListener {
-  /** A round is committed: apply it and write it to the store, with its index. */
+  /**
+   * Called when a round is committed. The listener must apply it and write it to the store together with its index.
+   */
   void applied(long term, long index, Round round);
 
-  /** An entry of the log's own (configuration, metadata) is committed: remember its index. */
+  /**
+   * Called when an internal Raft entry, such as a configuration or metadata entry, is committed. The listener must record its index.
+   */
   void appliedOwn(long term, long index);
 
-  /** A proposal of this process was not taken, or its outcome can't be told. */
+  /**
+   * Called when a proposal from this process was rejected, or its outcome is unknown.
+   */
   void proposalFailed(RoundId round);
 
-  /** This coordinator leads and has applied every entry of earlier terms (and one of its own). */
+  /**
+   * Called when this coordinator is the leader and has applied all entries of earlier terms, and one of its own term.
+   */
   void ready(long term);
 
-  /** This coordinator leads no more. Also called where it never was ready. */
+  /**
+   * Called when this coordinator loses leadership, even if it never became ready.
+   */
   void notLeader();
 
-  /** Who leads, in this coordinator's opinion; empty while unknown. */
+  /**
+   * Called when the known leader changes.
+   * @param leaderId the leader's id, or an empty string if no leader is known
+   */
   void leaderChanged(long term, String leaderId);
 
-  /** The state was replaced by an installed snapshot's, and the store with it. */
+  /**
+   * Called when the state and the store have been replaced by an installed snapshot.
+   */
   void stateReplaced(ClusterState state);
 }

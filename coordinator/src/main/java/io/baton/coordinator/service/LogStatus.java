@@ -3,12 +3,11 @@ package io.baton.coordinator.service;
 import java.util.List;
 
 /**
- * The log's view of itself and, where it leads, of its peers.
- *
- * @param leaderId empty while unknown
- * @param committedIndex last entry known to be committed, by the leader's word too
- * @param flushedIndex last entry on this coordinator's own disk
- * @param peers all others of the configuration; empty lists of a follower's knowledge are normal
+ * The status of the local Raft log and, on the leader, of its peers.
+ * @param leaderId the leader's id, or an empty string if no leader is known
+ * @param committedIndex the last entry known to be committed, including by the leader's report
+ * @param flushedIndex the last entry on this coordinator's own disk
+ * @param peers the other coordinators in the Raft configuration; on a follower, this information is normally incomplete
  */
 public record LogStatus(
     RaftRole role,
@@ -22,7 +21,9 @@ public record LogStatus(
     peers = List.copyOf(peers);
   }
 
-  /** Raft's roles. */
+  /**
+   * The roles of a Raft server.
+   */
   public enum RaftRole {
     LEADER,
     FOLLOWER,
@@ -32,10 +33,9 @@ public record LogStatus(
   }
 
   /**
-   * Another coordinator's copy of the log.
-   *
-   * @param matchIndex last entry known to be on its disk; -1 where this coordinator doesn't lead
-   * @param silentMillis since it last answered the leader; -1 where this coordinator doesn't lead
+   * The replication status of another coordinator.
+   * @param matchIndex the last entry known to be on its disk, or -1 if this coordinator is not the leader
+   * @param silentMillis the time since it last responded to the leader, or -1 if this coordinator is not the leader
    */
   public record LogCopy(
       String id, String raftAddress, boolean voter, long matchIndex, long silentMillis) {}

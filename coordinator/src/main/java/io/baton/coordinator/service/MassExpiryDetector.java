@@ -6,10 +6,7 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Whether a leader should doubt itself rather than its agents (rule 10, second half): it lost more
- * than half of the sessions that renewed with it in this term, and at least ten, within one TTL.
- * Then it hands leadership on before it expires them, once an incident: if the transfer fails
- * within an election timeout, or leadership came by such a transfer, it expires them.
+ * Detects when so many sessions stop renewing that the leader is more likely at fault than the agents (protocol rule 10). That is the case if, within one TTL, the leader loses at least ten sessions and more than half of those that renewed with it in this term. <p>The leader then tries to transfer leadership before it expires the sessions, but only once per incident. It does expire them if the transfer has not succeeded within an election timeout, or if it became leader through such a transfer itself.
  */
 final class MassExpiryDetector {
   private static final int AT_LEAST = 10;
@@ -22,13 +19,21 @@ final class MassExpiryDetector {
   private boolean suspecting;
   private long suspectingSince;
 
-  /** What to do about verdicts on silent sessions. */
+  /**
+   * The action to take on the expiry commands that are due.
+   */
   enum Advice {
-    /** Propose them. */
+    /**
+     * Propose the expiry commands.
+     */
     EXPIRE,
-    /** Say that this leader suspects itself, then hand leadership on. */
+    /**
+     * Record that this leader suspects a fault of its own, and then transfer leadership.
+     */
     SUSPECT,
-    /** Wait for the transfer. */
+    /**
+     * Wait for the leadership transfer to complete.
+     */
     WAIT
   }
 
@@ -37,8 +42,8 @@ final class MassExpiryDetector {
   }
 
   /**
-   * A new term begins; {@code handedOn}: the leader before suspected itself and handed leadership
-   * on.
+   * Resets the detector for a new term.
+   * @param handedOn whether the previous leader transferred leadership because it lost most of its sessions
    */
   void begin(boolean handedOn) {
     renewed.clear();
@@ -48,13 +53,17 @@ final class MassExpiryDetector {
     inherited = handedOn;
   }
 
-  /** A session renewed with this leader. */
+  /**
+   * Records that a session has renewed with this leader.
+   */
   void renewed(long session) {
     renewed.add(session);
     lost.remove(session);
   }
 
-  /** A session ended, whatever the cause. */
+  /**
+   * Records that a session has ended. A session that expired still counts as lost.
+   */
   void ended(long session, boolean expired) {
     if (!expired) {
       renewed.remove(session);
@@ -63,12 +72,10 @@ final class MassExpiryDetector {
   }
 
   /**
-   * Judges verdicts on silent sessions.
-   *
-   * @param silent the sessions that are due or about to be
-   * @param ttlNanos the TTL within which losses count together
-   * @param ledForNanos since this leader was ready: the incident that it was handed leadership for
-   *     ends within the grace and a TTL
+   * Decides what to do about sessions that have stopped renewing.
+   * @param silent the sessions that are due to expire, or soon will be
+   * @param ttlNanos the window within which losses belong to one incident
+   * @param ledForNanos the time since this leader became ready; an incident that it inherited ends within the reconnect grace period plus one TTL
    */
   Advice judge(Set<Long> silent, long nowNanos, long ttlNanos, long ledForNanos) {
     forgetOld(nowNanos, ttlNanos);

@@ -12,22 +12,24 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The progress that is on its way in rounds. An agent says each only once on a stream, so what a
- * failed round took along goes with the session's next renewal, unless a later one has said
- * something newer. The renewal itself is not said again: its agent may be dead by then.
+ * Tracks the replication progress that rounds in flight are carrying. An agent reports each progress value only once per stream. If a round fails, its values are therefore attached to the session's next renewal, unless newer values have been reported since. The failed renewal itself is never repeated, because its agent may have died in the meantime.
  */
 final class PendingProgress {
   private final Map<RoundId, Map<Long, Map<String, ReplicationProgress>>> onTheWay =
       new HashMap<>();
   private final Map<Long, Map<String, ReplicationProgress>> lost = new HashMap<>();
 
-  /** The renewal with what was lost of its session's progress. */
+  /**
+   * Returns the renewal with any progress added that was lost for its session.
+   */
   Renewal complete(Renewal renewal) {
     Map<String, ReplicationProgress> before = lost.remove(renewal.session());
     return before == null ? renewal : later(before, renewal);
   }
 
-  /** What {@code after} says, and what only {@code before} said. */
+  /**
+   * Returns the later renewal, extended by the earlier progress of the groups that it does not mention.
+   */
   static Renewal later(Map<String, ReplicationProgress> before, Renewal after) {
     if (before.isEmpty()) {
       return after;
@@ -37,7 +39,9 @@ final class PendingProgress {
     return after.with(said);
   }
 
-  /** A round takes these along; of what it says anew it is the only one that matters. */
+  /**
+   * Records the progress that a proposed round carries. It supersedes the values for the same groups in earlier rounds.
+   */
   void sent(RoundId round, List<Renewal> renewals) {
     Map<Long, Map<String, ReplicationProgress>> carried = new HashMap<>();
     for (Renewal renewal : renewals) {
@@ -57,7 +61,9 @@ final class PendingProgress {
     }
   }
 
-  /** A round is applied. */
+  /**
+   * Stops tracking an applied round, and discards the lost progress of sessions that ended in it.
+   */
   void arrived(RoundResult result) {
     onTheWay.remove(result.round().id());
     if (!lost.isEmpty()) {
@@ -69,7 +75,9 @@ final class PendingProgress {
     }
   }
 
-  /** A round came to nothing, or nobody can tell. */
+  /**
+   * Marks a round's progress as lost, because the round failed or its outcome is unknown.
+   */
   void failed(RoundId round) {
     Map<Long, Map<String, ReplicationProgress>> carried = onTheWay.remove(round);
     if (carried != null) {
@@ -78,7 +86,9 @@ final class PendingProgress {
     }
   }
 
-  /** Leadership is lost: agents say all of it again elsewhere. */
+  /**
+   * Discards everything when leadership is lost. The agents report their progress again to the new leader.
+   */
   void clear() {
     onTheWay.clear();
     lost.clear();

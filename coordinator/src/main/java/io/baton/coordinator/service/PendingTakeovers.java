@@ -13,21 +13,25 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Holds the join of a restarted member until the old session has shown what it is (rule 18): it
- * renews, and then two processes share an id; or it is silent for two keepalive intervals, by this
- * leader's note and since it was ready, and then the new incarnation takes its place.
+ * Holds back the join of a restarted member until it is clear whether the old session is still alive (protocol rule 18). If the old session renews, two processes are using the same member id. If it does not renew for two keepalive intervals, the new incarnation takes its place. That time is counted from the last renewal that this leader applied, or from when the leader became ready, whichever is later.
  */
 final class PendingTakeovers {
   private final RenewalTimes notes;
   private final LinkedHashMap<MembershipRef, Held> held = new LinkedHashMap<>();
 
-  /** A join that waits; {@code go} proposes it, after a takeover where there is one. */
+  /**
+   * A join that is being held back, and the callback that proposes it.
+   */
   private record Held(AgentCommand.Join join, long oldSession, long renewalNumber, Go go) {}
 
-  /** How a held join goes on. */
+  /**
+   * Proposes a join once it no longer has to wait.
+   */
   @FunctionalInterface
   interface Go {
-    /** Proposes the join, in one round after {@code takeover} if that is not null. */
+    /**
+     * Proposes the join. If {@code takeover} is not null, it is proposed first, in the same round.
+     */
     void propose(LeaderCommand.@Nullable Takeover takeover);
   }
 
@@ -35,7 +39,9 @@ final class PendingTakeovers {
     this.notes = notes;
   }
 
-  /** Lets a join go at once, or holds it. */
+  /**
+   * Proposes the join immediately, or holds it back if another session that may be alive has the same member id.
+   */
   void consider(AgentCommand.Join join, ClusterState state, Go go) {
     MembershipRef ref = new MembershipRef(join.session(), join.group());
     held.remove(ref);
@@ -52,7 +58,9 @@ final class PendingTakeovers {
     held.put(ref, new Held(join, old.session, old.renewalNumber, go));
   }
 
-  /** Lets those go whose wait is over. */
+  /**
+   * Proposes the held joins that no longer have to wait.
+   */
   void tick(ClusterState state, long leaseNanos, long readyNanos) {
     if (held.isEmpty()) {
       return;
@@ -90,12 +98,16 @@ final class PendingTakeovers {
     return old != null && !old.slotsIn(h.join.group()).isEmpty();
   }
 
-  /** The joining stream is gone; its agent will ask again. */
+  /**
+   * Drops the held joins of a session whose stream has closed. Its agent will send them again.
+   */
   void forget(long session) {
     held.keySet().removeIf(ref -> ref.session() == session);
   }
 
-  /** Leadership is lost. */
+  /**
+   * Drops all held joins. Called when leadership is lost.
+   */
   void clear() {
     held.clear();
   }

@@ -22,12 +22,12 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * When, in its own lease time, this coordinator applied each session's last renewal, each
- * revocation and each lowering of a TTL (rule 5). Soft state: every coordinator has its own, none
- * is replicated, and a new leader judges by its own.
+ * Records when this coordinator applied each session's last renewal, each revocation, each TTL reduction and each pending delay, in its own lease time (protocol rule 5). This state is not replicated: every coordinator keeps its own, and a new leader computes deadlines from its own records.
  */
 final class RenewalTimes {
-  /** A session's last renewal. */
+  /**
+   * The last renewal of a session.
+   */
   static final class Renewed {
     final long session;
     long renewalNumber;
@@ -40,15 +40,21 @@ final class RenewalTimes {
     }
   }
 
-  /** A revocation: the lease's epoch names it, and its note. */
+  /**
+   * A revoked lease, identified by its epoch, and the time at which the revocation was applied.
+   */
   record Revoked(String group, int slot, long epoch, long atNanos) {}
 
   private record HoldKey(String group, long specRevision) {}
 
-  /** A wait: the revision at which it began tells it from another under its key. */
+  /**
+   * The start of a pending delay. The revision distinguishes it from other delays with the same key.
+   */
   private record Waited(long revision, long atNanos) {}
 
-  /** In the order of their notes: who has been silent longest comes first. */
+  /**
+   * The last renewal of each session, oldest first.
+   */
   private final LinkedHashMap<Long, Renewed> renewed = new LinkedHashMap<>();
 
   private final LinkedHashMap<Long, Revoked> revoked = new LinkedHashMap<>();
@@ -56,11 +62,13 @@ final class RenewalTimes {
   private final Map<Entity.Key, Waited> waits = new HashMap<>();
   private final Map<Long, Long> disconnected = new HashMap<>();
 
-  /** Notes what a round that was just applied has changed. */
+  /**
+   * Records the changes of a round that has just been applied.
+   */
   void observe(RoundResult result, ClusterState state, long leaseNanos) {
     for (RenewalResult renewal : result.renewals()) {
       if (!renewal.gone()) {
-        note(renewal.session(), renewal.renewalNumber(), leaseNanos);
+        recordRenewal(renewal.session(), renewal.renewalNumber(), leaseNanos);
       }
     }
     for (HistoryEvent event : result.events()) {
@@ -79,13 +87,13 @@ final class RenewalTimes {
   private void observeJoin(AgentCommand.Join join, ClusterState state, long leaseNanos) {
     Session session = state.session(join.session());
     if (session != null) {
-      note(session.id(), session.renewalNumber(), leaseNanos);
+      recordRenewal(session.id(), session.renewalNumber(), leaseNanos);
     }
   }
 
   private void observe(HistoryEvent event, ClusterState state, long leaseNanos) {
     switch (event.type()) {
-      case SESSION_OPENED -> note(event.session(), 0, leaseNanos);
+      case SESSION_OPENED -> recordRenewal(event.session(), 0, leaseNanos);
       case SESSION_ENDED -> {
         renewed.remove(event.session());
         disconnected.remove(event.session());
@@ -113,7 +121,7 @@ final class RenewalTimes {
     }
   }
 
-  private void note(long session, long renewalNumber, long leaseNanos) {
+  private void recordRenewal(long session, long renewalNumber, long leaseNanos) {
     Renewed note = renewed.remove(session);
     if (note == null) {
       note = new Renewed(session, renewalNumber, leaseNanos);
@@ -138,15 +146,14 @@ final class RenewalTimes {
   }
 
   /**
-   * Notes a state that was loaded or installed: what it has in common with the notes keeps its note
-   * (rule 5).
+   * Synchronizes with a state that was loaded or installed from a snapshot. Entries that are unchanged in that state keep their recorded times, and all others get the current time (protocol rule 5).
    */
   void adopt(ClusterState state, long leaseNanos) {
     renewed.keySet().removeIf(id -> state.session(id) == null);
     for (Session session : state.sessions()) {
       Renewed note = renewed.get(session.id());
       if (note == null || note.renewalNumber != session.renewalNumber()) {
-        note(session.id(), session.renewalNumber(), leaseNanos);
+        recordRenewal(session.id(), session.renewalNumber(), leaseNanos);
       }
     }
     adoptRevocations(state, leaseNanos);
@@ -170,38 +177,52 @@ final class RenewalTimes {
     }
   }
 
-  /** Sessions by their last renewal, the longest silent first. */
+  /**
+   * Returns the last renewal of each session, oldest first.
+   */
   Iterator<Renewed> bySilence() {
     return renewed.values().iterator();
   }
 
-  /** The note of a session, or null. */
+  /**
+   * Returns the last renewal of a session, or null if the session is unknown.
+   */
   @Nullable Renewed renewed(long session) {
     return renewed.get(session);
   }
 
-  /** Revoked leases, the longest revoked first. */
+  /**
+   * Returns the revoked leases, oldest revocation first.
+   */
   Iterable<Revoked> revocations() {
     return revoked.values();
   }
 
-  /** When this coordinator applied a lowering of the TTL. */
+  /**
+   * Returns the lease time at which this coordinator applied a TTL reduction, or the fallback value if it has no record of it.
+   */
   long hold(String group, long specRevision, long otherwise) {
     return holds.getOrDefault(new HoldKey(group, specRevision), otherwise);
   }
 
-  /** Whether any lowering of a TTL has not settled. */
+  /**
+   * Returns whether any TTL reduction is still waiting for the old TTL to elapse.
+   */
   boolean anyHold() {
     return !holds.isEmpty();
   }
 
-  /** When this coordinator learned of a wait. */
+  /**
+   * Returns the lease time at which this coordinator applied the start of a delay, or the fallback value if it has no record of it.
+   */
   long waited(PendingDelay wait, long otherwise) {
     Waited noted = waits.get(wait.key());
     return noted == null || noted.revision() != wait.revision() ? otherwise : noted.atNanos();
   }
 
-  /** A session's stream has ended, or there is a new one; known to the leader only. */
+  /**
+   * Records that a session has lost its stream or has a new one. Only the leader has this information.
+   */
   void connected(long session, boolean connected, long leaseNanos) {
     if (connected) {
       disconnected.remove(session);
@@ -210,12 +231,16 @@ final class RenewalTimes {
     }
   }
 
-  /** Who leads no more knows of no streams. */
+  /**
+   * Discards the disconnection times. Called when leadership is lost.
+   */
   void forgetConnections() {
     disconnected.clear();
   }
 
-  /** Sessions without a stream, with when it ended. */
+  /**
+   * Returns the sessions without a stream, each with the lease time at which its stream ended.
+   */
   Map<Long, Long> disconnected() {
     return disconnected;
   }

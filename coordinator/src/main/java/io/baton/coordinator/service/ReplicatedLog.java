@@ -4,21 +4,22 @@ import io.baton.coordinator.state.command.Round;
 import java.util.OptionalLong;
 
 /**
- * Consensus, as the service needs it. Every method returns at once; what follows is told to a
- * {@link LogListener}.
+ * The consensus log, as the service layer uses it. Every method returns immediately, and results are reported to a {@link LogListener}.
  */
 public interface ReplicatedLog {
   /**
-   * Hands a round to consensus. Its end is {@link LogListener#applied} or {@link
-   * LogListener#proposalFailed}; after a change of leader possibly the second and, later still, the
-   * first.
+   * Proposes a round. The result is reported through {@link LogListener#applied} or {@link LogListener#proposalFailed}. After a leader change, a round that was reported as failed may still be applied later.
    */
   void propose(Round round);
 
-  /** What the log knows of itself and its peers, as of now. Cheap. */
+  /**
+   * Returns the current status of the log and its peers. This call is cheap.
+   */
   LogStatus status();
 
-  /** How far the leader, by its own word, has committed; empty until it was heard. */
+  /**
+   * Returns the commit index that the leader has reported, or empty if there has been no contact with a leader yet.
+   */
   default OptionalLong committedByLeader() {
     LogStatus status = status();
     return status.leaderId().isEmpty()
@@ -26,9 +27,13 @@ public interface ReplicatedLog {
         : OptionalLong.of(status.committedIndex());
   }
 
-  /** Gives leadership up to whoever is elected. */
+  /**
+   * Gives up leadership without choosing a successor.
+   */
   void stepDown(String why);
 
-  /** Asks the most caught-up follower to lead; nothing happens where that fails. */
+  /**
+   * Transfers leadership to the most up-to-date follower. If the transfer fails, nothing changes.
+   */
   void transferLeadership(String why);
 }

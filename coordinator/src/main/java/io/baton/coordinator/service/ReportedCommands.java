@@ -17,9 +17,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The commands in an agent's report. All of it is said each time, and what was lost on the way is
- * said again (rule 14); so what the state knows already, or what is of a lease that the session
- * does not hold any more, makes no command.
+ * Converts an agent's report to commands. A report always contains the membership's full state, so that a lost message is made up for by the next one (protocol rule 14). Entries that the state already reflects, or that refer to a lease that the session no longer holds, therefore produce no command.
  */
 final class ReportedCommands {
   private final @Nullable Group group;
@@ -44,8 +42,7 @@ final class ReportedCommands {
   }
 
   /**
-   * What ended first, so that it has the cause that the agent gives; then the readiness, before
-   * what stopped is free, so that a member that can't go on is no candidate for what it gives up.
+   * Returns the commands for a report. Their order matters. Lapses come before the readiness, so that a lease ends with the cause that the agent reported. The readiness comes before the stops, so that a member that cannot continue is not a candidate for the slots that it frees.
    */
   static List<Command> of(ClusterState state, long session, FromAgent.Report report) {
     return new ReportedCommands(state, session, report.group()).of(report);
@@ -118,7 +115,9 @@ final class ReportedCommands {
         : null;
   }
 
-  /** Whether that a member comes back changes anything, and has not been said. */
+  /**
+   * Returns whether the announcement that a member will return affects this group and has not been recorded yet.
+   */
   private boolean isNews(String name) {
     return state.cluster().featureLevel() >= FeatureLevel.SECOND
         && group != null
@@ -126,7 +125,9 @@ final class ReportedCommands {
         && state.waitOf(PendingDelay.keyOf(name, PendingDelay.Kind.RETURN, session)) == null;
   }
 
-  /** Who worked on by its peers' word has stopped, after its lease had ended. */
+  /**
+   * Returns whether the report confirms the stop of a member that may have kept working under hold-if-peers-agree after its lease ended.
+   */
   private boolean hasStopped(long stoppedEpoch) {
     return agreement != null
         && group != null
@@ -143,7 +144,9 @@ final class ReportedCommands {
         && agreement.acknowledged().revision() != report.peersRevision();
   }
 
-  /** The slot's lease if it is that one; its membership may have ended. */
+  /**
+   * Returns the slot's lease if this session holds it with the given epoch, and null otherwise. The membership may already have ended.
+   */
   private @Nullable Lease held(int slot, long epoch) {
     Lease lease = group == null ? null : group.lease(slot);
     return lease != null && lease.session() == session && lease.epoch() == epoch ? lease : null;

@@ -1,24 +1,36 @@
 package io.baton.coordinator.service;
 
-/** Why a request got no answer: operational, and told apart by whether it was tried. */
+/**
+ * An operational reason why a request produced no outcome. The subtypes distinguish requests that were not executed from those that may have been.
+ */
 public sealed interface RequestFailure {
-  /** Not tried: another coordinator leads, or none is known to. */
+  /**
+   * The request was not executed, because another coordinator is the leader or no leader is known.
+   */
   record NotLeader(LeaderHint hint) implements RequestFailure {}
 
-  /** Not tried: the queue is full. */
+  /**
+   * The request was not executed, because the queue is full.
+   */
   record Overloaded() implements RequestFailure {}
 
-  /** Not tried: disk space is below the watermark. */
+  /**
+   * The request was not executed, because free disk space is below the watermark.
+   */
   record ReadOnly() implements RequestFailure {}
 
-  /** It may have happened, or may yet. */
+  /**
+   * The request may have been applied, or may still be applied later.
+   */
   record OutcomeUnknown() implements RequestFailure {}
 
-  /** Not tried: this is another cluster than the one that was asked for. */
+  /**
+   * The request was not executed, because it was meant for a different cluster.
+   */
   record WrongCluster(String clusterId) implements RequestFailure {}
 
   /**
-   * The stream is not wanted any more: a newer one has taken its place, or it broke the protocol.
+   * The stream is obsolete, because a newer stream has replaced it or its session has ended.
    */
   record Replaced(String why) implements RequestFailure {}
 }

@@ -10,7 +10,9 @@ import io.baton.coordinator.state.command.LockCommand;
 import io.baton.coordinator.state.command.Renewal;
 import io.baton.coordinator.state.spec.GroupSpec;
 
-/** Estimates what takes how many bytes in a round, from above for all but exotic text. */
+/**
+ * Estimates the encoded size of commands and renewals in a round. The estimate is an upper bound, except for unusual text.
+ */
 final class RequestSize {
   private static final int FIXED = 256;
   private static final int FIXED_RENEWAL = 24;

@@ -3,26 +3,32 @@ package io.baton.coordinator.service;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Where an answer goes. Exactly one method is called, once, on the core thread; neither may block.
+ * Receives the result of a request. Exactly one method is called, once, on the core thread. Neither method may block.
  */
 public interface ResponseHandler<T> {
-  /** The answer. */
+  /**
+   * Called with the response.
+   */
   void answer(T value);
 
-  /** Why there is none. */
+  /**
+   * Called if the request produced no response.
+   */
   void refuse(RequestFailure why);
 
-  /** For who waits on another thread; a refusal is a failure. */
-  static <T> ResponseHandler<T> into(CompletableFuture<T> answer) {
+  /**
+   * Returns a handler that completes a future, for callers that wait on another thread. A {@link RequestFailure} completes the future exceptionally.
+   */
+  static <T> ResponseHandler<T> into(CompletableFuture<T> future) {
     return new ResponseHandler<>() {
       @Override
       public void answer(T value) {
-        answer.complete(value);
+        future.complete(value);
       }
 
       @Override
       public void refuse(RequestFailure why) {
-        answer.completeExceptionally(new IllegalStateException(why.toString()));
+        future.completeExceptionally(new IllegalStateException(why.toString()));
       }
     };
   }

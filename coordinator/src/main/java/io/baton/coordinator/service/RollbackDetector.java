@@ -6,14 +6,14 @@ import io.baton.coordinator.state.model.Actor;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
-/** Finds out whether the cluster runs on an older copy of its data. Core thread. */
+/**
+ * Detects that the cluster is running on a rolled-back copy of its data. Must be used on the core thread.
+ */
 public final class RollbackDetector {
   private RollbackDetector() {}
 
   /**
-   * Answers whether the witness knows more than the cluster, and has it grant no more if so. At
-   * once where it does not; otherwise only a round can tell, since this coordinator may just be
-   * behind.
+   * Checks whether a client or peer has seen a later revision than the cluster has reached. If so, submits the command that stops further grants, and responds with true. <p>If the local state has reached the revision, the response is immediate. Otherwise a linearizable read is needed, because this coordinator may only be lagging.
    */
   public static void check(
       CoordinatorApi api,

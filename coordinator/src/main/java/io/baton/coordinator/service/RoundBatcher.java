@@ -16,10 +16,7 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Gathers what waits into rounds, proposes them, and answers once they are applied (rules 1 to 3).
- * While as many are in flight as may be ({@link InFlightLimit}), the next one fills, so that under
- * load rounds grow and don't multiply. A command or a read starts a round at once; renewals alone
- * wait a little for company.
+ * Batches commands, renewals and linearizable reads into rounds, proposes the rounds, and responds only after a round has been applied (protocol rules 1 to 3). <p>While the {@link InFlightLimit} is reached, new work accumulates for the next round, so load makes rounds larger instead of more frequent. A command or a read starts a round immediately. Renewals on their own wait briefly, so that they can be batched.
  */
 final class RoundBatcher {
   private static final long NEVER = Long.MAX_VALUE;
@@ -50,9 +47,8 @@ final class RoundBatcher {
   private record InFlight(long proposedNanos, List<Waiting> requests, List<WaitingRead> reads) {}
 
   /**
-   * Nothing waits.
-   *
-   * @param level the cluster's feature level
+   * Creates an empty batcher.
+   * @param level supplies the cluster's feature level
    */
   RoundBatcher(
       UUID proposer,
@@ -67,7 +63,9 @@ final class RoundBatcher {
     this.allowed = allowed;
   }
 
-  /** Puts a command into the next round. */
+  /**
+   * Adds a command to the next round.
+   */
   void submit(CommandRequest request, ResponseHandler<Outcome> reply) {
     if (full()) {
       reply.refuse(new RequestFailure.Overloaded());
@@ -76,7 +74,9 @@ final class RoundBatcher {
     requests.add(new Waiting(request, reply));
   }
 
-  /** Runs {@code answer} once a round proposed after this call is applied. */
+  /**
+   * Runs {@code answer} after a round that was proposed after this call has been applied.
+   */
   void read(Runnable answer, Consumer<RequestFailure> refuse) {
     if (full()) {
       refuse.accept(new RequestFailure.Overloaded());
@@ -90,8 +90,7 @@ final class RoundBatcher {
   }
 
   /**
-   * Puts a keepalive into the next round; a later one of the same session takes its place, and
-   * keeps what only the earlier one said.
+   * Adds a renewal to the next round. It replaces a queued renewal of the same session, but keeps any progress that only the earlier renewal reported.
    */
   void renew(Renewal renewal, long nowNanos) {
     if (renewals.isEmpty()) {
@@ -104,9 +103,8 @@ final class RoundBatcher {
   }
 
   /**
-   * Proposes what waits, as far as rounds may be in flight.
-   *
-   * @param gatherNanos how long renewals alone may wait
+   * Proposes the queued work, as far as the in-flight limit allows.
+   * @param gatherNanos how long renewals may wait if nothing else is queued
    */
   void propose(long nowNanos, long gatherNanos) {
     while (earliestNanos(nowNanos) <= nowNanos && wanted(nowNanos, gatherNanos)) {
@@ -114,7 +112,9 @@ final class RoundBatcher {
     }
   }
 
-  /** When another round may go, as things are. */
+  /**
+   * Returns the earliest time at which the in-flight limit allows another round, or {@code NEVER} if a round must complete first.
+   */
   private long earliestNanos(long nowNanos) {
     if (inFlight.isEmpty()) {
       return nowNanos;
@@ -122,7 +122,9 @@ final class RoundBatcher {
     return inFlight.size() < allowed.most() ? lastProposedNanos + allowed.apartNanos() : NEVER;
   }
 
-  /** Rule 3: proposes an empty round where there was none for a lease-clock tick. */
+  /**
+   * Proposes a round, even an empty one, if none is in flight and none has been proposed for {@code idleNanos}. A healthy leader thus commits regularly, and a gap indicates a fault (protocol rule 3).
+   */
   void proposeIfIdle(long nowNanos, long idleNanos) {
     if (inFlight.isEmpty() && nowNanos - lastProposedNanos >= idleNanos) {
       proposeOne(nowNanos);
@@ -154,7 +156,9 @@ final class RoundBatcher {
     log.propose(round);
   }
 
-  /** Renewals keep half of a round's room, or sessions would lapse under a flood of commands. */
+  /**
+   * Returns the budget to reserve for the queued renewals, which is at most half of a round. Without it, a flood of commands could make sessions expire.
+   */
   private RoundBudget waitingRenewals() {
     RoundBudget half = new RoundBudget(MAX_OPERATIONS / 2, MAX_BYTES / 2);
     RoundBudget left = new RoundBudget(MAX_OPERATIONS / 2, MAX_BYTES / 2);
@@ -168,7 +172,9 @@ final class RoundBatcher {
     return half.without(left);
   }
 
-  /** The first goes whatever its size. */
+  /**
+   * Removes and returns the queued commands that fit into the budget. The first command is always taken, regardless of its size.
+   */
   private List<Waiting> take(RoundBudget room) {
     int count = 0;
     while (count < requests.size()) {
@@ -185,7 +191,9 @@ final class RoundBatcher {
     return packed;
   }
 
-  /** Those that find no room have waited as long as the others, and are not made to wait anew. */
+  /**
+   * Removes and returns the queued renewals that fit into the budget. The remaining renewals keep their waiting time, so they are not delayed for batching again.
+   */
   private List<Renewal> takeRenewals(RoundBudget room) {
     List<Renewal> packed = new ArrayList<>();
     var next = renewals.values().iterator();
@@ -203,8 +211,8 @@ final class RoundBatcher {
   }
 
   /**
-   * What waited for an applied round: its answers, in two steps, since orders go between them;
-   * null: not ours.
+   * Completes an applied round. The caller sends the responses in two steps, because assignments must be sent between them.
+   * @return the pending responses, or null if this batcher has no such round in flight
    */
   @Nullable AppliedRound applied(RoundResult result) {
     InFlight flight = inFlight.remove(result.round().id());
@@ -215,7 +223,9 @@ final class RoundBatcher {
     return flight == null ? null : new AppliedRound(flight, result);
   }
 
-  /** The answers of one applied round. */
+  /**
+   * The pending responses of one applied round.
+   */
   static final class AppliedRound {
     private final InFlight flight;
     private final RoundResult result;
@@ -237,7 +247,7 @@ final class RoundBatcher {
   }
 
   /**
-   * A proposal was not taken, or nobody can tell. Reads have no effect, so they may be asked again.
+   * Fails the requests of a round that was rejected or whose outcome is unknown. Reads have no side effects, so they fail with a retryable error.
    */
   void failed(RoundId id, LeaderHint hint) {
     InFlight flight = inFlight.remove(id);
@@ -248,7 +258,9 @@ final class RoundBatcher {
     }
   }
 
-  /** Leadership is lost: what is in flight may yet happen, what waits was not tried. */
+  /**
+   * Fails all requests after the loss of leadership. Commands in flight fail with an unknown outcome, since they may still be applied. Queued commands and all reads fail as not executed.
+   */
   void abandon(LeaderHint hint) {
     List<InFlight> flights = List.copyOf(inFlight.values());
     List<Waiting> untriedRequests = List.copyOf(requests);
@@ -271,8 +283,7 @@ final class RoundBatcher {
   }
 
   /**
-   * Age of the oldest round that should have been applied and was not: it is in flight, or it
-   * failed and none was applied since; 0 where there is none.
+   * Returns the age of the oldest round that has not been applied, or 0 if there is none. This includes rounds in flight, and failed rounds if no round has been applied since.
    */
   long oldestUnappliedNanos(long nowNanos) {
     long since = inFlight.isEmpty() ? NEVER : inFlight.values().iterator().next().proposedNanos();
@@ -281,8 +292,7 @@ final class RoundBatcher {
   }
 
   /**
-   * When {@link #propose} should be called next for what waits; far away where nothing does, or
-   * nothing may go before a round in flight is applied.
+   * Returns when {@link #propose} should next be called. Returns {@code NEVER} if nothing is queued, or if a round in flight must be applied first.
    */
   long nextProposeNanos(long nowNanos, long gatherNanos) {
     long earliest = earliestNanos(nowNanos);

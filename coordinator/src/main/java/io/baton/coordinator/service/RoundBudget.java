@@ -1,6 +1,8 @@
 package io.baton.coordinator.service;
 
-/** What is left of a round: operations, and bytes by estimate. */
+/**
+ * The remaining capacity of a round, in operations and estimated bytes.
+ */
 final class RoundBudget {
   private int operations;
   private int bytes;

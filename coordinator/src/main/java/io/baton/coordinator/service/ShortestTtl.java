@@ -10,13 +10,14 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The shortest TTL by which any session can expire. Every round may change it, and there may be
- * thousands of groups: so it is kept, and not looked for each time. The core thread owns it.
+ * Maintains the shortest TTL by which any session can expire. Any round may change it and there may be thousands of groups, so it is updated incrementally instead of being recomputed. Owned by the core thread.
  */
 final class ShortestTtl {
   private final Map<String, Long> ofGroups = new HashMap<>();
 
-  /** How many groups have a TTL. */
+  /**
+   * The number of groups that use each TTL.
+   */
   private final TreeMap<Long, Integer> counts = new TreeMap<>();
 
   private long byDefault;
@@ -26,7 +27,9 @@ final class ShortestTtl {
     state.groups().forEach((name, group) -> put(name, group.info().spec().ttlMillis()));
   }
 
-  /** A round has changed these entities; those that are gone are empty. */
+  /**
+   * Updates the TTLs from the entities that a round has changed. An empty value means that the entity was removed.
+   */
   void changed(ClusterState state, Map<Entity.Key, Optional<Entity>> touched) {
     byDefault = state.cluster().defaultTtlMillis();
     touched.forEach(

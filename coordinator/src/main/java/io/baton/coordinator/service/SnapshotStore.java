@@ -11,55 +11,63 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Durable images of the state, as the log needs them. A snapshot counts once it would survive a
- * power cut, never before: the log behind it is purged then.
+ * Stores durable snapshots of the state for the Raft log. A snapshot may be reported as complete only once it would survive a power failure, because the log entries that it covers are then purged.
  */
 public interface SnapshotStore {
-  /** The last entry that a snapshot contains. */
+  /**
+   * The term and index of the last log entry that a snapshot contains.
+   */
   record Position(long term, long index) {}
 
-  /** The newest durable snapshot. Any thread. */
+  /**
+   * Returns the position of the newest durable snapshot. Any thread may call this method.
+   */
   Optional<Position> newest();
 
-  /** What the state takes in the newest snapshot, without its history. Any thread. */
+  /**
+   * Returns the size of the state in the newest snapshot, excluding the history. Any thread may call this method.
+   */
   long stateBytes();
 
   /**
-   * Reads the newest snapshot, or nothing where there is none, into a store that nobody uses yet.
-   * Blocks for as long as that takes; not on the core thread.
+   * Loads the newest snapshot into a new store that is not yet in use. If there is no snapshot, the store is empty. This blocks, so it must not be called on the core thread.
    */
   Loaded load();
 
   /**
-   * Freezes what was applied until now. Core thread; doesn't wait for the disk. Empty where nothing
-   * was.
-   *
-   * @param state all of it, in any order: it is written here only
+   * Captures everything that has been applied so far. Must be called on the core thread, and does not wait for the disk.
+   * @param state all entities of the state, in any order; this is the only place where they are written
+   * @return the draft, or empty if nothing has been applied
    */
   Optional<Draft> draft(Stream<Entity> state);
 
   /**
-   * Opens the newest snapshot for sending; its files stay readable after it was replaced. Any
-   * thread; blocks for as long as it takes to read it all, since one that is damaged is not sent.
-   *
-   * @throws IOException it can't be read or copied now: descriptors or disk space may be short
+   * Opens the newest snapshot for sending. Its files stay readable even after a newer snapshot replaces it. Any thread may call this method. It blocks while it verifies the whole snapshot, so that a corrupt one is never sent.
+   * @throws IOException if the snapshot cannot be read or copied at the moment, for example for lack of file descriptors or disk space
    */
   Optional<Outgoing> openNewest() throws IOException;
 
-  /** Begins a snapshot that comes from another coordinator. Any thread. */
+  /**
+   * Starts receiving a snapshot from another coordinator. Any thread may call this method.
+   */
   Incoming receive(Position position) throws IOException;
 
-  /** A snapshot that was read. Its close frees the store that is not in use; blocks. */
+  /**
+   * A snapshot that has been loaded. Closing it blocks, and releases whichever store is not in use.
+   */
   interface Loaded extends AutoCloseable {
-    /** The last entry that it contains; empty: it contains none. */
+    /**
+     * Returns the position of the last entry in the snapshot, or empty if it contains none.
+     */
     Optional<Position> position();
 
-    /** The state in it, for whoever uses it. */
+    /**
+     * Returns the snapshot's state, which the caller may take over.
+     */
     ClusterState state();
 
     /**
-     * Puts its store in the place of the live one. What was applied since that snapshot is
-     * forgotten: the log has it. Core thread; doesn't wait for the disk.
+     * Replaces the live store with this snapshot's store. Everything that was applied after the snapshot is discarded, since it is still in the log. Must be called on the core thread, and does not wait for the disk.
      */
     void use();
 
@@ -67,37 +75,49 @@ public interface SnapshotStore {
     void close();
   }
 
-  /** A frozen state that isn't on the disk yet. */
+  /**
+   * A captured state that has not been written to disk yet.
+   */
   interface Draft {
     /**
-     * Makes it durable and forgets old snapshots; blocks, not on the core thread. Drafts are
-     * published one by one, in their order. Empty where the live store was replaced or closed
-     * meanwhile, and where the disk has no room for it: then there is no snapshot.
+     * Makes the snapshot durable and deletes old snapshots. This blocks, so it must not be called on the core thread. Drafts must be published one at a time, in the order of their creation.
+     * @return the snapshot's position, or empty if no snapshot was written because the disk is full or the live store has been replaced or closed
      */
     Optional<Position> publish();
   }
 
-  /** A snapshot being read. */
+  /**
+   * A snapshot that is open for sending.
+   */
   interface Outgoing extends Closeable {
-    /** The last entry that it contains. */
+    /**
+     * Returns the position of the last entry in the snapshot.
+     */
     Position position();
 
-    /** The names of its files. */
+    /**
+     * Returns the names of the snapshot's files.
+     */
     List<String> files();
 
-    /** One file, from its beginning; closed with the snapshot. */
+    /**
+     * Returns a channel that reads one file from its beginning. The channel is closed together with the snapshot.
+     */
     ReadableByteChannel file(String name);
   }
 
-  /** A snapshot being written. Closed without having been published, it leaves nothing behind. */
+  /**
+   * A snapshot that is being received. If it is closed before it is published, its files are deleted.
+   */
   interface Incoming extends Closeable {
-    /** Appends to a file of this name. */
+    /**
+     * Appends data to the file with the given name.
+     */
     void append(String file, ByteBuffer data) throws IOException;
 
     /**
-     * Makes it durable and the newest.
-     *
-     * @throws IOException also where it is damaged
+     * Makes this snapshot durable, and the newest one.
+     * @throws IOException if the snapshot cannot be written or is corrupt
      */
     void publish() throws IOException;
   }

@@ -5,48 +5,64 @@ import io.baton.coordinator.state.model.PendingDelay;
 import java.util.OptionalLong;
 
 /**
- * What a query may look at, for the length of one call on the core thread. Nothing of it may be
- * kept.
+ * The data that a query may read. A view is valid for one call on the core thread, and the query must not keep references to its contents.
  */
 public interface StateView {
-  /** The applied state. */
+  /**
+   * Returns the applied state.
+   */
   ClusterState state();
 
-  /** The history. */
+  /**
+   * Returns the store of the event history.
+   */
   EventStore store();
 
-  /** What the log knows. */
+  /**
+   * Returns the status of the Raft log.
+   */
   LogStatus log();
 
   /**
-   * Milliseconds of lease time since a session's last renewal was applied here; empty for an
-   * unknown session.
+   * Returns the lease time in milliseconds since this coordinator applied the session's last renewal, or empty if the session is unknown.
    */
   OptionalLong silentMillis(long session);
 
-  /** Milliseconds of lease time until a wait is over, by this coordinator's clock; at least 0. */
+  /**
+   * Returns the lease time in milliseconds until a delay ends on this coordinator's clock. The result is never negative.
+   */
   default long remainingMillis(PendingDelay wait) {
     return wait.millis();
   }
 
-  /** Who leads. */
+  /**
+   * Returns the current leader, as far as this coordinator knows it.
+   */
   LeaderHint leader();
 
-  /** The last moment of which this coordinator knows, by a leader's wall clock; 0: of none. */
+  /**
+   * Returns the leader's wall-clock time of the latest round that this coordinator knows of, or 0 if there is none.
+   */
   default long knownAtMillis() {
     return 0;
   }
 
-  /** How many sessions have a stream to this coordinator. */
+  /**
+   * Returns the number of sessions that have a stream to this coordinator.
+   */
   default int streams() {
     return 0;
   }
 
-  /** How many watches it serves. */
+  /**
+   * Returns the number of watches that this coordinator serves.
+   */
   default int watches() {
     return 0;
   }
 
-  /** Whether disk space is below the watermark. */
+  /**
+   * Returns whether free disk space is below the watermark.
+   */
   boolean readOnly();
 }

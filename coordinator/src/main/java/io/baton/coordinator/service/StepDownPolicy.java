@@ -4,9 +4,7 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Whether a leader that commits nothing should step down (⚠ rule 10, first half): when no majority
- * answers it, or when the disks of a majority have what its own has not. A disk that stalls on all
- * of them is no reason: no other leader would do better.
+ * Decides whether a leader that cannot commit should step down (protocol rule 10). It should if it has no contact with a majority, or if a majority has written entries that its own disk has not. If the disks of all coordinators stall, the leader stays, because no other leader would do better.
  */
 final class StepDownPolicy {
   private final long electionMillisMax;
@@ -15,12 +13,16 @@ final class StepDownPolicy {
     this.electionMillisMax = electionMillisMax;
   }
 
-  /** Whether the oldest round in flight is old enough to ask at all. */
+  /**
+   * Returns whether the oldest unapplied round is old enough to consider stepping down.
+   */
   boolean suspicious(long oldestUnappliedNanos) {
     return oldestUnappliedNanos > TimeUnit.MILLISECONDS.toNanos(electionMillisMax);
   }
 
-  /** The reason to step down, if there is one. Ask only when {@link #suspicious}. */
+  /**
+   * Returns the reason to step down, if there is one. Call this only if {@link #suspicious} returned true.
+   */
   Optional<String> reason(LogStatus log) {
     if (log.role() != LogStatus.RaftRole.LEADER) {
       return Optional.empty();
@@ -34,12 +36,12 @@ final class StepDownPolicy {
                 .filter(p -> p.silentMillis() <= electionMillisMax)
                 .count();
     if (answering < majority) {
-      return Optional.of("no majority answers: " + answering + " of " + voters);
+      return Optional.of("no contact with a majority: only " + answering + " of " + voters + " voters are reachable, including this one");
     }
     long ahead =
         log.peers().stream().filter(p -> p.voter() && p.matchIndex() > log.flushedIndex()).count();
     return ahead >= majority
-        ? Optional.of("its own disk stalls at " + log.flushedIndex() + " while others go on")
+        ? Optional.of("the local disk has stalled at log index " + log.flushedIndex() + " while a majority is ahead")
         : Optional.empty();
   }
 }

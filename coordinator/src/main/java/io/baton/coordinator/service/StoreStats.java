@@ -1,12 +1,12 @@
 package io.baton.coordinator.service;
 
 /**
- * How a store does at a moment, for people.
- *
- * @param snapshotIndex the last entry in the newest snapshot; -1: there is none
- * @param memoryBytes written, and in no file yet
- * @param unmergedBytes of files that wait to be merged; an estimate, as {@code keys} is
- * @param stalled whether writes are delayed or stopped
+ * Point-in-time statistics of a store, for monitoring.
+ * @param snapshotIndex the index of the last entry in the newest snapshot, or -1 if there is no snapshot
+ * @param memoryBytes the size of the writes that have not been flushed to a file yet
+ * @param unmergedBytes the estimated size of the files that are waiting for compaction
+ * @param keys the estimated number of keys
+ * @param stalled whether writes are being delayed or blocked
  */
 public record StoreStats(
     long snapshotIndex,

@@ -1,8 +1,12 @@
 package io.baton.coordinator.service;
 
-/** Monotonic time; only differences mean anything. Any thread may ask. */
+/**
+ * A source of monotonic time. Only differences between readings are meaningful. Thread-safe.
+ */
 @FunctionalInterface
 public interface Ticker {
-  /** Nanoseconds since an arbitrary origin. */
+  /**
+   * Returns the nanoseconds since an arbitrary origin.
+   */
   long nanos();
 }

@@ -11,9 +11,13 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** What a coordinator says on an agent's stream. */
+/**
+ * A message that a coordinator sends on an agent's stream.
+ */
 public sealed interface ToAgent {
-  /** The stream is accepted. */
+  /**
+   * Confirms that the stream has been accepted.
+   */
   record Welcome(
       String clusterId,
       long session,
@@ -23,27 +27,27 @@ public sealed interface ToAgent {
       LeaderHint leader)
       implements ToAgent {}
 
-  /** Every membership with its orders; what is absent is lost (rule 13). */
+  /**
+   * All assignments and lock claims of a session. The agent must treat anything that is not listed as lost (protocol rule 13).
+   */
   record CompleteSet(
       long session, long revision, List<Assignment> assignments, List<ClaimState> claims)
       implements ToAgent {}
 
   /**
-   * Where a claim stands.
-   *
-   * @param claim null: the session has no such claim
-   * @param refused why it has none, if it has just asked
+   * The current state of a lock claim.
+   * @param claim the claim, or null if the session has no such claim
+   * @param refused the rejection, if the agent has just requested the claim and it was rejected
    */
   record ClaimState(
       ClaimRef ref, @Nullable LockClaimState claim, Outcome.@Nullable Rejected refused)
       implements ToAgent {}
 
   /**
-   * The complete present orders of one membership.
-   *
-   * @param peers on whom the holder may rely
-   * @param endedCause null: the membership lives
-   * @param checks what the group has its members look at; none once the membership has ended
+   * The complete current state of one membership, including an order for each of its leases.
+   * @param peers the peers that the holder may rely on under hold-if-peers-agree
+   * @param endedCause the reason why the membership ended, or null if it has not ended
+   * @param checks the health checks that the member must run; empty once the membership has ended
    * @param acceptsReleasing whether the cluster is at feature level 3 or higher
    */
   record Assignment(
@@ -62,7 +66,9 @@ public sealed interface ToAgent {
       List<GroupCheck> checks,
       boolean acceptsReleasing)
       implements ToAgent {
-    /** An assignment in a cluster below feature level 3. */
+    /**
+     * Creates an assignment for a cluster below feature level 3.
+     */
     public Assignment(
         long session,
         long revision,
@@ -96,20 +102,19 @@ public sealed interface ToAgent {
   }
 
   /**
-   * On whom an active may rely while no coordinator confirms it.
-   *
-   * @param afterPromises it is somebody else who may: what is granted is started when promises of
-   *     this member's earlier processes have run out
+   * The peers that an active member may rely on while no coordinator confirms its lease.
+   * @param afterPromises whether a former holder may still be relying on its peers; if so, the agent starts a granted lease only after the promises made by this member's earlier processes have expired
    */
   record PeerLists(PeerList acknowledged, PeerList offered, boolean afterPromises) {
-    /** On nobody. */
+    /**
+     * The value for a member that may not rely on any peers.
+     */
     public static final PeerLists NONE = new PeerLists(PeerList.NONE, PeerList.NONE, false);
   }
 
   /**
-   * One lease: hold it, or, once {@code revokedRevision} is not 0, stop.
-   *
-   * @param releaseRevision if not 0, finish the work and then stop; at once if it is also revoked
+   * The instruction for one lease. The agent holds the lease while {@code revokedRevision} is 0, and must stop otherwise.
+   * @param releaseRevision if not 0, the holder must finish its work and then stop; if the lease is also revoked, it must stop immediately
    */
   record Order(
       int slot,
@@ -118,24 +123,34 @@ public sealed interface ToAgent {
       @Nullable Cause revokeCause,
       long releaseRevision,
       @Nullable Cause releaseCause) {
-    /** An order without a release request. */
+    /**
+     * Creates an order without a release request.
+     */
     public Order(int slot, long epoch, long revokedRevision, @Nullable Cause revokeCause) {
       this(slot, epoch, revokedRevision, revokeCause, 0, null);
     }
   }
 
-  /** The renewal that was packed under {@code number} is applied. */
+  /**
+   * Confirms that the renewal with the keepalive number {@code number} has been applied.
+   */
   record Ack(long session, long revision, long number, List<Coverage> covered) implements ToAgent {}
 
-  /** What an acknowledgement covers, and the TTL it grants from the sending of the keepalive. */
+  /**
+   * A membership that an acknowledgement renews. Its TTL counts from the time at which the agent sent the keepalive.
+   */
   record Coverage(String group, long joinRevision, long ttlMillis, boolean drained) {
-    /** Of a member that is not drained. */
+    /**
+     * Creates the coverage of a member that is not drained.
+     */
     public Coverage(String group, long joinRevision, long ttlMillis) {
       this(group, joinRevision, ttlMillis, false);
     }
   }
 
-  /** The answer to a join: covered, or refused. */
+  /**
+   * The response to a join. Exactly one of {@code joined} and {@code refused} is set.
+   */
   record JoinAnswer(
       long session,
       long revision,
@@ -145,11 +160,15 @@ public sealed interface ToAgent {
       Outcome.@Nullable Rejected refused)
       implements ToAgent {}
 
-  /** Who is active in a group of the session, and how many slots there are. */
+  /**
+   * The active members and the number of slots of one of the session's groups.
+   */
   record GroupView(long session, long revision, String group, int slots, List<Active> active)
       implements ToAgent {
 
-    /** The same for another session. */
+    /**
+     * Returns a copy of this view for another session.
+     */
     GroupView to(long other) {
       return new GroupView(other, revision, group, slots, active);
     }
@@ -164,9 +183,13 @@ public sealed interface ToAgent {
       Map<String, String> metadata,
       boolean started) {}
 
-  /** The session does not exist any more; the last message of the stream. */
+  /**
+   * Reports that the session no longer exists. This is the last message of the stream.
+   */
   record SessionGone(long session, long revision, Cause cause) implements ToAgent {}
 
-  /** Another coordinator leads. */
+  /**
+   * Reports that another coordinator is the leader.
+   */
   record Leader(LeaderHint hint) implements ToAgent {}
 }

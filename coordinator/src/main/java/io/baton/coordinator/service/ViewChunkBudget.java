@@ -3,15 +3,15 @@ package io.baton.coordinator.service;
 import io.baton.coordinator.state.model.Member;
 
 /**
- * What room there still is in one part of a group's picture: by number, and by bytes on the wire,
- * estimated from above. It may take in one thing too large for it, so a part stays well below the 4
- * MB that a gRPC client takes by default.
+ * The remaining capacity of one chunk of a group view, in items and in bytes. The encoded size is estimated as an upper bound. The last item may exceed the budget, so the byte limit is set well below gRPC's default message limit of 4 MB.
  */
 final class ViewChunkBudget {
   private static final int THINGS = 200;
   private static final int BYTES = 2 << 20;
 
-  /** Of a slot, and of a member beside what it says of itself. */
+  /**
+   * The estimated size of a slot, or of a member without its variable-length fields.
+   */
   private static final int FIXED = 256;
 
   private static final int FIXED_ENTRY = 12;
@@ -24,7 +24,9 @@ final class ViewChunkBudget {
     return things == 0 || bytes <= 0;
   }
 
-  /** A slot, or a member that is gone. */
+  /**
+   * Accounts for a slot, or for a member that is gone.
+   */
   void takeSmall() {
     things--;
     bytes -= FIXED;

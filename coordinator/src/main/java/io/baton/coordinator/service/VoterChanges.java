@@ -7,39 +7,49 @@ import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Changes who votes. Only the leader's does anything; any thread may call it and nothing blocks.
+ * Adds and removes Raft voters. Changes take effect only on the leader. Any thread may call it, and no method blocks.
  */
 public interface VoterChanges {
   /**
-   * Registers a coordinator that is waiting with an empty directory and gives it a vote once it has
-   * caught up. Completes exceptionally with {@link MembershipException}.
-   *
-   * @param coordinator its directory is asked of the coordinator itself; the field is ignored
-   * @param level the cluster's feature level, which it has to know
-   * @param guarded whether access control is on, so that it has to require TLS
+   * Registers a coordinator that is waiting with an empty data directory, and makes it a voter once it has caught up. If the change is rejected, the future fails with a {@link MembershipException}.
+   * @param coordinator the coordinator to add; its directory field is ignored, because that value is fetched from the coordinator itself
+   * @param level the cluster's feature level, which the new coordinator must support
+   * @param guarded whether access control is on, in which case the new coordinator must require TLS
    */
   CompletableFuture<Void> add(CoordinatorInfo coordinator, int level, boolean guarded, Actor actor);
 
-  /** Takes a coordinator's vote. Completes exceptionally with {@link MembershipException}. */
+  /**
+   * Removes a coordinator from the voters. If the change is rejected, the future fails with a {@link MembershipException}.
+   */
   CompletableFuture<Void> remove(String id, boolean allowShrink, Actor actor);
 
-  /** The highest feature level that each of them knows, by id; 0 where one does not answer. */
+  /**
+   * Returns the highest feature level that each coordinator supports, by id. The level is 0 for a coordinator that does not respond.
+   */
   CompletableFuture<SortedMap<String, Integer>> levels(List<CoordinatorInfo> coordinators);
 
-  /** The ids of the others among them that do not say, within a second, that they require TLS. */
+  /**
+   * Returns the ids of the given coordinators, other than this one, that do not confirm within one second that they require TLS.
+   */
   CompletableFuture<List<String>> lenient(List<CoordinatorInfo> coordinators);
 
-  /** Why a change of membership was refused. */
+  /**
+   * Signals that a change of the voters was rejected.
+   */
   final class MembershipException extends Exception {
     private final transient io.baton.coordinator.state.command.Outcome.Rejected rejection;
 
-    /** Wraps a rejection whose message says what to do. */
+    /**
+     * Wraps a rejection. Its message should tell the operator what to do.
+     */
     public MembershipException(io.baton.coordinator.state.command.Outcome.Rejected rejection) {
       super(rejection.message());
       this.rejection = rejection;
     }
 
-    /** The code, the field and the message. */
+    /**
+     * Returns the rejection, with its code, field and message.
+     */
     public io.baton.coordinator.state.command.Outcome.Rejected rejection() {
       return rejection;
     }

@@ -14,9 +14,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /**
- * Delivers every event once, in order, to each watch that takes it (promise 6). A watch is a
- * position in the history and nothing more, so a slow one costs no memory; one that history no
- * longer reaches back to is told COMPACTED.
+ * Tracks the open watches, and delivers every matching event to each of them exactly once and in order (guarantee 6). A watch stores only its position in the history, so a slow watch uses no extra memory. A watch whose position has been compacted fails with COMPACTED.
  */
 final class WatchRegistry {
   private static final int RECENT = 2_000;
@@ -26,17 +24,26 @@ final class WatchRegistry {
   private final EventStore store;
   private final Set<Cursor> watches = new LinkedHashSet<>();
 
-  /** The newest events, without a gap, so that watches that keep up never touch the disk. */
+  /**
+   * The newest events, without gaps. Watches that keep up are served from here and never read the disk.
+   */
   private final ArrayDeque<HistoryEvent> recent = new ArrayDeque<>();
 
   private long pumpedNanos;
 
-  /** What a watch is, of events or of a group's picture: a place in the history. */
+  /**
+   * The position of an event watch or a group watch in the history.
+   */
   interface Cursor {
-    /** Delivers what there is, as far as it is wanted; false: nothing more will come. */
+    /**
+     * Delivers the available updates for as long as the sink is ready.
+     * @return false if the watch has ended
+     */
     boolean pump(ClusterState state, long nowNanos);
 
-    /** Delivers nothing more. */
+    /**
+     * Stops all further delivery.
+     */
     void end();
   }
 
@@ -45,8 +52,8 @@ final class WatchRegistry {
   }
 
   /**
-   * Starts a watch at {@code from}; 0: at what happens next. It is told its position at once, so
-   * that it can be resumed from its first moment.
+   * Starts an event watch. The sink is sent its position immediately, so that the client can resume the watch even if no event has arrived yet.
+   * @param from the revision of the first event to deliver, or 0 to start with the next event
    */
   CoordinatorApi.Subscription open(
       long from,
@@ -60,7 +67,10 @@ final class WatchRegistry {
     return begin(watch, state, now);
   }
 
-  /** Starts a watch of a group's picture at {@code from}; 0: with a snapshot. */
+  /**
+   * Starts a group watch.
+   * @param from the revision of the first change to deliver, or 0 to start with a snapshot
+   */
   CoordinatorApi.Subscription openGroup(
       String group,
       long from,
@@ -88,7 +98,9 @@ final class WatchRegistry {
     };
   }
 
-  /** Takes in what a round changed. */
+  /**
+   * Adds the events of an applied round to the cache of recent events.
+   */
   void add(List<HistoryEvent> events) {
     for (HistoryEvent event : events) {
       recent.addLast(event);
@@ -102,12 +114,16 @@ final class WatchRegistry {
     return watches.size();
   }
 
-  /** The state was replaced: the newest events are no longer without a gap. */
+  /**
+   * Clears the cache of recent events. Called when a snapshot replaces the state, since the cache would otherwise have a gap.
+   */
   void forgetRecent() {
     recent.clear();
   }
 
-  /** Delivers to every watch that is ready, and heartbeats to the silent. */
+  /**
+   * Delivers pending updates to every watch that is ready, and heartbeats to the idle ones.
+   */
   void pump(ClusterState state, long nowNanos) {
     for (Cursor watch : List.copyOf(watches)) {
       pump(watch, state, nowNanos);

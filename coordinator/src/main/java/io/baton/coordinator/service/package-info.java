@@ -1,7 +1,5 @@
 /**
- * Rounds, reads, watches and the leader's duties, around the state machine; owns the ports (Log,
- * Store, Ticker). One thread, the core thread, runs all of it; nothing here starts a thread,
- * blocks, or reads a clock of its own.
+ * The service layer around the state machine: rounds, reads, watches, agent streams and leader tasks. It also defines the interfaces that adapters implement, such as {@code ReplicatedLog}, {@code EventStore} and {@code Ticker}. <p>All of this code runs on a single thread, the core thread. It never starts a thread, blocks, or reads a system clock directly.
  */
 @NullMarked
 package io.baton.coordinator.service;

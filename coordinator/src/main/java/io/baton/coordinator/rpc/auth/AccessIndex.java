@@ -6,9 +6,8 @@ import java.util.Map;
 import java.util.UUID;
 
 /**
- * What is worked out once for each change of the accounts, and not for each call.
- *
- * @param version no other has it, on whichever coordinator
+ * Lookup data that is derived from the accounts once per change, instead of once per call.
+ * @param version an identifier that is unique across all indexes on all coordinators
  */
 public record AccessIndex(
     AccessControl access, String version, Map<String, String> namesByTokenHash) {

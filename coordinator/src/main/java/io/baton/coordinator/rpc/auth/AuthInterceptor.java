@@ -31,17 +31,20 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 
 /**
- * Stands before every service of the API's port: finds out who calls, and counts it against its
- * limits. A certificate is verified once a connection, as a handshake would. Thread-safe.
+ * Intercepts every call on the API port. It authenticates the caller, enforces the per-client limits, and wraps the call in an {@link AuthorizedCall}. A client certificate is verified once per connection, as in a TLS handshake. Thread-safe.
  */
 public final class AuthInterceptor extends ServerTransportFilter implements ServerInterceptor {
   private static final Attributes.Key<Visit> VISIT = Attributes.Key.create("baton-visit");
   private static final Context.Key<Caller> CALLER = Context.key("baton-caller");
 
-  /** Where proof is required, who has none can only be a probe. */
+  /**
+   * The limit on open calls for an unauthenticated client when authentication is required. Such a client can only be a health probe.
+   */
   private static final int CALLS_OF_PROBES = 32;
 
-  /** A chain is dear to verify; but one that failed may pass once the authorities are renewed. */
+  /**
+   * How long a failed certificate verification is cached. Verifying a chain is expensive, but a rejected chain may become valid when the CA certificates are reloaded.
+   */
   private static final long DISTRUST_NANOS = TimeUnit.SECONDS.toNanos(1);
 
   private final TrustSettings trust;
@@ -54,7 +57,9 @@ public final class AuthInterceptor extends ServerTransportFilter implements Serv
 
   private record Distrust(ErrorDetail why, long atNanos) {}
 
-  /** One connection. */
+  /**
+   * The authentication and quota state of one connection.
+   */
   private static final class Visit {
     final Caller unproven;
     volatile @Nullable Caller certified;
@@ -68,7 +73,10 @@ public final class AuthInterceptor extends ServerTransportFilter implements Serv
     }
   }
 
-  /** Judges by what {@code access} says at each moment, on any thread. */
+  /**
+   * Creates the interceptor.
+   * @param access supplies the current accounts; may be called at any time, on any thread
+   */
   public AuthInterceptor(
       TrustSettings trust, ClientLimits limits, Supplier<AccessControl> access, Audit audit) {
     this.trust = trust;
@@ -78,18 +86,24 @@ public final class AuthInterceptor extends ServerTransportFilter implements Serv
     this.quotas = new ClientQuotas(limits, System::nanoTime);
   }
 
-  /** Of a coordinator without TLS and accounts. */
+  /**
+   * Creates an interceptor for a coordinator without TLS or accounts.
+   */
   public static AuthInterceptor open() {
     return new AuthInterceptor(
         TrustSettings.NONE, ClientLimits.DEFAULT, () -> AccessControl.NONE, AuditLog.open());
   }
 
-  /** Who makes the call whose method runs on this thread. */
+  /**
+   * Returns the caller of the gRPC method that is running on the current thread.
+   */
   public static Caller caller() {
     return Objects.requireNonNull(CALLER.get());
   }
 
-  /** What it throws ends the connection. */
+  /**
+   * Counts a new connection against the limit of its address. An exception from this method closes the connection.
+   */
   @Override
   public Attributes transportReady(Attributes attributes) {
     String address = Audit.host(attributes.get(Grpc.TRANSPORT_ATTR_REMOTE_ADDR));
@@ -136,8 +150,7 @@ public final class AuthInterceptor extends ServerTransportFilter implements Serv
   }
 
   /**
-   * A stranger is refused before it can hold a call open by sending nothing. Such calls have a rate
-   * of their own, so that they take nothing from a probe at the same address.
+   * Authenticates the caller, and rejects it if it may not call the method with any request. This happens before the first message, so that an unauthorized client cannot hold a call open by sending nothing. Rejected calls have a separate rate limit, so they do not use up the quota of a health probe at the same address.
    */
   private Caller admit(Attributes connection, Metadata headers, String method) {
     Visit visit = Objects.requireNonNull(connection.get(VISIT));
@@ -213,9 +226,11 @@ public final class AuthInterceptor extends ServerTransportFilter implements Serv
     return new Caller(name, hash, false, visit.unproven.address());
   }
 
-  /** Of the present accounts. */
+  /**
+   * Returns the index of the current accounts.
+   */
   @SuppressWarnings("ReferenceEquality")
-  public // each change makes a new one, and may be among thousands
+  public // every change creates a new instance, and equals() may compare thousands of accounts
   AccessIndex index() {
     AccessIndex known = index;
     AccessControl now = access();
@@ -226,28 +241,35 @@ public final class AuthInterceptor extends ServerTransportFilter implements Serv
     return known;
   }
 
-  /** Whether who shows a certificate of that name may know which coordinator this is. */
+  /**
+   * Returns whether a client with a certificate for the given name may learn this coordinator's identity.
+   */
   public boolean greets(String name) {
     return Permissions.mayGreet(access(), new Caller(name, "", trust.isCoordinator(name), ""));
   }
 
-  /** Whether who shows a certificate of that name may read all groups. */
+  /**
+   * Returns whether a client with a certificate for the given name may read all groups.
+   */
   public boolean mayView(String name) {
     return Permissions.mayView(access(), new Caller(name, "", trust.isCoordinator(name), ""));
   }
 
-  /** This coordinator has been in step with a leader, so its accounts are not those of long ago. */
+  /**
+   * Records that this coordinator has caught up with a leader at least once, so its accounts are reasonably recent.
+   */
   public void caughtUp() {
     if (!caughtUp && access().enforced() && !trust.requiresProof()) {
       LoggerFactory.getLogger(AuthInterceptor.class)
           .warn(
-              "access control is on, but anybody may speak to this coordinator as a peer: give it"
-                  + " its certificate and tls.mode require");
+              "Access control is enabled, but this coordinator accepts unauthenticated peer connections; configure its certificate and set tls.mode to require");
     }
     caughtUp = true;
   }
 
-  /** Whether access control may be on without this coordinator knowing it. */
+  /**
+   * Returns whether the caller cannot be authorized yet, because access control may be enabled in log entries that this coordinator has not applied.
+   */
   public boolean doubts(Caller caller) {
     return trust.requiresProof() && !caughtUp && !caller.coordinator() && !access().enforced();
   }
@@ -257,12 +279,11 @@ public final class AuthInterceptor extends ServerTransportFilter implements Serv
         GrpcErrors.detail(
             ErrorCode.ERROR_CODE_NOT_LEADER,
             "",
-            "this coordinator does not know all accounts yet; nothing was done: try another one"));
+            "this coordinator has not caught up with the current accounts and did not execute the request; try another coordinator"));
   }
 
   /**
-   * A refusal by the accounts. An agent that is denied serves no peer any more, so it is not told
-   * that by a coordinator which may know nothing newer than its last snapshot.
+   * Returns the error for a call that the accounts do not allow. An agent that is denied stops serving its peers, so a coordinator that may only have the accounts of its last snapshot returns a retryable error to agents instead.
    */
   StatusRuntimeException denied(Caller caller, String method, ErrorDetail why) {
     return !caughtUp && caller.isProven() && Permissions.isOfAgents(method)
@@ -270,14 +291,18 @@ public final class AuthInterceptor extends ServerTransportFilter implements Serv
         : refused(caller, method, why);
   }
 
-  /** Writes the audit line; returns what the caller is told. */
+  /**
+   * Writes a rejected action to the audit log, and returns the error for the caller.
+   */
   StatusRuntimeException refused(Caller caller, String what, ErrorDetail why) {
     StatusRuntimeException error = GrpcErrors.of(why);
     audit.refused(caller.words(), caller.address(), what, String.valueOf(error.getMessage()));
     return error;
   }
 
-  /** Writes the audit line of what history keeps without a proven name, or not at all. */
+  /**
+   * Writes an allowed action of an authenticated caller to the audit log. Used for actions that the history omits, or records without the authenticated name.
+   */
   public void allowed(Caller caller, String what) {
     if (caller.isProven()) {
       audit.allowed(caller.words(), caller.address(), what);

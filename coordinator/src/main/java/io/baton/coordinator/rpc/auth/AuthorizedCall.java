@@ -15,9 +15,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A call that goes on for as long as its caller may make it: it is judged by its first message, and
- * again with the next message either way after accounts have changed. To the service, a call that
- * is refused looks cancelled. Guarded by its own monitor.
+ * A server call that stays open only while its caller is authorized. Authorization is checked against the first request message. After the accounts change, it is checked again at the next message in either direction. To the service, a denied call looks cancelled. <p>The mutable state is guarded by this object's monitor.
  */
 final class AuthorizedCall<Q, A> extends SimpleForwardingServerCall<Q, A> {
   private static final int CLAIM_CHARS = 128;
@@ -35,7 +33,10 @@ final class AuthorizedCall<Q, A> extends SimpleForwardingServerCall<Q, A> {
     this.caller = caller;
   }
 
-  /** What gRPC tells in the place of the service; {@code ended} runs once, however it ends. */
+  /**
+   * Wraps the service's listener so that it receives only authorized messages.
+   * @param ended runs exactly once, when the call completes or is cancelled
+   */
   ServerCall.Listener<Q> before(ServerCall.Listener<Q> service, Runnable ended) {
     return new SimpleForwardingServerCallListener<>(service) {
       @Override
@@ -81,7 +82,7 @@ final class AuthorizedCall<Q, A> extends SimpleForwardingServerCall<Q, A> {
     return goesOn();
   }
 
-  @SuppressWarnings("ReferenceEquality") // each change makes a new one, and may be among thousands
+  @SuppressWarnings("ReferenceEquality") // every change creates a new instance, and equals() may compare thousands of accounts
   private boolean goesOn() {
     AccessControl now = gate.access();
     if (now != judgedBy && first != null && !refused) {
@@ -97,8 +98,10 @@ final class AuthorizedCall<Q, A> extends SimpleForwardingServerCall<Q, A> {
     return !refused;
   }
 
-  /** Where names can be proven, no request names its actor by its own word alone. */
-  @SuppressWarnings("unchecked") // a message's builder builds its own type
+  /**
+   * Prefixes the request's actor name with the authenticated name if TLS is configured, so that the history never relies on a client's own claim alone.
+   */
+  @SuppressWarnings("unchecked") // a message's builder builds the same type
   private Q signed(Q request) {
     if (!gate.trust().credentials().isSecure() || !(request instanceof Message message)) {
       return request;
@@ -121,8 +124,7 @@ final class AuthorizedCall<Q, A> extends SimpleForwardingServerCall<Q, A> {
   }
 
   /**
-   * The one answer of a call is sent all the same: it may be of the very change that took its
-   * caller's rights.
+   * Sends a message if the caller is still authorized. The single response of a unary call is always sent, because it may confirm the very change that removed the caller's permissions.
    */
   @Override
   public synchronized void sendMessage(A message) {

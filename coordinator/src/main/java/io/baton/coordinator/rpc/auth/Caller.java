@@ -5,11 +5,10 @@ import io.baton.coordinator.state.model.Account;
 import java.util.Optional;
 
 /**
- * Who calls, as far as that is proven.
- *
- * @param name empty: it has proven none
- * @param tokenHash of the token that proved the name; empty: a certificate did
- * @param coordinator whether its certificate is a coordinator's
+ * The identity of a client, as far as it has been authenticated.
+ * @param name the authenticated name, or an empty string if the client is not authenticated
+ * @param tokenHash the hash of the token that the client presented, or an empty string if it did not authenticate with a token
+ * @param coordinator whether the client presented a coordinator's certificate
  */
 public record Caller(String name, String tokenHash, boolean coordinator, String address) {
   static Caller unproven(String address) {
@@ -20,7 +19,9 @@ public record Caller(String name, String tokenHash, boolean coordinator, String 
     return !name.isEmpty();
   }
 
-  /** Empty also where its token is no longer that account's. */
+  /**
+   * Returns the caller's account. The result is empty if there is none, or if the caller's token no longer belongs to that account.
+   */
   public Optional<Account> account(AccessControl access) {
     return isProven()
         ? access
@@ -29,7 +30,9 @@ public record Caller(String name, String tokenHash, boolean coordinator, String 
         : Optional.empty();
   }
 
-  /** As history and the audit log name it. */
+  /**
+   * Returns the caller's name as it appears in the history and the audit log.
+   */
   public String words() {
     return isProven() ? name + (tokenHash.isEmpty() ? " (certificate)" : " (token)") : "";
   }

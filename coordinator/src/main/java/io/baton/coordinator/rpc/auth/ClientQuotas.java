@@ -10,9 +10,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
-/** What each client uses of its limits now. One that uses nothing takes no memory. Thread-safe. */
+/**
+ * Tracks each client's connections, open calls and call rate against the configured limits. An idle client uses no memory. Thread-safe.
+ */
 public final class ClientQuotas {
-  /** Connections of an address beyond its limit, which are kept to be told so. */
+  /**
+   * The number of connections per address that are accepted beyond the limit, only so that their calls can fail with a clear error.
+   */
   static final int SURPLUS = 16;
 
   private final ClientLimits limits;
@@ -29,7 +33,9 @@ public final class ClientQuotas {
     this.secondNanos = ticker.nanos();
   }
 
-  /** What one connection takes. */
+  /**
+   * One connection's share of the quota of its address.
+   */
   final class Place {
     private final String address;
     private volatile boolean served;
@@ -40,7 +46,9 @@ public final class ClientQuotas {
       this.served = served;
     }
 
-    /** One beyond the limit is, once another has left. */
+    /**
+     * Returns whether the connection is within the limit. An excess connection is promoted here if another connection has closed in the meantime.
+     */
     boolean isServed() {
       return served || moveUp();
     }
@@ -63,7 +71,9 @@ public final class ClientQuotas {
     }
   }
 
-  /** Counts a connection; empty: there is no room even to tell it so. */
+  /**
+   * Counts a new connection. Returns empty if the address has also used up its excess connections.
+   */
   synchronized Optional<Place> connect(String address) {
     boolean served = take(connections, address, limits.connections());
     return served || take(surplus, address, SURPLUS)
@@ -73,10 +83,12 @@ public final class ClientQuotas {
 
   ErrorDetail tooManyConnections() {
     return GrpcErrors.detail(
-        reached("connections", limits.connections(), "connections of one address"));
+        reached("connections", limits.connections(), "connections per address"));
   }
 
-  /** Counts a call against the rate alone, or says that it is one too many. */
+  /**
+   * Counts a call against the rate limit only. Returns the error if the limit is exceeded.
+   */
   synchronized Optional<ErrorDetail> count(String client) {
     long now = ticker.nanos();
     if (now - secondNanos >= TimeUnit.SECONDS.toNanos(1)) {
@@ -86,10 +98,12 @@ public final class ClientQuotas {
     return take(begun, client, limits.rate())
         ? Optional.empty()
         : Optional.of(
-            GrpcErrors.detail(reached("rate", limits.rate(), "calls a second of one client")));
+            GrpcErrors.detail(reached("rate", limits.rate(), "calls per second per client")));
   }
 
-  /** Counts a call, or says why there is no room for it. */
+  /**
+   * Counts a call against the rate limit and the limit on open calls. Returns the error if either is exceeded.
+   */
   synchronized Optional<ErrorDetail> begin(String client, int mostStreams) {
     Optional<ErrorDetail> tooFast = count(client);
     if (tooFast.isPresent()) {
@@ -98,7 +112,7 @@ public final class ClientQuotas {
     return take(streams, client, mostStreams)
         ? Optional.empty()
         : Optional.of(
-            GrpcErrors.detail(reached("streams", mostStreams, "open calls of one client")));
+            GrpcErrors.detail(reached("streams", mostStreams, "open calls per client")));
   }
 
   synchronized void end(String client) {
@@ -117,11 +131,13 @@ public final class ClientQuotas {
     counts.computeIfPresent(whose, (same, count) -> count == 1 ? null : count - 1);
   }
 
-  /** Names the limit as the configuration does. */
+  /**
+   * Returns the rejection for an exceeded limit. The rejection's field is the limit's configuration key.
+   */
   public static Outcome.Rejected reached(String limit, int most, String what) {
     return new Outcome.Rejected(
         Outcome.Code.LIMIT,
         "limits." + limit,
-        "at most " + most + " " + what + " are taken; nothing was done");
+        "the limit of " + most + " " + what + " has been reached; the request was not executed");
   }
 }

@@ -14,7 +14,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** Who may call what. A call that is not listed is an admin's. Pure. */
+/**
+ * The authorization rules of the gRPC API. A method that is not listed here requires the admin role. All methods are pure functions.
+ */
 public final class Permissions {
   private static final String PEERS = "baton.internal.v1.Peer/";
   private static final String ADMIN = "baton.v1.AdminService/";
@@ -64,17 +66,24 @@ public final class Permissions {
     return Map.copyOf(needed);
   }
 
-  /** Whether agents alone make that call. */
+  /**
+   * Returns whether the method is one that only agents call.
+   */
   static boolean isOfAgents(String method) {
     return NEEDED.get(method) == Account.Role.AGENT;
   }
 
-  /** Probes have no credentials. */
+  /**
+   * Returns whether the method needs no authentication. This applies to health checks, because probes have no credentials.
+   */
   static boolean isOpen(String method) {
     return method.equals("grpc.health.v1.Health/Check");
   }
 
-  /** Why it may not make that call with that first message; empty: it may. */
+  /**
+   * Checks whether the caller may call the method with the given first request message.
+   * @return the error, or empty if the call is allowed
+   */
   public static Optional<ErrorDetail> refusal(
       AccessControl access, boolean proofRequired, Caller caller, String method, Object request) {
     Optional<ErrorDetail> stranger = ofStranger(access, proofRequired, caller, method);
@@ -83,7 +92,10 @@ public final class Permissions {
         : caller.account(access).flatMap(account -> byRole(caller, account, method, request));
   }
 
-  /** Why it may not make that call, whatever its message; empty: its role decides. */
+  /**
+   * Runs the checks that do not depend on the request message.
+   * @return the error, or empty if the decision depends on the caller's role
+   */
   static Optional<ErrorDetail> ofStranger(
       AccessControl access, boolean proofRequired, Caller caller, String method) {
     boolean amongPeers = method.startsWith(PEERS);
@@ -96,7 +108,7 @@ public final class Permissions {
           : Optional.empty();
     }
     if (amongPeers) {
-      return denied(caller.name() + " is no coordinator, by tls.coordinator-names");
+      return denied(caller.name() + " is not a coordinator: the name does not match tls.coordinator-names");
     }
     Optional<Account> account = caller.account(access);
     if (account.isEmpty() && !caller.tokenHash().isEmpty()) {
@@ -106,17 +118,21 @@ public final class Permissions {
       return Optional.empty();
     }
     return account.isEmpty() || account.get().role() == Account.Role.NONE
-        ? denied(caller.name() + " has no role; an admin gives one: baton access grant")
+        ? denied(caller.name() + " has no role; an admin can assign one with baton access grant")
         : Optional.empty();
   }
 
-  /** Whether it may know which coordinator this is. */
+  /**
+   * Returns whether the caller may learn this coordinator's identity.
+   */
   static boolean mayGreet(AccessControl access, Caller caller) {
     return refusal(access, true, caller, ADMIN + "Hello", HelloRequest.getDefaultInstance())
         .isEmpty();
   }
 
-  /** Whether it may read all groups. */
+  /**
+   * Returns whether the caller may read all groups.
+   */
   static boolean mayView(AccessControl access, Caller caller) {
     return refusal(access, true, caller, ADMIN + "ListGroups", "").isEmpty();
   }
@@ -135,14 +151,13 @@ public final class Permissions {
             || account.role().includes(needed)
         ? Optional.empty()
         : denied(
-            caller.name()
-                + " has the role "
-                + account.role().word()
-                + ", and this takes "
-                + needed.word());
+            caller.name() + " has the role " + account.role().word() + ", but this request requires the role " + needed.word());
   }
 
-  /** Why it may not be that member; empty: it may. */
+  /**
+   * Checks whether the caller may act as the given member.
+   * @return the error, or empty if it may
+   */
   static Optional<ErrorDetail> ofMember(
       AccessControl access, Caller caller, String group, String member) {
     if (!access.enforced()) {
@@ -151,7 +166,7 @@ public final class Permissions {
     Account account =
         caller.account(access).filter(found -> found.role() == Account.Role.AGENT).orElse(null);
     if (account == null) {
-      return denied("only an agent is a member of a group");
+      return denied("only an account with the role agent can be a member of a group");
     }
     return ofGroup(caller, account, group)
         .or(
@@ -159,32 +174,23 @@ public final class Permissions {
                 account.mayBe(caller.name(), member)
                     ? Optional.empty()
                     : denied(
-                        caller.name()
-                            + " may not be member "
-                            + member
-                            + ", only "
-                            + (account.members().isEmpty() ? caller.name() : account.members())));
+                        caller.name() + " may not act as member " + member + ", only as " + (account.members().isEmpty() ? caller.name() : account.members())));
   }
 
   private static Optional<ErrorDetail> ofGroup(Caller caller, Account account, String group) {
     return account.covers(group)
         ? Optional.empty()
         : denied(
-            caller.name()
-                + " is no agent of group "
-                + group
-                + ", only of "
-                + String.join(", ", account.groups()));
+            caller.name() + " is not authorized for group " + group + ", only for " + String.join(", ", account.groups()));
   }
 
   static ErrorDetail unproven() {
     return unauthenticated(
-        "this cluster serves only who speaks TLS and shows a certificate or a token: see"
-            + " BATON_CREDENTIALS");
+        "this cluster requires TLS with a client certificate or a token; see BATON_CREDENTIALS");
   }
 
   static ErrorDetail unknownToken() {
-    return unauthenticated("the token is unknown, or was withdrawn");
+    return unauthenticated("the token is unknown or has been revoked");
   }
 
   static ErrorDetail unauthenticated(String why) {

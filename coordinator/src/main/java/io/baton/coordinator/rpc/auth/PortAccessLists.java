@@ -7,7 +7,9 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** What an agent has to know of the accounts to guard its own ports, and little more. Pure. */
+/**
+ * Builds the access list that an agent needs to authorize callers on its own ports. The list reveals as little as possible about other accounts. All methods are pure functions.
+ */
 public final class PortAccessLists {
   private static final Comparator<Account> PRECEDENCE =
       Comparator.comparingInt(
@@ -16,8 +18,8 @@ public final class PortAccessLists {
   private PortAccessLists() {}
 
   /**
-   * For an agent of these patterns of groups. The first that fits a name counts, as by {@link
-   * AccessControl#of}.
+   * Returns the access list for an agent. The first entry that matches a name applies, with the same precedence as in {@link AccessControl#of}.
+   * @param groups the group name patterns of the agent's account
    */
   public static List<Account> of(
       AccessControl access, List<String> coordinatorNames, List<String> groups) {
@@ -61,7 +63,9 @@ public final class PortAccessLists {
     return others.stream().anyMatch(other -> mayOverlap(one, other));
   }
 
-  /** False only where no name fits both. */
+  /**
+   * Returns whether some name might match both arguments. False positives are possible, false negatives are not.
+   */
   private static boolean mayOverlap(String one, String other) {
     if (isPattern(one) && isPattern(other)) {
       return one.startsWith(beginning(other)) || other.startsWith(beginning(one));

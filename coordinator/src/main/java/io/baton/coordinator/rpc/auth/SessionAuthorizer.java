@@ -19,7 +19,9 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** What one agent's stream may do: a member acts only as itself. Owned by the core thread. */
+/**
+ * Authorizes the requests on one agent's session stream, so that an agent can act only as the members that its account allows. It also enforces the limits on sessions and members. Owned by the core thread.
+ */
 public final class SessionAuthorizer {
   private final CoordinatorApi api;
   private final AuthInterceptor gate;
@@ -34,7 +36,10 @@ public final class SessionAuthorizer {
     this.caller = caller;
   }
 
-  /** Why it may not open that stream. */
+  /**
+   * Checks whether the caller may open the stream.
+   * @return the error, or empty if it may
+   */
   public Optional<StatusRuntimeException> ofOpen(OpenRequest open) {
     int most = gate.limits().sessions();
     if (open.session() == 0
@@ -48,9 +53,12 @@ public final class SessionAuthorizer {
     return ofSession(open.session());
   }
 
-  /** Why it may not speak for that session, or no longer. */
+  /**
+   * Checks whether the caller may act for every membership of the session, under the current accounts.
+   * @return the error, or empty if it may
+   */
   @SuppressWarnings("ReferenceEquality")
-  public // each change makes a new one, and may be among thousands
+  public // every change creates a new instance, and equals() may compare thousands of accounts
   Optional<StatusRuntimeException> ofSession(long id) {
     AccessControl access = gate.access();
     if (!access.enforced() || (access == judgedBy && id == judgedSession)) {
@@ -76,7 +84,10 @@ public final class SessionAuthorizer {
             .findFirst();
   }
 
-  /** Why it may not join, or null. */
+  /**
+   * Checks whether the caller may join the group.
+   * @return the rejection, or null if it may
+   */
   public Outcome.@Nullable Rejected ofJoin(FromAgent.Join join) {
     String what = "join " + join.group() + " as " + join.member();
     Optional<Outcome.Rejected> why =
@@ -96,7 +107,9 @@ public final class SessionAuthorizer {
     return why.get();
   }
 
-  /** Not each attempt of an agent that waits for its group, or for its predecessor's end. */
+  /**
+   * Writes an allowed join to the audit log. Repeated attempts are skipped, since an agent retries while it waits for its group to be created or for its predecessor's session to end.
+   */
   private void audit(String what, String group) {
     if (!what.equals(audited)
         && LocalRead.of(api, view -> view.state().group(group) != null, false)) {
@@ -108,13 +121,12 @@ public final class SessionAuthorizer {
   private Optional<Outcome.Rejected> crowded(@Nullable Group group, FromAgent.Join join) {
     int most = gate.limits().members();
     return group != null && group.members().size() >= most && group.member(join.member()) == null
-        ? Optional.of(ClientQuotas.reached("members", most, "members of one group"))
+        ? Optional.of(ClientQuotas.reached("members", most, "members per group"))
         : Optional.empty();
   }
 
   /**
-   * Has the cluster note it where the agent knows a later revision; its word counts for its own
-   * groups.
+   * Checks whether the agent has seen a later revision than the cluster has reached, and if so records that the cluster's data was rolled back. The agent's report affects only the groups of its own account.
    */
   public void witness(OpenRequest open, long seen, ResponseHandler<Boolean> oldCopy) {
     AccessControl access = gate.access();

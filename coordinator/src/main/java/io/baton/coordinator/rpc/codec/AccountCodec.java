@@ -6,7 +6,9 @@ import io.baton.proto.v1.AccessRole;
 import io.baton.proto.v1.ChangeAccessRequest;
 import java.util.regex.Pattern;
 
-/** Accounts on the wire. */
+/**
+ * Converts accounts and access changes between their protobuf and internal forms.
+ */
 public final class AccountCodec {
   private static final Pattern NAME = Pattern.compile("[!-~]([ -~]{0,251}[!-~])?");
   private static final Pattern IDS = Pattern.compile("[a-z0-9._*-]{1,63}");
@@ -30,30 +32,30 @@ public final class AccountCodec {
   private static Account decode(io.baton.proto.v1.Account wire) {
     Account.Role role = role(wire.getRole());
     boolean agent = role == Account.Role.AGENT;
-    String ids = "takes up to 63 characters of a-z, 0-9, '.', '_', '-' and '*'";
+    String ids = "must be 1 to 63 characters from a-z, 0-9, '.', '_', '-' and '*'";
     require(
         NAME.matcher(wire.getName()).matches(),
         "name",
-        "takes 1 to 253 printable ASCII characters");
+        "must be 1 to 253 printable ASCII characters");
     require(
         agent == (wire.getGroupsCount() > 0),
         "groups",
-        agent ? "an agent needs them; '*' is all" : "only an agent is bound to groups");
+        agent ? "the role agent requires at least one group; use '*' for all groups" : "can be set only for the role agent");
     require(
-        wire.getGroupsCount() <= MOST_GROUPS, "groups", "at most " + MOST_GROUPS + " are taken");
+        wire.getGroupsCount() <= MOST_GROUPS, "groups", "must not have more than " + MOST_GROUPS + " entries");
     require(
-        wire.getGroupsList().stream().allMatch(IDS.asMatchPredicate()), "groups", "each " + ids);
-    require(agent || wire.getMembers().isEmpty(), "members", "only an agent is a member");
+        wire.getGroupsList().stream().allMatch(IDS.asMatchPredicate()), "groups", "each entry " + ids);
+    require(agent || wire.getMembers().isEmpty(), "members", "can be set only for the role agent");
     require(
         wire.getMembers().isEmpty() || IDS.matcher(wire.getMembers()).matches(), "members", ids);
     require(
         HASH.matcher(wire.getTokenHash()).matches(),
         "token_hash",
-        "is no SHA-256 in lower-case hex");
+        "is not a SHA-256 hash in lower-case hex");
     require(
         wire.getTokenHash().isEmpty() || !wire.getName().contains("*"),
         "name",
-        "a token proves one name, and no pattern");
+        "must not be a pattern if the account has a token");
     return new Account(
         wire.getName(), role, wire.getGroupsList(), wire.getMembers(), wire.getTokenHash());
   }
@@ -66,7 +68,7 @@ public final class AccountCodec {
       case ACCESS_ROLE_OPERATOR -> Account.Role.OPERATOR;
       case ACCESS_ROLE_ADMIN -> Account.Role.ADMIN;
       case ACCESS_ROLE_UNSPECIFIED, UNRECOGNIZED ->
-          throw InvalidRequestException.field("grant.role", "is missing, or unknown");
+          throw InvalidRequestException.field("grant.role", "is missing or unknown");
     };
   }
 

@@ -24,19 +24,24 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Reads what agents say. What can't stand for anything ends the stream; a join that is merely wrong
- * is read and refused later, since it shares its stream with memberships that are right.
+ * Decodes the messages that agents send. A malformed message throws {@link InvalidRequestException}, which ends the stream. A join with invalid values is decoded and rejected later, because the stream also carries the agent's other, valid memberships.
  */
 public final class AgentMessageCodec {
-  /** The protocol this coordinator speaks; there is one so far. */
+  /**
+   * The protocol version of this coordinator. Only one version exists so far.
+   */
   public static final int PROTOCOL = 1;
 
-  /** Grants that one report may speak of, in each of its lists. */
+  /**
+   * The maximum number of entries in each list of a report.
+   */
   static final int MAX_REPORTED = StateLimits.MAX_SLOTS;
 
   private AgentMessageCodec() {}
 
-  /** The first message of a stream. */
+  /**
+   * Decodes the first message of a stream.
+   */
   public static OpenRequest open(AgentMessage message) {
     if (!message.hasOpen()) {
       throw InvalidRequestException.field("open", "must be the first message of a stream");
@@ -46,13 +51,7 @@ public final class AgentMessageCodec {
         || Integer.compareUnsigned(open.getProtocolMax(), PROTOCOL) < 0) {
       throw InvalidRequestException.field(
           "open.protocol_min",
-          "this coordinator speaks protocol "
-              + PROTOCOL
-              + ", the agent "
-              + Integer.toUnsignedString(open.getProtocolMin())
-              + " to "
-              + Integer.toUnsignedString(open.getProtocolMax())
-              + ": upgrade the older of the two");
+          "this coordinator supports protocol version " + PROTOCOL + ", but the agent supports versions " + Integer.toUnsignedString(open.getProtocolMin()) + " to " + Integer.toUnsignedString(open.getProtocolMax()) + "; upgrade the older of the two");
     }
     return new OpenRequest(
         FieldValidation.textThatIsThere("open.agent_id", open.getAgentId()),
@@ -61,7 +60,9 @@ public final class AgentMessageCodec {
         FieldValidation.text("open.cluster_id", open.getClusterId(), StateLimits.MAX_TEXT_CHARS));
   }
 
-  /** Any later message. */
+  /**
+   * Decodes any message after the first.
+   */
   public static FromAgent decode(AgentMessage message) {
     return switch (message.getMessageCase()) {
       case KEEP_ALIVE -> keepAlive(message.getKeepAlive());
@@ -71,9 +72,9 @@ public final class AgentMessageCodec {
       case ACQUIRE -> ClaimCodec.decode(message.getAcquire());
       case RELEASE -> ClaimCodec.decode(message.getRelease());
       case CLOSE -> new FromAgent.Close();
-      case OPEN -> throw InvalidRequestException.field("open", "a stream is opened once");
+      case OPEN -> throw InvalidRequestException.field("open", "must be sent only once per stream");
       case MESSAGE_NOT_SET ->
-          throw InvalidRequestException.field("message", "is missing, or of a newer protocol");
+          throw InvalidRequestException.field("message", "is missing, or belongs to a newer protocol version");
     };
   }
 
@@ -88,7 +89,7 @@ public final class AgentMessageCodec {
     if (said.size() > MAX_REPORTED) {
       throw InvalidRequestException.field(
           "keep_alive.progress",
-          "has " + said.size() + " entries; at most " + MAX_REPORTED + " are taken");
+          "has " + said.size() + " entries; the maximum is " + MAX_REPORTED);
     }
     SortedMap<String, ReplicationProgress> progress = new TreeMap<>();
     said.forEach(
@@ -100,7 +101,7 @@ public final class AgentMessageCodec {
   private static ReplicationProgress progress(io.baton.proto.v1.Progress of) {
     int permille = of.hasResyncPermille() ? of.getResyncPermille() : -1;
     if (permille < -1 || permille > 1_000) {
-      throw InvalidRequestException.field("keep_alive.progress.resync_permille", "is above 1,000");
+      throw InvalidRequestException.field("keep_alive.progress.resync_permille", "must not exceed 1000");
     }
     return new ReplicationProgress(
         FieldValidation.number("keep_alive.progress.position", of.getPosition()), permille);
@@ -124,7 +125,9 @@ public final class AgentMessageCodec {
         message.getHandlesReleaseRequests());
   }
 
-  /** A weight that is not said is 1. */
+  /**
+   * Decodes a member's location. An unset weight defaults to 1.
+   */
   private static MemberLocation site(io.baton.proto.v1.Site site) {
     int weight = site.getWeight() == 0 ? 1 : site.getWeight();
     return new MemberLocation(site.getHost(), site.getZone(), weight, site.getPeerAddress());
@@ -190,7 +193,7 @@ public final class AgentMessageCodec {
   private static <T> List<T> bounded(String field, List<T> items) {
     if (items.size() > MAX_REPORTED) {
       throw InvalidRequestException.field(
-          field, "has " + items.size() + " entries; at most " + MAX_REPORTED + " are taken");
+          field, "has " + items.size() + " entries; the maximum is " + MAX_REPORTED);
     }
     return items;
   }
@@ -206,7 +209,9 @@ public final class AgentMessageCodec {
             lapse.getDetail().isEmpty() && !failed ? seen(lapse.getCause()) : lapse.getDetail()));
   }
 
-  /** What the cause of the state machine does not say. */
+  /**
+   * Returns the default detail text for a lapse. It preserves distinctions that the state machine's {@link Cause} does not make.
+   */
   private static String seen(LapseCause cause) {
     return switch (cause) {
       case LAPSE_CAUSE_DEADLINE -> "no renewal was acknowledged in time";
@@ -216,7 +221,9 @@ public final class AgentMessageCodec {
     };
   }
 
-  /** Shortened, not refused: an exception's long message must not keep a lapse from counting. */
+  /**
+   * Truncates a long detail text instead of rejecting it, so that a long exception message cannot prevent a lapse from being recorded.
+   */
   private static String shorten(String detail) {
     return detail.length() <= FieldValidation.MAX_REASON_CHARS
         ? detail

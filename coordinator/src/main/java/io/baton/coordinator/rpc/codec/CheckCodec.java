@@ -10,7 +10,9 @@ import io.baton.proto.v1.HttpCheck;
 import io.baton.proto.v1.TcpCheck;
 import java.util.List;
 
-/** The checks of a group's spec, between wire and state. */
+/**
+ * Converts the health checks of a group spec between their protobuf and internal forms.
+ */
 final class CheckCodec {
   private static final String FIELD = "spec.checks.";
 
@@ -45,7 +47,9 @@ final class CheckCodec {
     return wire.build();
   }
 
-  /** What is 0 takes its default. */
+  /**
+   * Decodes the checks. An interval, timeout, rise or fall of 0 takes its default value.
+   */
   static List<GroupCheck> decode(CheckList checks) {
     return checks.getChecksList().stream().map(CheckCodec::decode).toList();
   }

@@ -11,11 +11,15 @@ import io.baton.proto.v1.ClaimPhase;
 import io.baton.proto.v1.ClaimState;
 import io.baton.proto.v1.Release;
 
-/** What agents and coordinators say of locks. */
+/**
+ * Converts the lock messages of a session stream between their protobuf and internal forms.
+ */
 final class ClaimCodec {
   private ClaimCodec() {}
 
-  /** A name that is merely wrong is refused later, and leaves the stream alone. */
+  /**
+   * Decodes an acquire request. Only the length of the lock name is checked here. An otherwise invalid name is rejected later, without ending the stream.
+   */
   static FromAgent decode(Acquire message) {
     return new FromAgent.Acquire(
         FieldValidation.name("acquire.group", message.getGroup()),

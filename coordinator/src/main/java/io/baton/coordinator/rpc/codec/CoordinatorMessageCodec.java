@@ -27,9 +27,13 @@ import io.baton.proto.v1.Welcome;
 import io.grpc.StatusRuntimeException;
 import java.util.List;
 
-/** Writes what coordinators say to agents. Core thread: a hint looks at the state. */
+/**
+ * Encodes the messages that a coordinator sends to agents. Must be used on the core thread, because encoding a leader hint reads the state.
+ */
 public final class CoordinatorMessageCodec {
-  /** Half of what an agent takes in one message. */
+  /**
+   * The maximum size of a group view: half of the largest message that an agent accepts.
+   */
   static final int MAX_VIEW_BYTES = 8 << 20;
 
   private final LeaderHintResolver hints;
@@ -37,18 +41,25 @@ public final class CoordinatorMessageCodec {
   private List<ToAgent.Active> lastActive = List.of();
   private GroupView lastView = GroupView.getDefaultInstance();
 
-  /** One for all streams of a coordinator. */
+  /**
+   * Creates a codec for a cluster that is not a development cluster. All streams of a coordinator share one instance.
+   */
   public CoordinatorMessageCodec(CoordinatorApi api) {
     this(api, false);
   }
 
-  /** See {@link CoordinatorIdentity#devCluster}. */
+  /**
+   * Creates a codec.
+   * @param devCluster see {@link CoordinatorIdentity#devCluster}
+   */
   public CoordinatorMessageCodec(CoordinatorApi api, boolean devCluster) {
     this.hints = new LeaderHintResolver(api);
     this.devCluster = devCluster;
   }
 
-  /** What is said on a session's stream. */
+  /**
+   * Encodes a message for a session stream.
+   */
   public CoordinatorMessage encode(ToAgent message) {
     CoordinatorMessage.Builder wire = CoordinatorMessage.newBuilder();
     if (message instanceof ToAgent.Welcome welcome) {
@@ -70,17 +81,21 @@ public final class CoordinatorMessageCodec {
     } else if (message instanceof ToAgent.Leader leader) {
       wire.setLeaderHint(hints.encode(leader.hint()));
     } else {
-      throw new IllegalArgumentException("no wire form for " + message);
+      throw new IllegalArgumentException("no protobuf encoding is defined for " + message);
     }
     return wire.build();
   }
 
-  /** What is said to those who only ask who leads. */
+  /**
+   * Encodes a hint for a leader watch.
+   */
   public io.baton.proto.v1.LeaderHint encode(LeaderHint hint) {
     return hints.encode(hint);
   }
 
-  /** What a stream ends with. */
+  /**
+   * Encodes the error with which a stream is closed.
+   */
   public StatusRuntimeException encode(RequestFailure why) {
     ErrorDetail detail = hints.encode(why);
     if (devCluster && why instanceof RequestFailure.WrongCluster own) {
@@ -198,15 +213,19 @@ public final class CoordinatorMessageCodec {
     return wire.build();
   }
 
-  /** The state names a join's fields; on the wire their path begins with the message. */
+  /**
+   * Encodes the rejection of a join. The state machine uses bare field names, whereas the gRPC API prefixes them with {@code join.}.
+   */
   private static ErrorDetail refusedJoin(Outcome.Rejected refused) {
     boolean ofTheJoin = Join.getDescriptor().findFieldByName(refused.field()) != null;
     String field = ofTheJoin ? "join." + refused.field() : refused.field();
     return GrpcErrors.detail(GrpcErrors.code(refused.code()), field, refused.message());
   }
 
-  /** Members are told of one view after the other; they share all but the session. */
-  @SuppressWarnings("ReferenceEquality") // the same list is a copy of the same view
+  /**
+   * Encodes a group view. The same view is sent to all members in a row and differs only in the session, so the last encoding is reused.
+   */
+  @SuppressWarnings("ReferenceEquality") // copies of the same view share the list instance
   private GroupView groupView(ToAgent.GroupView view) {
     if (view.active() != lastActive || !view.group().equals(lastView.getGroup())) {
       lastActive = view.active();
@@ -219,7 +238,9 @@ public final class CoordinatorMessageCodec {
         .build();
   }
 
-  /** Leaves out what makes it too large for an agent: metadata, or addresses as well. */
+  /**
+   * Encodes a view within the size limit. If the view is too large, the metadata is omitted first, and then the addresses as well.
+   */
   private static GroupView bounded(ToAgent.GroupView view) {
     GroupView whole = groupView(view, true, true);
     if (whole.getSerializedSize() <= MAX_VIEW_BYTES) {

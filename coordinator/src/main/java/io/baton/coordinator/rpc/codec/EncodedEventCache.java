@@ -6,13 +6,14 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * Events as the wire has them, each encoded once for all watches that tell it. Those that are many
- * tell the same few at the same time. Owned by the core thread.
+ * Caches the protobuf form of recent events, so that each event is encoded once for all watches. A small cache is enough, because watches that keep up deliver the same few events at the same time. Owned by the core thread.
  */
 public final class EncodedEventCache {
   private static final int KEPT = 256;
 
-  /** By revision. */
+  /**
+   * The most recently encoded events, keyed by revision.
+   */
   private final Map<Long, Event> newest =
       new LinkedHashMap<>() {
         @Override

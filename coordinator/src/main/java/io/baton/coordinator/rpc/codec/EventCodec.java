@@ -9,7 +9,9 @@ import io.baton.proto.v1.Event;
 import io.baton.proto.v1.Handover;
 import io.baton.proto.v1.StopKind;
 
-/** Writes events of the history. */
+/**
+ * Converts history events to their protobuf form.
+ */
 public final class EventCodec {
   private EventCodec() {}
 

@@ -6,120 +6,88 @@ import io.baton.coordinator.state.model.HistoryEvent;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** One sentence for people about each event; who asked for it stands beside it, as its actor. */
+/**
+ * Builds the human-readable description of a history event. The description omits the actor, which is a separate field of the event. <p>The CLI shortens descriptions by removing {@code " of group NAME"} and by replacing {@code "group NAME slot "} with {@code "slot "}. Every description must still read correctly after that.
+ */
 public final class EventText {
   private EventText() {}
 
-  /** The sentence. */
+  /**
+   * Returns the description of the event.
+   */
   public static String of(HistoryEvent event) {
     String member = event.member();
     String group = event.group();
     return switch (event.type()) {
-      case CLUSTER_FOUNDED -> "The cluster was founded.";
+      case CLUSTER_FOUNDED -> "The cluster was bootstrapped.";
       case COORDINATOR_REGISTERED ->
           "Coordinator " + detail(event, "coordinator") + " was registered" + ".";
       case COORDINATOR_RETIRED ->
           "Coordinator " + detail(event, "coordinator") + " was removed" + ".";
       case LEADER_SUSPECTED_ITSELF ->
-          "Coordinator leader "
-              + detail(event, "coordinator")
-              + " lost "
-              + detail(event, "lost")
-              + " of "
-              + detail(event, "renewed")
-              + " sessions at once, suspects itself and hands leadership on.";
+          "Coordinator leader " + detail(event, "coordinator") + " lost contact with " + detail(event, "lost") + " of " + detail(event, "renewed") + " sessions at once. The fault may be its own, so it is transferring leadership before any of them expire.";
       case GROUP_CREATED -> "Group " + group + " was created with a TTL of " + ttl(event) + ".";
       case GROUP_CHANGED ->
           "The spec of group " + group + " was changed; its TTL is " + ttl(event) + ".";
-      case TTL_SETTLED -> "The lower TTL of group " + group + " counts from now on.";
+      case TTL_SETTLED -> "The lowered TTL of group " + group + " is now in effect.";
       case GROUP_DELETED -> "Group " + group + " is being deleted" + "; its leases were revoked.";
-      case GROUP_REMOVED -> "Group " + group + " is gone: its last lease has ended.";
+      case GROUP_REMOVED -> "Group " + group + " was removed after its last lease ended.";
       case SESSION_OPENED ->
           "Agent " + detail(event, "agent") + " opened session " + event.session() + ".";
       case SESSION_SUPERSEDED ->
-          "Session " + event.session() + " was superseded by its agent's restart.";
-      case SESSION_ENDED -> "Session " + event.session() + " ended" + because(event.cause()) + ".";
+          "Session " + event.session() + " was superseded because its agent restarted.";
+      case SESSION_ENDED -> "Session " + event.session() + " ended" + (event.cause() == Cause.LEFT ? " because its agent closed it" : because(event.cause())) + ".";
       case MEMBER_JOINED ->
-          "Member " + member + " joined group " + group + " as " + detail(event, "readiness") + ".";
+          "Member " + member + " joined group " + group + " with readiness " + detail(event, "readiness") + ".";
       case MEMBER_GONE ->
           "Member " + member + " of group " + group + " is gone" + because(event.cause()) + ".";
       case READINESS_CHANGED ->
-          "Member " + member + " of group " + group + " is " + detail(event, "readiness") + " now.";
+          "Member " + member + " of group " + group + " is now " + detail(event, "readiness") + ".";
       case LEASE_GRANTED ->
-          lease(event)
-              + " was granted to "
-              + member
-              + instead(event)
-              + because(event.cause())
-              + ".";
+          member + " was granted " + lease(event) + instead(event) + because(event.cause()) + ".";
       case LEASE_STARTED -> member + " is active for " + slot(event) + "." + handover(event);
       case LEASE_RELEASE_REQUESTED -> ReleaseText.begun(event);
       case LEASE_RELEASE_ABORTED -> ReleaseText.aborted(event);
       case LEASE_REVOKED ->
           event.details().containsKey("trigger")
               ? ReleaseText.revoked(event)
-              : member + " was told to give up " + slot(event) + because(event.cause()) + ".";
+              : member + " was ordered to give up " + slot(event) + because(event.cause()) + ".";
       case LEASE_ENDED ->
-          lease(event)
-              + " of "
-              + member
-              + " ended"
-              + because(event.cause())
-              + "."
-              + ReleaseText.stop(event);
-      case GROUP_PAUSED -> "Group " + group + " is paused" + forMillis(event) + ".";
-      case GROUP_RESUMED -> "Group " + group + " goes on" + because(event.cause()) + ".";
-      case CLUSTER_PAUSED -> "The cluster is paused" + forMillis(event) + ".";
-      case CLUSTER_RESUMED -> "The cluster goes on" + because(event.cause()) + ".";
+          member + " no longer holds " + lease(event) + because(event.cause()) + "." + ReleaseText.stop(event);
+      case GROUP_PAUSED -> "Group " + group + " was paused" + forMillis(event) + ".";
+      case GROUP_RESUMED -> "Group " + group + " was resumed" + because(event.cause()) + ".";
+      case CLUSTER_PAUSED -> "The cluster was paused" + forMillis(event) + ".";
+      case CLUSTER_RESUMED -> "The cluster was resumed" + because(event.cause()) + ".";
       case GROUP_FLAPPING ->
-          "Group "
-              + group
-              + " has failed over "
-              + detail(event, "failovers")
-              + " times, which is its budget: it waits for an acknowledgement.";
+          "Group " + group + " is flapping: it has used up its flap budget with " + detail(event, "failovers") + " failovers. An operator must acknowledge them before automatic failover continues.";
       case GROUP_ACKNOWLEDGED -> "The failovers of group " + group + " were acknowledged.";
-      case MEMBER_DRAINED -> "Member " + member + " of group " + group + " is drained.";
-      case MEMBER_UNDRAINED -> "Member " + member + " of group " + group + " is undrained.";
-      case HOST_DRAINED -> "Host " + detail(event, "host") + " is drained.";
-      case HOST_UNDRAINED -> "Host " + detail(event, "host") + " is undrained.";
+      case MEMBER_DRAINED -> "Member " + member + " of group " + group + " was marked as drained.";
+      case MEMBER_UNDRAINED -> "Member " + member + " of group " + group + " is no longer drained.";
+      case HOST_DRAINED -> "Host " + detail(event, "host") + " was marked as drained.";
+      case HOST_UNDRAINED -> "Host " + detail(event, "host") + " is no longer drained.";
       case SWITCHOVER_PLANNED ->
-          slot(event)
-              + " moves from "
-              + member
-              + to(event)
-              + (detail(event, "target").isEmpty() ? " once somebody" : " once that one")
-              + " can have it, within "
-              + DurationText.of(Long.parseLong(detail(event, "millis")))
-              + ".";
+          "A switchover of " + slot(event) + " from " + member + to(event) + " is pending. It waits up to " + DurationText.of(Long.parseLong(detail(event, "millis"))) + (detail(event, "target").isEmpty() ? " for another member" : " for the target") + " to become eligible.";
       case SWITCHOVER_DROPPED ->
-          "The switchover of " + slot(event) + " was dropped" + because(event.cause()) + ".";
-      case FAILOVER_APPROVED -> "A failover of " + slot(event) + to(event) + " was ordered.";
+          "The pending switchover of " + slot(event) + " was cancelled" + because(event.cause()) + ".";
+      case FAILOVER_APPROVED -> "An operator requested a failover of " + slot(event) + to(event) + ".";
       case FAILOVER_WITHHELD ->
-          slot(event)
-              + " would have moved from "
-              + detail(event, "previous")
-              + would(event)
-              + because(event.cause())
-              + "; the group's policy leaves that to an operator.";
+          detail(event, "previous") + " would have been replaced on " + slot(event) + because(event.cause()) + ", but the group's failover policy leaves that decision to an operator." + would(event);
       case WAIT_PASSED ->
-          "The wait "
-              + detail(event, "wait")
-              + (group.isEmpty() ? "" : " of group " + group)
-              + " is over after "
-              + DurationText.of(Long.parseLong(detail(event, "millis")))
-              + ".";
+          "The " + detail(event, "wait") + " timer" + (group.isEmpty() ? "" : " of group " + group) + " expired after " + DurationText.of(Long.parseLong(detail(event, "millis"))) + ".";
       case PEERS_OFFERED ->
-          member + " may rely on " + peers(event) + " once it has acknowledged that.";
-      case PEERS_ACKNOWLEDGED -> member + " relies on " + peers(event) + " from now on.";
+          member + " was sent a new peer list for hold-if-peers-agree (" + peers(event) + "). The list takes effect once the member acknowledges it.";
+      case PEERS_ACKNOWLEDGED -> member + " acknowledged its peer list for hold-if-peers-agree (" + peers(event) + ").";
       case PEER_SUCCEEDED ->
-          "A new incarnation of " + member + " stands for the last one in group " + group + ".";
+          "Peer " + member + " of group " + group + " restarted; its new process replaces the old one in the peer list.";
       case AGREEMENT_ENDED ->
-          member + " of group " + group + " is known to be passive" + because(event.cause()) + ".";
+          member + " of group " + group + " is confirmed to be passive" + because(event.cause()) + ".";
       default -> filled(event);
     };
   }
 
-  /** The sentence that its type brings, with what this event says in the place of names. */
+  /**
+   * Fills the description template of the event's type with the event's values.
+   */
   private static String filled(HistoryEvent event) {
     String sentence =
         event
@@ -146,7 +114,7 @@ public final class EventText {
 
   private static String peers(HistoryEvent event) {
     String peers = event.details().getOrDefault("peers", "");
-    return peers.isEmpty() ? "nobody" : peers.replace(",", ", ");
+    return peers.isEmpty() ? "no peers" : peers.replace(",", ", ");
   }
 
   static String to(HistoryEvent event) {
@@ -157,13 +125,13 @@ public final class EventText {
   private static String would(HistoryEvent event) {
     return event.candidates().stream()
         .filter(c -> c.rule().chosen())
-        .map(c -> " to " + c.member())
+        .map(c -> " The best candidate was " + c.member() + ".")
         .findFirst()
         .orElse("");
   }
 
   private static String lease(HistoryEvent event) {
-    return "Epoch " + event.epoch() + " of " + slot(event);
+    return "the lease on " + slot(event) + " (epoch " + event.epoch() + ")";
   }
 
   static String slot(HistoryEvent event) {
@@ -176,7 +144,7 @@ public final class EventText {
 
   private static String instead(HistoryEvent event) {
     String previous = event.details().getOrDefault("previous", "");
-    return previous.isEmpty() ? "" : " after " + previous;
+    return previous.isEmpty() ? "" : " after " + previous + " lost the slot";
   }
 
   private static String detail(HistoryEvent event, String name) {
@@ -190,33 +158,33 @@ public final class EventText {
   private static String reason(Cause cause) {
     return switch (cause) {
       case REQUESTED -> " on request";
-      case SWITCHOVER -> " for a switchover";
-      case SESSION_EXPIRED -> " because its session was silent for the TTL";
-      case LAPSED -> " because its activity ended by itself";
-      case PROMOTION_FAILED -> " because it could not be started";
-      case RESIGNED -> " because the service gave it back";
-      case LEFT -> " because it left";
-      case GROUP_DELETED -> " because the group is deleted";
-      case SUPERSEDED -> " because a new incarnation took its place";
-      case PROVEN_DEAD -> " because a new incarnation proved it dead";
-      case STOPPED -> " because its holder stopped";
-      case FORCED -> " because its holder did not stop within the TTL";
+      case SWITCHOVER -> " because of a switchover";
+      case SESSION_EXPIRED -> " because the session was not renewed within the TTL";
+      case LAPSED -> " because its agent reported that it was no longer active";
+      case PROMOTION_FAILED -> " because it failed to become active";
+      case RESIGNED -> " because it resigned";
+      case LEFT -> " because it left the group";
+      case GROUP_DELETED -> " because the group is being deleted";
+      case SUPERSEDED -> " because a new process joined with the same member id";
+      case PROVEN_DEAD -> " because a restarted process proved that the old one is dead";
+      case STOPPED -> " because it stopped";
+      case FORCED -> " because it did not confirm within the TTL that it had stopped";
       case FREE_SLOT -> " because the slot was free";
       case JOINED -> " because it joined";
-      case CLUSTER_FORMED -> " because the cluster was formed";
-      case SELF_SUSPICION -> " because the coordinator leader suspected itself";
-      case DISCONNECTED -> " because its connection broke";
-      case UNHEALTHY -> " because it is unhealthy";
-      case DRAINED -> " because it is drained";
-      case REVOKED -> " because an operator revoked it";
-      case FAILOVER -> " for a failover that an operator ordered";
-      case FAILBACK -> " because another member is preferred";
-      case REBALANCED -> " for balance";
-      case SPEC_CHANGED -> " because the spec has changed";
-      case FLAPPING -> " because it flaps";
-      case DEADLINE_PASSED -> " because its time had passed";
-      case SERVICE_FAILED -> " because the service failed";
-      case HANDOVER_ABORTED -> " after an aborted handover";
+      case CLUSTER_FORMED -> " because the cluster was bootstrapped";
+      case SELF_SUSPICION -> " because the coordinator leader lost contact with most of its sessions";
+      case DISCONNECTED -> " because its connection was lost for longer than disconnect-grace";
+      case UNHEALTHY -> " because it was unhealthy";
+      case DRAINED -> " because it was drained";
+      case REVOKED -> " because an operator revoked the lease";
+      case FAILOVER -> " because an operator requested a failover";
+      case FAILBACK -> " because of a failback to a preferred member";
+      case REBALANCED -> " because the slots were rebalanced";
+      case SPEC_CHANGED -> " because the group's spec changed";
+      case FLAPPING -> " because the group is flapping";
+      case DEADLINE_PASSED -> " because its time limit was reached";
+      case SERVICE_FAILED -> " because its service failed";
+      case HANDOVER_ABORTED -> " because a handover was aborted after it had begun to stop";
     };
   }
 }

@@ -7,12 +7,18 @@ import io.baton.proto.v1.Page;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** What any message must satisfy before it is looked at further; each check names its field. */
+/**
+ * Validates the fields of gRPC requests. Each method returns the valid value, or throws an {@link InvalidRequestException} that names the field.
+ */
 public final class FieldValidation {
-  /** Items on a page. */
+  /**
+   * The maximum number of items on a page.
+   */
   public static final int MAX_PAGE = 1_000;
 
-  /** Free text: a reason, the detail of a lapse. */
+  /**
+   * The maximum length of free text, such as a reason or the detail of a lapse.
+   */
   static final int MAX_REASON_CHARS = 512;
 
   private static final Pattern ADDRESS =
@@ -20,7 +26,9 @@ public final class FieldValidation {
 
   private FieldValidation() {}
 
-  /** A name of a group, member or coordinator. */
+  /**
+   * Validates the name of a group, member or coordinator.
+   */
   public static String name(String field, String value) {
     Outcome.Rejected rejected = InputValidation.name(field, value);
     if (rejected != null) {
@@ -29,12 +37,16 @@ public final class FieldValidation {
     return value;
   }
 
-  /** A name, or nothing. */
+  /**
+   * Validates a name that may be empty.
+   */
   public static String nameOrEmpty(String field, String value) {
     return value.isEmpty() ? value : name(field, value);
   }
 
-  /** A uint64 that fits into a long; nothing of ours counts further. */
+  /**
+   * Validates that a uint64 fits into a signed long. Baton uses no larger values.
+   */
   public static long number(String field, long value) {
     if (value < 0) {
       throw InvalidRequestException.field(field, Long.toUnsignedString(value) + " is too large");
@@ -42,7 +54,9 @@ public final class FieldValidation {
     return value;
   }
 
-  /** A uint32 that fits into an int. */
+  /**
+   * Validates that a uint32 fits into a signed int.
+   */
   public static int number(String field, int value) {
     if (value < 0) {
       throw InvalidRequestException.field(field, Integer.toUnsignedString(value) + " is too large");
@@ -50,7 +64,9 @@ public final class FieldValidation {
     return value;
   }
 
-  /** A number that is never 0. */
+  /**
+   * Validates that a uint64 is not 0 and fits into a signed long.
+   */
   static long positive(String field, long value) {
     if (value == 0) {
       throw InvalidRequestException.field(field, "is missing");
@@ -58,16 +74,20 @@ public final class FieldValidation {
     return number(field, value);
   }
 
-  /** Text of bounded length that may be empty. */
+  /**
+   * Validates the length of a text, which may be empty.
+   */
   public static String text(String field, String value, int maxChars) {
     if (value.length() > maxChars) {
       throw InvalidRequestException.field(
-          field, "has " + value.length() + " characters; at most " + maxChars + " are taken");
+          field, "has " + value.length() + " characters; the maximum is " + maxChars);
     }
     return value;
   }
 
-  /** Text of at most {@link StateLimits#MAX_TEXT_CHARS} that is there. */
+  /**
+   * Validates that a text is not empty and has at most {@link StateLimits#MAX_TEXT_CHARS} characters.
+   */
   static String textThatIsThere(String field, String value) {
     if (value.isEmpty()) {
       throw InvalidRequestException.field(field, "is missing");
@@ -75,12 +95,14 @@ public final class FieldValidation {
     return text(field, value, StateLimits.MAX_TEXT_CHARS);
   }
 
-  /** {@code host:port}: a name, an IPv4 address, or an IPv6 address in brackets. */
+  /**
+   * Validates a {@code host:port} address. The host is a name, an IPv4 address, or an IPv6 address in brackets.
+   */
   static String address(String field, String value) {
     textThatIsThere(field, value);
     Matcher parts = ADDRESS.matcher(value);
     if (!parts.matches() || !isPort(parts.group(1))) {
-      throw InvalidRequestException.field(field, "'" + value + "' is not host:port");
+      throw InvalidRequestException.field(field, "'" + value + "' is not a valid host:port address");
     }
     return value;
   }
@@ -90,21 +112,27 @@ public final class FieldValidation {
     return port >= 1 && port <= 65_535;
   }
 
-  /** {@code host:port}, or nothing. */
+  /**
+   * Validates a {@code host:port} address that may be empty.
+   */
   static String addressOrEmpty(String field, String value) {
     return value.isEmpty() ? value : address(field, value);
   }
 
-  /** How many items a page takes; 0 means as many as there may be. */
+  /**
+   * Validates a page size and returns it. A size of 0 selects {@link #MAX_PAGE}.
+   */
   public static int limit(String field, int limit) {
     if (limit < 0 || limit > MAX_PAGE) {
       throw InvalidRequestException.field(
-          field, Integer.toUnsignedString(limit) + " is more than " + MAX_PAGE);
+          field, Integer.toUnsignedString(limit) + " exceeds the maximum of " + MAX_PAGE);
     }
     return limit == 0 ? MAX_PAGE : limit;
   }
 
-  /** The limit of a page, and that its token is no longer than one of ours. */
+  /**
+   * Validates the length of the page token, and returns the validated page size.
+   */
   public static int limit(Page page) {
     text("page.token", page.getToken(), 2 * StateLimits.MAX_TEXT_CHARS);
     return limit("page.limit", page.getLimit());

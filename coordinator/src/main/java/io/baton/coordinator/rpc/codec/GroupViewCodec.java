@@ -12,7 +12,9 @@ import io.baton.proto.v1.GroupSnapshot;
 import io.baton.proto.v1.PresentMember;
 import io.baton.proto.v1.WatchGroupResponse;
 
-/** Writes what a watch of a group's picture is told. */
+/**
+ * Converts the updates of a group watch to their protobuf form.
+ */
 public final class GroupViewCodec {
   private GroupViewCodec() {}
 
@@ -25,7 +27,7 @@ public final class GroupViewCodec {
     } else if (news instanceof GroupViewUpdate.Bookmark bookmark) {
       wire.setBookmark(GroupBookmark.newBuilder().setLeaderKnown(bookmark.leaderKnown()));
     } else {
-      throw new IllegalArgumentException("no wire form for " + news);
+      throw new IllegalArgumentException("no protobuf encoding is defined for " + news);
     }
     return wire.build();
   }

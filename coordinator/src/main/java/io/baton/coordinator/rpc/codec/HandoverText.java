@@ -7,23 +7,17 @@ import io.baton.coordinator.state.model.StopRecord;
 import java.util.Locale;
 import java.util.StringJoiner;
 
-/** A handover's record as one sentence for people. */
+/**
+ * Builds the human-readable summary of a handover: its cause and the time of each phase.
+ */
 final class HandoverText {
   private HandoverText() {}
 
   /**
-   * {@code Failover from db-1 (session expired, silent 5.012 s): detected +0 ms, decided +0 ms,
-   * freed +0 ms, granted +0 ms, active +340 ms.}
+   * Returns the summary. For example: {@code Failover from db-1 (session expired, no renewal for 5.012 s). Timeline: detected +0 ms, decided +0 ms, freed +0 ms, granted +0 ms, active +340 ms.}
    */
   static String of(HandoverRecord record) {
-    return kind(record)
-        + " from "
-        + record.from()
-        + " ("
-        + seen(record)
-        + "): "
-        + phases(record)
-        + ".";
+    return kind(record) + " from " + record.from() + " (" + seen(record) + "). Timeline: " + phases(record) + ".";
   }
 
   private static String kind(HandoverRecord record) {
@@ -37,7 +31,7 @@ final class HandoverText {
     StringJoiner seen = new StringJoiner(", ");
     seen.add(words(record.cause()));
     if (record.silentMillis() > 0) {
-      seen.add("silent " + DurationText.of(record.silentMillis()));
+      seen.add("no renewal for " + DurationText.of(record.silentMillis()));
     }
     if (!record.detail().isEmpty()) {
       seen.add('"' + record.detail() + '"');
@@ -45,10 +39,10 @@ final class HandoverText {
     Actor operator = record.orderedBy();
     if (operator != null) {
       String reason = operator.reason();
-      seen.add("ordered by " + operator.name() + (reason.isEmpty() ? "" : ": " + reason));
+      seen.add("requested by " + operator.name() + (reason.isEmpty() ? "" : ": " + reason));
     }
     if (record.ended() != record.cause() && record.ended() != Cause.STOPPED) {
-      seen.add("ended " + words(record.ended()));
+      seen.add("lease ended: " + words(record.ended()));
     }
     StopRecord stop = record.stop();
     if (stop != null && stop.forced()) {
@@ -74,7 +68,9 @@ final class HandoverText {
         phase(record, "active", record.activeMillis()));
   }
 
-  /** Below 0 where another leader's clock was behind. */
+  /**
+   * Formats the time of a phase relative to the detection. The offset can be negative if leadership moved to a coordinator whose clock is behind.
+   */
   private static String phase(HandoverRecord record, String name, long atMillis) {
     long after = atMillis - record.detectedMillis();
     return name + (after < 0 ? " " : " +") + after + " ms";

@@ -1,8 +1,7 @@
 package io.baton.coordinator.rpc.codec;
 
 /**
- * A message that can't be taken as it stands. Thrown by the codecs, answered with a status that
- * names the field.
+ * Thrown by the codecs if a request is invalid. The endpoints convert it to a gRPC error that names the offending field.
  */
 public final class InvalidRequestException extends RuntimeException {
   private final String field;
@@ -12,7 +11,10 @@ public final class InvalidRequestException extends RuntimeException {
     this.field = field;
   }
 
-  /** A field whose value can't be taken; {@code field} is its proto path. */
+  /**
+   * Creates an exception for an invalid field.
+   * @param field the field's path in the protobuf message
+   */
   public static InvalidRequestException field(String field, String message) {
     return new InvalidRequestException(field, message);
   }

@@ -12,9 +12,7 @@ import io.baton.proto.v1.LeaderAddress;
 import java.util.List;
 
 /**
- * Adds to a hint what the state knows: the cluster's id, since terms of different clusters can't be
- * compared, and the addresses of all coordinators, so that agents learn of replaced ones. Core
- * thread.
+ * Encodes leader hints, and adds two things from the state. The cluster id is needed because terms of different clusters cannot be compared. The addresses of all coordinators let agents discover replacements. Must be used on the core thread.
  */
 final class LeaderHintResolver {
   private final CoordinatorApi api;
@@ -35,7 +33,9 @@ final class LeaderHintResolver {
     return wire.build();
   }
 
-  /** Why a stream is refused; where it names the leader, with the cluster's id. */
+  /**
+   * Encodes the reason why a stream was rejected. If the error names the leader, the cluster id is added.
+   */
   ErrorDetail encode(RequestFailure why) {
     ErrorDetail detail = GrpcErrors.detail(why);
     if (!detail.hasLeader()) {

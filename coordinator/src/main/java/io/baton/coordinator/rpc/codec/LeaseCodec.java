@@ -11,7 +11,9 @@ import io.baton.coordinator.state.policy.HostDrainOrder;
 import io.baton.coordinator.state.spec.OnDemoteDeadline;
 import io.baton.proto.v1.PendingRelease;
 
-/** Encodes leases for the admin API. For one query, on the core thread. */
+/**
+ * Encodes leases for the admin API. An instance serves one query, on the core thread.
+ */
 public final class LeaseCodec {
   private final StateView view;
   private final HostDrainOrder hostDrains;

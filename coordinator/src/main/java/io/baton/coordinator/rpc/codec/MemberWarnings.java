@@ -37,7 +37,9 @@ final class MemberWarnings {
     this.spec = spec;
   }
 
-  /** The warnings if the named group had this spec; none if it has no members yet. */
+  /**
+   * Returns the warnings that would apply if the named group had this spec. A group without members has none.
+   */
   static List<String> of(ClusterState state, String name, GroupSpec spec) {
     Group group = state.group(name);
     if (group == null || group.members().isEmpty()) {
@@ -92,7 +94,9 @@ final class MemberWarnings {
     return session != null && session.progress(member.group()).position() != 0;
   }
 
-  /** A preferred member that has failed is expected back, so only unknown ids count. */
+  /**
+   * Warns if no preferred member is known to the group. A preferred member that has failed still counts as known, because it is expected to return.
+   */
   private Optional<String> preferences() {
     Set<String> named = spec.preference().members().keySet();
     return warn(
@@ -120,7 +124,9 @@ final class MemberWarnings {
             "hold-if-peers-agree does not cover members without a peer address: " + names(without));
   }
 
-  /** The default deadline is above the default TTL too, but nobody has asked for it. */
+  /**
+   * Warns if the graceful release settings cannot take effect. The default demote-deadline also exceeds the default TTL, but causes no warning because the user did not choose it.
+   */
   private Optional<String> releases() {
     boolean aborts = OnDemoteDeadline.of(spec) == OnDemoteDeadline.ABORT;
     boolean waits =

@@ -5,7 +5,9 @@ import io.baton.coordinator.state.spec.Preference;
 import io.baton.proto.v1.MemberPreference;
 import java.util.TreeMap;
 
-/** A group's policy, between wire and state. */
+/**
+ * Converts a group's failover policy and placement preference between their protobuf and internal forms.
+ */
 final class PolicyCodec {
   private static final String FAILOVER = "spec.failover.";
   private static final String PREFERENCE = "spec.preference.";
@@ -25,7 +27,9 @@ final class PolicyCodec {
         .build();
   }
 
-  /** What is not set keeps its value. */
+  /**
+   * Decodes a failover policy. An unset field keeps its current value.
+   */
   static FailoverPolicy decode(io.baton.proto.v1.FailoverPolicy policy, FailoverPolicy present) {
     return new FailoverPolicy(
         WireEnums.kind(FAILOVER + "kind", policy.getKind(), present.kind()),

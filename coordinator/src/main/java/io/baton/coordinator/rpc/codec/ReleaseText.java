@@ -7,7 +7,9 @@ import io.baton.coordinator.state.model.HistoryEvent;
 import java.util.Locale;
 import java.util.Objects;
 
-/** The human-readable sentences of events about graceful releases. */
+/**
+ * Builds the human-readable descriptions of graceful release events.
+ */
 final class ReleaseText {
   private ReleaseText() {}
 
@@ -15,16 +17,10 @@ final class ReleaseText {
     Cause cause = Objects.requireNonNull(event.cause());
     String slot = EventText.slot(event);
     if (cause == Cause.HANDOVER_ABORTED) {
-      return event.member()
-          + " had already begun to stop for "
-          + slot
-          + ", and gets a new epoch once it has stopped.";
+      return event.member() + " had already begun to stop its work on " + slot + " when the handover was aborted. It will get a new epoch once it has stopped.";
     }
     return GracefulRelease.isVoluntary(cause)
-        ? event.member()
-            + " is finishing its work for "
-            + slot
-            + (cause == Cause.LEFT ? " before it leaves." : " before it resigns.")
+        ? event.member() + " is finishing its work on " + slot + (cause == Cause.LEFT ? " before it leaves the group." : " before it resigns.")
         : event.member()
             + " was asked to finish its work and release "
             + slot
@@ -40,7 +36,7 @@ final class ReleaseText {
           case OPERATOR -> "by an operator";
           case UNDRAINED -> "because the holder was undrained";
           case SPEC_CHANGED -> "because the spec no longer requires it";
-          case NO_SUCCESSOR -> "because no member is left to take over";
+          case NO_SUCCESSOR -> "because no other member is available to take over";
         };
     return "The handover of "
         + EventText.slot(event)
@@ -51,7 +47,9 @@ final class ReleaseText {
         + ".";
   }
 
-  /** A revocation that ends a graceful release. */
+  /**
+   * Describes a revocation that ends a graceful release.
+   */
   static String revoked(HistoryEvent event) {
     Cause trigger = Cause.valueOf(detail(event, "trigger"));
     String slot = EventText.slot(event);
@@ -72,7 +70,9 @@ final class ReleaseText {
         + ".";
   }
 
-  /** A sentence to append to the end of a lease; empty if the kind of stop is not known. */
+  /**
+   * Returns a sentence on how the holder stopped, to append to the description of an ended lease. Returns an empty string if the kind of stop is not known.
+   */
   static String stop(HistoryEvent event) {
     String kind = detail(event, "stop");
     String reason = detail(event, "stop_detail");

@@ -24,7 +24,9 @@ import io.baton.proto.v1.SwitchoverRequest;
 import io.baton.proto.v1.UpdateGroupRequest;
 import java.util.UUID;
 
-/** Reads operators' commands from the wire. */
+/**
+ * Validates admin requests and converts them to commands.
+ */
 public final class RequestCodec {
   private RequestCodec() {}
 
@@ -34,7 +36,9 @@ public final class RequestCodec {
     return request(request.getId(), request.getActor(), new GroupCommand.CreateGroup(name, spec));
   }
 
-  /** The update of a group whose spec is {@code present}; what is 0 keeps its value. */
+  /**
+   * Decodes a group update. Fields that the request leaves unset keep their values from the current spec.
+   */
   public static CommandRequest update(
       UpdateGroupRequest request, GroupSpec present, long ifRevision) {
     String name = FieldValidation.name("name", request.getName());
@@ -94,7 +98,7 @@ public final class RequestCodec {
               new OperatorCommand.DrainHost(
                   FieldValidation.textThatIsThere("host", request.getHost()), drained);
           case WHAT_NOT_SET ->
-              throw InvalidRequestException.field("what", "is missing: member or host");
+              throw InvalidRequestException.field("what", "is missing; specify a member or a host");
         };
     return request(request.getId(), request.getActor(), command);
   }
@@ -127,7 +131,7 @@ public final class RequestCodec {
           new HandoverSelector.OfHost(
               FieldValidation.textThatIsThere("selector.host", selector.getHost()));
       case LEASES_NOT_SET ->
-          throw InvalidRequestException.field("selector", "is missing: slot, member or host");
+          throw InvalidRequestException.field("selector", "is missing; specify a slot, a member or a host");
     };
   }
 
@@ -135,7 +139,7 @@ public final class RequestCodec {
     String group = FieldValidation.nameOrEmpty("group", request.getGroup());
     long millis = FieldValidation.number("millis", request.getMillis());
     if (request.getResume() && millis != 0) {
-      throw InvalidRequestException.field("millis", "is for a pause, not for its end");
+      throw InvalidRequestException.field("millis", "can be set only when pausing, not when resuming");
     }
     return request(
         request.getId(),
@@ -152,7 +156,9 @@ public final class RequestCodec {
         new OperatorCommand.Acknowledge(FieldValidation.name("group", request.getGroup())));
   }
 
-  /** A coordinator without its directory, which it is asked for itself. */
+  /**
+   * Decodes the coordinator to add. Its directory id is left empty, because the leader fetches it from that coordinator.
+   */
   public static CoordinatorInfo coordinator(AddCoordinatorRequest request) {
     return new CoordinatorInfo(
         FieldValidation.name("id", request.getId()),
@@ -174,14 +180,16 @@ public final class RequestCodec {
     return new CommandRequest(id(id), actor(actor), command);
   }
 
-  /** Names a command across its retries. */
+  /**
+   * Decodes a request id, which identifies a command across its retries.
+   */
   public static RequestId id(io.baton.proto.v1.RequestId id) {
     String client = uuid("id.client", id.getClient());
     long sequence = FieldValidation.positive("id.sequence", id.getSequence());
     long answeredBelow = FieldValidation.number("id.answered_below", id.getAnsweredBelow());
     if (answeredBelow > sequence) {
       throw InvalidRequestException.field(
-          "id.answered_below", "is above id.sequence: nobody has that answer yet");
+          "id.answered_below", "must not be greater than id.sequence");
     }
     return new RequestId(
         client,

@@ -8,14 +8,20 @@ import java.util.Collections;
 import java.util.EnumMap;
 import java.util.Map;
 
-/** A group's settings on the wire: each is the field of its name. */
+/**
+ * Converts each {@link GroupSetting} to and from the protobuf field of the same name.
+ */
 final class SettingFields {
-  /** Looked up once: by name it takes longer than to read or to set one. */
+  /**
+   * The field descriptors, cached because a lookup by name costs more than reading or setting the field.
+   */
   private static final Map<GroupSetting, FieldDescriptor> FIELDS = fields();
 
   private SettingFields() {}
 
-  /** Says all that mean something for the group, the defaults too. */
+  /**
+   * Encodes every setting that applies to the group's mode, including those with default values.
+   */
   static void encode(GroupSpec spec, io.baton.proto.v1.GroupSpec.Builder wire) {
     for (Map.Entry<GroupSetting, FieldDescriptor> entry : FIELDS.entrySet()) {
       GroupSetting setting = entry.getKey();
@@ -29,7 +35,9 @@ final class SettingFields {
     }
   }
 
-  /** What is not set keeps its value. */
+  /**
+   * Decodes the settings. An unset field keeps its current value.
+   */
   static Map<GroupSetting, Long> decode(io.baton.proto.v1.GroupSpec wire, GroupSpec present) {
     Map<GroupSetting, Long> settings = new EnumMap<>(GroupSetting.class);
     settings.putAll(present.settings());
@@ -49,7 +57,7 @@ final class SettingFields {
   private static long value(String name, Object value) {
     if (value instanceof EnumValueDescriptor choice) {
       if (choice.getIndex() < 0) {
-        throw InvalidRequestException.field(name, "is a value that this version does not know");
+        throw InvalidRequestException.field(name, "has a value that this coordinator version does not support");
       }
       return choice.getNumber();
     }

@@ -10,8 +10,7 @@ import io.baton.coordinator.state.spec.StateLimits;
 import io.baton.proto.v1.CheckList;
 
 /**
- * A group's spec, between wire and state. Fields of a newer version are kept and given back: one
- * char of {@link GroupSpec#unknownFields} is one byte of their serialized set.
+ * Converts a group spec between its protobuf and internal forms. Stored fields from a newer version are preserved and returned to clients. {@link GroupSpec#unknownFields} holds their serialized form, with one char per byte.
  */
 public final class SpecCodec {
   private SpecCodec() {}
@@ -37,12 +36,14 @@ public final class SpecCodec {
             .build();
   }
 
-  /** Reads a spec whose fields that are 0 take their value, known or unknown, from another. */
+  /**
+   * Decodes a spec. Fields that are unset, including unknown fields, keep their values from the current spec.
+   */
   public static GroupSpec decode(io.baton.proto.v1.GroupSpec spec, GroupSpec present) {
     if (spec.getSerializedSize() > StateLimits.MAX_SPEC_BYTES) {
       throw InvalidRequestException.field(
           "spec",
-          "has " + spec.getSerializedSize() + " bytes; at most " + StateLimits.MAX_SPEC_BYTES);
+          "has " + spec.getSerializedSize() + " bytes; the maximum is " + StateLimits.MAX_SPEC_BYTES);
     }
     refuseUnknown(spec, present);
     GroupMode mode = WireEnums.mode("spec.mode", spec.getMode(), present.mode());
@@ -68,7 +69,9 @@ public final class SpecCodec {
         merge(unknownFields(present), spec.getUnknownFields()));
   }
 
-  /** An all-active group has as many as members, so none of its own. */
+  /**
+   * Returns the number of slots. An all-active group has one slot per member, so its spec has 0.
+   */
   private static int slots(io.baton.proto.v1.GroupSpec spec, GroupMode mode, GroupSpec present) {
     if (spec.getSlots() != 0) {
       return FieldValidation.number("spec.slots", spec.getSlots());
@@ -83,7 +86,9 @@ public final class SpecCodec {
     return value == 0 ? present : FieldValidation.number(field, value);
   }
 
-  /** Nobody would obey it. What an earlier version has stored may come back as it was. */
+  /**
+   * Rejects fields that this version does not recognize, since they would have no effect. A field that an earlier version has stored is accepted if its value is unchanged.
+   */
   private static void refuseUnknown(io.baton.proto.v1.GroupSpec spec, GroupSpec present) {
     UnknownFieldSet stored = unknownFields(present);
     spec.getUnknownFields()
@@ -93,9 +98,7 @@ public final class SpecCodec {
               if (!value.equals(stored.getField(number))) {
                 throw InvalidRequestException.field(
                     "spec",
-                    "has setting "
-                        + number
-                        + ", which this coordinator does not know: upgrade the coordinators first");
+                    "contains field number " + number + ", which this coordinator version does not support; upgrade the coordinators first");
               }
             });
   }
@@ -110,7 +113,7 @@ public final class SpecCodec {
   }
 
   /**
-   * An earlier version may have stored what this one knows: that has no effect, and is not said.
+   * Returns the stored unknown fields that this version does not recognize either. An earlier version may have stored a field as unknown that this version defines. Such a field has no effect, so it is not returned.
    */
   private static UnknownFieldSet stillUnknown(GroupSpec spec) {
     if (spec.unknownFields().isEmpty()) {
@@ -130,7 +133,7 @@ public final class SpecCodec {
     try {
       return UnknownFieldSet.parseFrom(spec.unknownFields().getBytes(ISO_8859_1));
     } catch (InvalidProtocolBufferException e) {
-      throw new IllegalStateException("stored unknown fields of a spec are no protobuf", e);
+      throw new IllegalStateException("the stored unknown fields of a group spec are not valid protobuf", e);
     }
   }
 }

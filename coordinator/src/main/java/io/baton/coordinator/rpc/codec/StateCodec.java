@@ -25,7 +25,9 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
 
-/** Writes groups, members and leases as they are. For one query, on the core thread. */
+/**
+ * Encodes the current state of groups and members for the admin API. An instance serves one query, on the core thread.
+ */
 public final class StateCodec {
   private final StateView view;
   private final LeaseCodec leases;
@@ -117,7 +119,9 @@ public final class StateCodec {
         group.members().values().stream().filter(m -> excluding.apply(m).isEmpty()).count();
   }
 
-  /** Encodes members of a group, present and gone. */
+  /**
+   * Returns a function that encodes the group's members, both present and gone.
+   */
   public Function<Member, io.baton.proto.v1.Member> members(Group group) {
     Function<Member, Optional<FailoverRule>> excluding =
         PlacementExplanation.excluding(view.state(), group);
@@ -184,7 +188,9 @@ public final class StateCodec {
         : wire.setResyncPermille(known.resyncPermille()).build();
   }
 
-  /** A lease belongs to a session: a restarted member does not hold its predecessor's. */
+  /**
+   * Returns the leases of the member's current session. A lease belongs to a session, so a restarted member does not hold its predecessor's leases.
+   */
   private List<Lease> leasesOf(Group group, Member member) {
     Session session = view.state().session(member.session());
     return session == null

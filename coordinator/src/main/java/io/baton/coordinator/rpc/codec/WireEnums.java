@@ -11,7 +11,9 @@ import io.baton.proto.v1.FailoverKind;
 import io.baton.proto.v1.LapseCause;
 import org.jspecify.annotations.Nullable;
 
-/** The enums of the wire and ours, each conversion exhaustive so that javac finds what is new. */
+/**
+ * Converts enums between their protobuf and internal forms. Every switch is exhaustive, so a new constant causes a compile error until it is mapped.
+ */
 final class WireEnums {
   private WireEnums() {}
 
@@ -90,7 +92,9 @@ final class WireEnums {
     };
   }
 
-  /** A mode; unspecified takes {@code present}. */
+  /**
+   * Decodes a group mode. An unspecified value keeps the current one.
+   */
   static GroupMode mode(String field, io.baton.proto.v1.Mode mode, GroupMode present) {
     return switch (mode) {
       case MODE_ACTIVE_PASSIVE -> GroupMode.ACTIVE_PASSIVE;
@@ -110,7 +114,9 @@ final class WireEnums {
     };
   }
 
-  /** Who decides; unspecified takes {@code present}. */
+  /**
+   * Decodes a failover kind. An unspecified value keeps the current one.
+   */
   static FailoverPolicy.Kind kind(String field, FailoverKind kind, FailoverPolicy.Kind present) {
     return switch (kind) {
       case FAILOVER_KIND_AUTOMATIC -> FailoverPolicy.Kind.AUTOMATIC;
@@ -128,7 +134,9 @@ final class WireEnums {
     };
   }
 
-  /** Whether a lease goes back; unspecified takes {@code present}. */
+  /**
+   * Decodes a failback policy. An unspecified value keeps the current one.
+   */
   static FailoverPolicy.Failback failback(
       String field, Failback failback, FailoverPolicy.Failback present) {
     return switch (failback) {
@@ -147,7 +155,9 @@ final class WireEnums {
     };
   }
 
-  /** What an active does without coordinators; unspecified takes {@code present}. */
+  /**
+   * Decodes the policy for the loss of all coordinators. An unspecified value keeps the current one.
+   */
   static FailoverPolicy.CoordinatorLoss loss(
       String field, CoordinatorLoss loss, FailoverPolicy.CoordinatorLoss present) {
     return switch (loss) {
@@ -168,6 +178,6 @@ final class WireEnums {
   }
 
   private static InvalidRequestException unknown(String field) {
-    return InvalidRequestException.field(field, "is a value that this version does not know");
+    return InvalidRequestException.field(field, "has a value that this coordinator version does not support");
   }
 }

@@ -25,15 +25,23 @@ import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 
-/** Reads what belongs to the cluster as a whole. */
+/**
+ * Builds the responses to cluster-wide queries: hello, status and the list of coordinators.
+ */
 public final class ClusterQueries {
-  /** Takes a group's spec as a whole, and tries one without storing it. */
+  /**
+   * Advertises that this coordinator can replace a whole group spec, and validate one without storing it.
+   */
   private static final String WHOLE_SPECS = "whole-specs";
 
-  /** Takes many groups in one request. */
+  /**
+   * Advertises that this coordinator accepts many groups in one request.
+   */
   private static final String APPLY_GROUPS = "apply-groups";
 
-  /** A peer that has not answered its leader for so long counts as unreachable. */
+  /**
+   * A peer that has not responded to the leader for this long is reported as unreachable.
+   */
   static final long UNREACHABLE_MILLIS = 2_000;
 
   private final CoordinatorIdentity identity;
@@ -145,7 +153,9 @@ public final class ClusterQueries {
         .build();
   }
 
-  /** Those the state has registered and those the log replicates to; normally the same. */
+  /**
+   * Returns the coordinators that are registered in the state or are part of the Raft configuration. The two sets are normally equal.
+   */
   public List<Coordinator> coordinators(StateView view) {
     LogStatus log = view.log();
     Map<String, Coordinator.Builder> byId = new TreeMap<>();

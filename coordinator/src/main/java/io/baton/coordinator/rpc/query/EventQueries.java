@@ -11,9 +11,7 @@ import java.util.List;
 import java.util.function.Function;
 
 /**
- * Reads history. A query looks at no more than one page of it, so a page of one group's events may
- * be short, or empty, and still name a next one. It is short, too, before it is larger than every
- * gRPC client takes without being told (4 MB).
+ * Lists history events. A query scans at most one page of the history, so a page that is filtered by group may be short or empty and still have a next page. A page is also cut short to stay below gRPC's default message limit of 4 MB.
  */
 public final class EventQueries {
   private static final int MAX_PAGE_BYTES = 2 << 20;
@@ -29,7 +27,9 @@ public final class EventQueries {
         : view -> oldestFirst(view, group, from, limit);
   }
 
-  /** Below the floor there is only what lasts. */
+  /**
+   * Lists events in ascending order. At or below the compacted revision, only the retained history is available.
+   */
   private static ListEventsResponse oldestFirst(
       StateView view, String group, long from, int limit) {
     ListEventsResponse.Builder page = page(view, group);
@@ -62,7 +62,9 @@ public final class EventQueries {
     return page.setNextRevision(next > compacted ? next : lastingUpTo(view, group, next)).build();
   }
 
-  /** The newest lasting event up to a revision, or 0. */
+  /**
+   * Returns the revision of the newest retained event at or below the given revision, or 0 if there is none.
+   */
   private static long lastingUpTo(StateView view, String group, long revision) {
     return revision <= 0
         ? 0
@@ -84,7 +86,10 @@ public final class EventQueries {
                 .orElse(0));
   }
 
-  /** Puts what matches on the page; returns the revision of the last event looked at, or 0. */
+  /**
+   * Adds the matching events to the page, until it is full.
+   * @return the revision of the last event that was scanned, or 0 if there was none
+   */
   static long take(
       List<HistoryEvent> seen, String group, int limit, ListEventsResponse.Builder page) {
     long last = 0;

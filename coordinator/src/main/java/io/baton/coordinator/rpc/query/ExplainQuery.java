@@ -23,11 +23,15 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Says who would get a slot now, or got it then, and why everybody else did not. */
+/**
+ * Explains which member would be granted a slot now, or was granted it at a past revision, and why the other members were not chosen.
+ */
 public final class ExplainQuery {
   private ExplainQuery() {}
 
-  /** An explanation, or why there is none. */
+  /**
+   * The result of the query: either a response or a rejection.
+   */
   public record Explained(@Nullable ExplainResponse response, Outcome.@Nullable Rejected refusal) {
     private static Explained of(Optional<ExplainResponse> found, Supplier<Outcome.Rejected> none) {
       return found
@@ -61,14 +65,12 @@ public final class ExplainQuery {
     String others = ranges(group.slots().keySet());
     return notFound(
         "slot",
-        "group "
-            + groupName
-            + " has no slot "
-            + slot
-            + (others.isEmpty() ? ", nor any other" : "; it has " + others));
+        "group " + groupName + " has no slot " + slot + (others.isEmpty() ? "; it has no slots at all" : "; its slots are " + others));
   }
 
-  /** {@code 0-3, 5}. */
+  /**
+   * Formats slot numbers as ranges, such as {@code 0-3, 5}.
+   */
   private static String ranges(Set<Integer> slots) {
     StringBuilder text = new StringBuilder();
     for (int slot : slots) {
@@ -87,18 +89,12 @@ public final class ExplainQuery {
       return notFound(
           "at_revision",
           view.state().chronicles().isEmpty()
-              ? "revision %d is forgotten: history begins after revision %d"
-                  .formatted(at, compacted)
-              : "revision %d is forgotten: up to %d history keeps only who was active and why, for a time"
-                  .formatted(at, compacted));
+              ? "revision %d has been compacted; the history starts after revision %d".formatted(at, compacted)
+              : "revision %d has been compacted; up to revision %d, the history retains only which member was active and why, and only for a limited time".formatted(at, compacted));
     }
     return notFound(
         "at_revision",
-        "history holds no decision about "
-            + group
-            + " under revision "
-            + at
-            + ": decisions are the events that name candidates");
+        "the history has no placement decision for group " + group + " at revision " + at + "; use the revision of an event that lists candidates");
   }
 
   private static Outcome.Rejected notFound(String field, String message) {

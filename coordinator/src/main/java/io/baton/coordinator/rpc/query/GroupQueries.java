@@ -14,7 +14,9 @@ import io.baton.proto.v1.ListGroupsResponse;
 import java.util.Optional;
 import java.util.function.Function;
 
-/** Reads groups. Each query is a short function for the core thread. */
+/**
+ * Builds the queries that read groups. Each query is a short function that runs on the core thread.
+ */
 public final class GroupQueries {
   private final long safeTtlMillis;
 
@@ -45,7 +47,9 @@ public final class GroupQueries {
     return page.build();
   }
 
-  /** Empty: there is no such group. */
+  /**
+   * Returns a query for one group. Its result is empty if the group does not exist.
+   */
   public Function<StateView, Optional<GetGroupResponse>> get(GetGroupRequest request) {
     String name = FieldValidation.name("name", request.getName());
     return view ->
@@ -58,13 +62,17 @@ public final class GroupQueries {
                         .build());
   }
 
-  /** One group; empty where there is none. */
+  /**
+   * Returns the encoded group, or empty if it does not exist.
+   */
   public Optional<io.baton.proto.v1.Group> find(StateView view, String name) {
     return Optional.ofNullable(view.state().group(name))
         .map(new StateCodec(view, safeTtlMillis)::encode);
   }
 
-  /** A group as it would be with a valid spec that is not stored. */
+  /**
+   * Returns the name, spec and warnings that a group would have with the given valid spec, without storing it.
+   */
   public io.baton.proto.v1.Group preview(StateView view, String name, GroupSpec spec) {
     return io.baton.proto.v1.Group.newBuilder()
         .setName(name)

@@ -5,11 +5,15 @@ import io.baton.coordinator.state.Group;
 import java.util.Collection;
 import java.util.List;
 
-/** The groups that a page of a list looks at. */
+/**
+ * Selects the groups to scan for one page of a list query.
+ */
 final class GroupRange {
   private GroupRange() {}
 
-  /** Those from a name on, in order; where {@code only} is not empty, that one among them. */
+  /**
+   * Returns the groups in name order, starting at {@code from} inclusive. If {@code only} is not empty, the result is restricted to the group with that name.
+   */
   static Collection<Group> of(StateView view, String only, String from) {
     if (only.isEmpty()) {
       return view.state().groups().tailMap(from).values();

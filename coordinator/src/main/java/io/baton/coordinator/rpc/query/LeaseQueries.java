@@ -11,10 +11,14 @@ import io.baton.proto.v1.ListLeasesResponse;
 import java.util.Optional;
 import java.util.function.Function;
 
-/** Reads leases, in the order of group and slot. */
+/**
+ * Lists leases, ordered by group and slot.
+ */
 public final class LeaseQueries {
 
-  /** Empty: there is no such group. */
+  /**
+   * Returns a query for one page of leases. Its result is empty if the requested group does not exist.
+   */
   public Function<StateView, Optional<ListLeasesResponse>> list(ListLeasesRequest request) {
     String only = FieldValidation.nameOrEmpty("group", request.getGroup());
     int limit = FieldValidation.limit(request.getPage());

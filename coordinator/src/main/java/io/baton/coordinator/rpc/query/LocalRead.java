@@ -7,8 +7,7 @@ import io.baton.coordinator.service.StateView;
 import java.util.function.Function;
 
 /**
- * Reads applied state at once, as {@link CoordinatorApi#read} promises for what is not
- * linearizable.
+ * Runs a query synchronously against the locally applied state. It relies on {@link CoordinatorApi#read} responding immediately to a read that is not linearizable.
  */
 public final class LocalRead<T> implements ResponseHandler<T> {
   private T value;
@@ -17,7 +16,9 @@ public final class LocalRead<T> implements ResponseHandler<T> {
     value = otherwise;
   }
 
-  /** Core thread. The answer, or {@code otherwise} where the coordinator refuses. */
+  /**
+   * Returns the query's result, or the fallback value if the read fails. Must be called on the core thread.
+   */
   public static <T> T of(CoordinatorApi api, Function<StateView, T> query, T otherwise) {
     LocalRead<T> read = new LocalRead<>(otherwise);
     api.read(false, query, read);
@@ -31,6 +32,6 @@ public final class LocalRead<T> implements ResponseHandler<T> {
 
   @Override
   public void refuse(RequestFailure why) {
-    // The caller has said what to take then.
+    // Keep the caller's fallback value.
   }
 }

@@ -16,11 +16,15 @@ import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Reads claims, in the order of group, name and epoch. */
+/**
+ * Lists lock claims, ordered by group, lock name and epoch.
+ */
 public final class LockQueries {
   private LockQueries() {}
 
-  /** The last claim of the page before. Its name comes last, since it may have slashes. */
+  /**
+   * A page token that identifies the last claim of the previous page. The lock name comes last because it may contain slashes.
+   */
   private record After(String group, long epoch, String name) {
     private static final Pattern TOKEN = Pattern.compile("(?s)([^/]+)/([0-9]{1,19})/(.+)");
 
@@ -30,7 +34,7 @@ public final class LockQueries {
       }
       Matcher parts = TOKEN.matcher(token);
       if (!parts.matches() || new BigInteger(parts.group(2)).bitLength() >= Long.SIZE) {
-        throw InvalidRequestException.field("page.token", "is not the 'next' of an earlier page");
+        throw InvalidRequestException.field("page.token", "is not a valid page token; use the 'next' value of the previous page");
       }
       return new After(parts.group(1), Long.parseLong(parts.group(2)), parts.group(3));
     }
@@ -44,7 +48,9 @@ public final class LockQueries {
     }
   }
 
-  /** Empty: there is no such group. */
+  /**
+   * Returns a query for one page of claims. Its result is empty if the requested group does not exist.
+   */
   public static Function<StateView, Optional<ListLocksResponse>> list(ListLocksRequest request) {
     String only = FieldValidation.nameOrEmpty("group", request.getGroup());
     int limit = FieldValidation.limit(request.getPage());

@@ -13,7 +13,9 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
 
-/** Reads members, present and gone, in the order of group and id. */
+/**
+ * Lists present and gone members, ordered by group and id.
+ */
 public final class MemberQueries {
   private final long safeTtlMillis;
 
@@ -21,7 +23,9 @@ public final class MemberQueries {
     this.safeTtlMillis = safeTtlMillis;
   }
 
-  /** Empty: there is no such group. */
+  /**
+   * Returns a query for one page of members. Its result is empty if the requested group does not exist.
+   */
   public Function<StateView, Optional<ListMembersResponse>> list(ListMembersRequest request) {
     String only = FieldValidation.nameOrEmpty("group", request.getGroup());
     int limit = FieldValidation.limit(request.getPage());
@@ -51,7 +55,9 @@ public final class MemberQueries {
     return page.build();
   }
 
-  /** Present and gone members as one list, of which no more is copied than a page can take. */
+  /**
+   * Merges the present and gone members after the given id, in id order. At most {@code atMost} of each kind are copied.
+   */
   private static Collection<Member> membersAfter(Group group, String afterId, int atMost) {
     TreeMap<String, Member> merged = new TreeMap<>();
     group.members().tailMap(afterId).values().stream()

@@ -4,8 +4,7 @@ import io.baton.coordinator.rpc.codec.InvalidRequestException;
 import io.baton.coordinator.state.spec.StateLimits;
 
 /**
- * The last key of the page before: {@code group} and, below it, {@code key}; both empty for the
- * first page. Names have no slash, so a slash parts the two.
+ * A page token that identifies the last item of the previous page by its group and its key within that group. Both are empty for the first page. The two parts are separated by a slash, which names cannot contain.
  */
 record PageToken(String group, String key) {
   private static final String FIELD = "page.token";
@@ -17,21 +16,25 @@ record PageToken(String group, String key) {
     boolean ours =
         token.isEmpty() || (StateLimits.isName(group) && (slash < 0 || StateLimits.isName(key)));
     if (!ours) {
-      throw InvalidRequestException.field(FIELD, "is not the 'next' of an earlier page");
+      throw InvalidRequestException.field(FIELD, "is not a valid page token; use the 'next' value of the previous page");
     }
     return new PageToken(group, key);
   }
 
-  /** The slot a token of leases stands for. */
+  /**
+   * Returns the key as a slot number, or -1 if the key is empty. Used for lists of leases.
+   */
   int slot() {
     try {
       return key.isEmpty() ? -1 : Integer.parseInt(key);
     } catch (NumberFormatException e) {
-      throw InvalidRequestException.field(FIELD, "is not the 'next' of an earlier page");
+      throw InvalidRequestException.field(FIELD, "is not a valid page token; use the 'next' value of the previous page");
     }
   }
 
-  /** Where a page of everything begins: in which group, this one included. */
+  /**
+   * Returns the first group to scan for the next page, inclusive.
+   */
   String fromGroup() {
     return group;
   }
