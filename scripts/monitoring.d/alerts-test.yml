@@ -1,10 +1,11 @@
-# For "promtool test rules". Each test asks for all alerts that fire, so it also says which do not. A value a minute.
+# Unit tests for "promtool test rules". Each assertion lists all firing alerts, so it also verifies that no other alert
+# fires. Input series have one sample per minute.
 rule_files:
   - ../../deploy/src/main/dist/monitoring/alerts.yml
 evaluation_interval: 30s
 
 tests:
-  - name: a lost coordinator is a warning, and a lost majority is critical for its own cluster alone
+  - name: losing one coordinator is a warning, and losing the majority is critical for that cluster only
     interval: 1m
     input_series:
       - {series: 'up{job="baton", cluster="a", instance="n1"}', values: 1x9}
@@ -29,7 +30,7 @@ tests:
           - {labels: '{alertname="BatonCoordinatorDown", cluster="a", instance="n2"}', value: 1}
           - {labels: '{alertname="BatonCoordinatorDown", cluster="a", instance="n3"}', value: 1}
 
-  - name: where no coordinator answers there is no leader
+  - name: BatonNoLeader fires if all coordinators are down
     interval: 1m
     input_series:
       - {series: 'up{job="baton", cluster="a", instance="n1"}', values: 0x3}
@@ -40,14 +41,14 @@ tests:
           - {labels: '{alertname="BatonNoLeader", cluster="a"}', value: 1}
           - {labels: '{alertname="BatonCoordinatorDown", cluster="a", instance="n1"}', value: 1}
 
-  - name: who does not reach a leader that is there
+  - name: a coordinator or member that cannot reach an existing leader fires an alert
     interval: 1m
     input_series:
       - {series: 'baton_raft_is_leader{cluster="a", instance="n1"}', values: 1x3}
       - {series: 'baton_raft_has_leader{cluster="a", instance="n1"}', values: 1x3}
       - {series: 'baton_raft_has_leader{cluster="a", instance="n2"}', values: 0x3}
       - {series: 'baton_agent_connected{cluster="a", instance="m"}', values: 0x3}
-      - {series: 'baton_agent_connected{cluster="a", instance="well"}', values: 1x3}
+      - {series: 'baton_agent_connected{cluster="a", instance="healthy"}', values: 1x3}
     promql_expr_test:
       - {expr: *firing, eval_time: 30s}
       - expr: *firing
@@ -56,7 +57,7 @@ tests:
           - {labels: '{alertname="BatonCoordinatorCutOff", cluster="a", instance="n2"}', value: 1}
           - {labels: '{alertname="BatonMemberDisconnected", cluster="a", instance="m"}', value: 1}
 
-  - name: a follower is behind only if it answers
+  - name: BatonFollowerBehind fires only for a reachable follower
     interval: 1m
     input_series:
       - {series: 'baton_raft_peer_lag_entries{cluster="a", instance="n1", peer="n2"}', values: 5000x9}
@@ -70,7 +71,7 @@ tests:
         exp_samples:
           - {labels: '{alertname="BatonFollowerBehind", cluster="a", peer="n2"}', value: 1}
 
-  - name: a rolling restart is not many elections
+  - name: a rolling restart does not fire BatonFrequentElections
     interval: 1m
     input_series:
       - {series: 'baton_raft_elections_total{cluster="a", instance="n1"}', values: 0 1 2 3x17}
@@ -81,7 +82,7 @@ tests:
         exp_samples:
           - {labels: '{alertname="BatonFrequentElections", cluster="b"}', value: 1}
 
-  - name: what a process says of itself
+  - name: a stuck coordinator, a full disk and a stuck member each fire an alert
     interval: 1m
     input_series:
       - {series: 'baton_core_responsive{instance="n1"}', values: 0x3}
@@ -98,21 +99,21 @@ tests:
           - {labels: '{alertname="BatonDiskFull", instance="n2"}', value: 1}
           - {labels: '{alertname="BatonMemberStuck", instance="m1"}', value: 1}
 
-  - name: five slow ones in a hundred are too many, and one in a thousand is not
+  - name: latency alerts fire if 5% of samples are slow, but not if 0.1% are
     interval: 1m
     input_series:
       - {series: 'baton_raft_fsync_seconds_bucket{instance="slow", le="0.25"}', values: 0+950x20}
       - {series: 'baton_raft_fsync_seconds_bucket{instance="slow", le="0.5"}', values: 0+1000x20}
       - {series: 'baton_raft_fsync_seconds_bucket{instance="slow", le="+Inf"}', values: 0+1000x20}
-      - {series: 'baton_raft_fsync_seconds_bucket{instance="quick", le="0.25"}', values: 0+999x20}
-      - {series: 'baton_raft_fsync_seconds_bucket{instance="quick", le="0.5"}', values: 0+1000x20}
-      - {series: 'baton_raft_fsync_seconds_bucket{instance="quick", le="+Inf"}', values: 0+1000x20}
+      - {series: 'baton_raft_fsync_seconds_bucket{instance="fast", le="0.25"}', values: 0+999x20}
+      - {series: 'baton_raft_fsync_seconds_bucket{instance="fast", le="0.5"}', values: 0+1000x20}
+      - {series: 'baton_raft_fsync_seconds_bucket{instance="fast", le="+Inf"}', values: 0+1000x20}
       - {series: 'baton_agent_renewal_seconds_bucket{instance="slow", le="1.0"}', values: 0+950x20}
       - {series: 'baton_agent_renewal_seconds_bucket{instance="slow", le="2.5"}', values: 0+1000x20}
       - {series: 'baton_agent_renewal_seconds_bucket{instance="slow", le="+Inf"}', values: 0+1000x20}
-      - {series: 'baton_agent_renewal_seconds_bucket{instance="quick", le="1.0"}', values: 0+999x20}
-      - {series: 'baton_agent_renewal_seconds_bucket{instance="quick", le="2.5"}', values: 0+1000x20}
-      - {series: 'baton_agent_renewal_seconds_bucket{instance="quick", le="+Inf"}', values: 0+1000x20}
+      - {series: 'baton_agent_renewal_seconds_bucket{instance="fast", le="1.0"}', values: 0+999x20}
+      - {series: 'baton_agent_renewal_seconds_bucket{instance="fast", le="2.5"}', values: 0+1000x20}
+      - {series: 'baton_agent_renewal_seconds_bucket{instance="fast", le="+Inf"}', values: 0+1000x20}
     promql_expr_test:
       - {expr: *firing, eval_time: 9m}
       - expr: *firing
@@ -121,7 +122,7 @@ tests:
           - {labels: '{alertname="BatonSlowDisk", instance="slow"}', value: 1}
           - {labels: '{alertname="BatonSlowRenewals", instance="slow"}', value: 1}
 
-  - name: backups and certificates
+  - name: overdue backups and expiring certificates fire alerts
     interval: 1m
     input_series:
       - {series: 'baton_backup_interval_seconds{instance="n1"}', values: 300x30}
@@ -141,13 +142,13 @@ tests:
           - {labels: '{alertname="BatonCertificateEnds", instance="n2"}', value: 1}
           - {labels: '{alertname="BatonBackupOverdue", instance="n1"}', value: 1}
 
-  - name: a group has one alert, that of the worst it lacks, and none for actives while it is paused
+  - name: a group fires only its most severe alert, and a paused group fires none for missing active members
     interval: 1m
     input_series:
-      - {series: 'baton_group_slots{instance="n1", group="well"}', values: 1x5}
-      - {series: 'baton_group_active_slots{instance="n1", group="well"}', values: 1x5}
-      - {series: 'baton_group_standbys{instance="n1", group="well"}', values: 1x5}
-      - {series: 'baton_group_paused{instance="n1", group="well"}', values: 0x5}
+      - {series: 'baton_group_slots{instance="n1", group="healthy"}', values: 1x5}
+      - {series: 'baton_group_active_slots{instance="n1", group="healthy"}', values: 1x5}
+      - {series: 'baton_group_standbys{instance="n1", group="healthy"}', values: 1x5}
+      - {series: 'baton_group_paused{instance="n1", group="healthy"}', values: 0x5}
       - {series: 'baton_group_slots{instance="n1", group="none"}', values: 1x5}
       - {series: 'baton_group_active_slots{instance="n1", group="none"}', values: 0x5}
       - {series: 'baton_group_standbys{instance="n1", group="none"}', values: 0x5}
@@ -177,7 +178,7 @@ tests:
           - {labels: '{alertname="BatonSlotsWithoutActive", group="some"}', value: 1}
           - {labels: '{alertname="BatonNoStandby", group="alone"}', value: 1}
 
-  - name: a change of leader does not begin an alert anew
+  - name: a leader change does not reset a firing group alert
     interval: 1m
     input_series:
       - {series: 'baton_group_active_slots{instance="n1", group="g"}', values: 0x2 stale}
@@ -188,7 +189,7 @@ tests:
         exp_samples:
           - {labels: '{alertname="BatonGroupWithoutActive", group="g"}', value: 1}
 
-  - name: a failover is told for five minutes, also by a leader that has not counted it
+  - name: BatonFailover fires for five minutes, even if the current leader did not count the failover
     interval: 1m
     input_series:
       - {series: 'baton_group_last_failover_timestamp_seconds{instance="n1", group="g"}', values: 0 0 stale}
@@ -206,7 +207,7 @@ tests:
         exp_samples:
           - {labels: '{alertname="BatonGroupFlapping", group="f"}', value: 1}
 
-  - name: a pause is too long after four hours, whoever leads
+  - name: BatonPausedTooLong fires after four hours, even across a leader change
     interval: 1m
     input_series:
       - {series: 'baton_group_paused{instance="n1", group="g"}', values: 1x99 stale}
@@ -218,7 +219,7 @@ tests:
         exp_samples:
           - {labels: '{alertname="BatonPausedTooLong", group="g"}', value: 1}
 
-  - name: two that are active count only if both stay so
+  - name: BatonTooManyActives fires only if two members stay active
     interval: 1m
     input_series:
       - {series: 'baton_group_slots{instance="n1", group="g"}', values: 1x9}
@@ -232,7 +233,7 @@ tests:
         exp_samples:
           - {labels: '{alertname="BatonTooManyActives", group="g"}', value: 1}
 
-  - name: a command may fail now and then
+  - name: BatonCommandFailing fires for repeated failures, but not for a single one
     interval: 1m
     input_series:
       - {series: 'baton_run_failures_total{instance="often"}', values: 0+1x15}
@@ -243,7 +244,7 @@ tests:
         exp_samples:
           - {labels: '{alertname="BatonCommandFailing", instance="often"}', value: 1}
 
-  - name: a forced stop fires for ten minutes, and a clean stop never does
+  - name: BatonForcedStop fires for ten minutes after a forced stop, and never for a clean stop
     interval: 1m
     input_series:
       - {series: 'baton_stops_total{cluster="a", instance="n1", kind="forced"}', values: 0x2 1x17}
@@ -257,7 +258,7 @@ tests:
           - {labels: '{alertname="BatonForcedStop", cluster="a"}', value: 1}
       - {expr: *firing, eval_time: 14m}
 
-  - name: a command must run on the active member, but not on a standby or during a restart
+  - name: BatonCommandDown fires on the active member, but not on a standby or during a restart
     interval: 1m
     input_series:
       - {series: 'baton_agent_active{instance="dead", group="g", member="a"}', values: 1x5}

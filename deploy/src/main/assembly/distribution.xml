@@ -53,7 +53,7 @@
         </includes>
       </unpackOptions>
     </dependencySet>
-    <!-- For "baton lb kubernetes" alone. -->
+    <!-- Only "baton lb kubernetes" uses these libraries. -->
     <dependencySet>
       <outputDirectory>lib/kubernetes</outputDirectory>
       <scope>runtime</scope>
@@ -65,7 +65,7 @@
         <include>tools.jackson*:*</include>
       </includes>
     </dependencySet>
-    <!-- For "baton certs" alone. -->
+    <!-- Only "baton certs" uses these libraries. -->
     <dependencySet>
       <outputDirectory>lib/certs</outputDirectory>
       <scope>runtime</scope>

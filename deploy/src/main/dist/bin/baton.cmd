@@ -1,7 +1,7 @@
 @echo off
-rem Starts the coordinator ("baton server ...") or the command line (anything else) on Windows.
-rem BATON_HEAP: the server's heap (512m).  BATON_JAVA_OPTS: more JVM options.
-rem BATON_JAVA_HOME, then JAVA_HOME, then PATH decide which Java is used. It must be 17 or later.
+rem Starts the coordinator ("baton server ...") or the CLI (any other subcommand) on Windows.
+rem BATON_HEAP sets the coordinator's maximum heap size (default: 512m). BATON_JAVA_OPTS adds JVM options.
+rem Java 17 or later is required. It is looked up in BATON_JAVA_HOME, JAVA_HOME and PATH, in that order.
 setlocal
 
 set "BATON_JAVA=java.exe"

@@ -1,4 +1,5 @@
-# One address for whoever is active: the Service jobs. It has no selector; "baton lb kubernetes" writes its endpoint.
+# The Service "jobs" is a stable endpoint for the active member. It has no selector, because "baton lb kubernetes"
+# maintains its EndpointSlice.
 apiVersion: v1
 kind: Service
 metadata:
@@ -12,7 +13,7 @@ kind: Deployment
 metadata:
   name: jobs-address
 spec:
-  # Both write the same; one of them is always there.
+  # Two replicas for availability. They write the same endpoints, so they do not conflict.
   replicas: 2
   selector:
     matchLabels: {app: jobs-address}
@@ -45,7 +46,7 @@ rules:
   - apiGroups: [discovery.k8s.io]
     resources: [endpointslices]
     verbs: [list, create, update]
-  # With --pod-label instead of --service:
+  # Use this rule if you pass --pod-label instead of --service:
   # - apiGroups: [""]
   #   resources: [pods]
   #   verbs: [list, patch]

@@ -1,4 +1,5 @@
-# A command that runs in one of two pods, the active one. Its image has the command, Java 17 and /opt/baton.
+# Cold standby: the command runs only in the active one of two pods. The image must contain the command, Java 17 and
+# /opt/baton.
 apiVersion: apps/v1
 kind: Deployment
 metadata:
@@ -11,7 +12,7 @@ spec:
     metadata:
       labels: {app: jobs}
     spec:
-      # Longer than --stop-grace.
+      # Must exceed --stop-grace.
       terminationGracePeriodSeconds: 30
       containers:
         - name: jobs
@@ -34,7 +35,8 @@ spec:
           ports:
             - {name: http, containerPort: 8080}
             - {name: role, containerPort: 7080}
-          # Asked of Baton, whatever the role: a rollout waits for members that are fit, not for one that is active.
+          # The probes query the supervisor. /ready succeeds on a healthy member whether it is active or passive, so a
+          # rollout does not wait for a pod to become active.
           startupProbe:
             httpGet: {path: /ready, port: role}
             periodSeconds: 1

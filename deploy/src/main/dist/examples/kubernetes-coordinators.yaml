@@ -1,10 +1,10 @@
-# Three coordinators in the namespace baton. They need the secret baton-coordinators, with ca.crt, tls.crt and tls.key,
-# and the name of the image in your registry: docs/operations/deployment.md has the commands.
+# Runs three coordinators in the namespace "baton". First create the Secret "baton-coordinators" with ca.crt, tls.crt
+# and tls.key, and set the image name to one in your registry. See docs/operations/deployment.md for the commands.
 apiVersion: v1
 kind: ConfigMap
 metadata: {name: baton, namespace: baton}
 data:
-  # What a coordinator advertises belongs to its id for ever: choose the namespace before the first start.
+  # A coordinator's advertised addresses are permanently tied to its ID, so choose the namespace before the first start.
   baton.yaml: |
     cluster: prod
     node:
@@ -29,7 +29,7 @@ kind: Service
 metadata: {name: baton, namespace: baton}
 spec:
   clusterIP: None
-  # None is ready before they have found each other.
+  # The coordinators must be able to resolve each other before any of them becomes ready.
   publishNotReadyAddresses: true
   selector: {app: baton}
   ports:
@@ -50,11 +50,12 @@ kind: StatefulSet
 metadata: {name: baton, namespace: baton}
 spec:
   serviceName: baton
-  # As many as baton.yaml lists. Scaling changes no membership: "baton coordinator add" and "remove" do.
+  # Must match the number of coordinators in baton.yaml. Scaling does not change the Raft membership; use "baton
+  # coordinator add" and "baton coordinator remove" for that.
   replicas: 3
-  # The first start needs all three. A rolling update still takes one at a time.
+  # Bootstrap requires all three pods. A rolling update still replaces one pod at a time.
   podManagementPolicy: Parallel
-  # Agents find their way back to one before the next is stopped.
+  # Gives agents time to reconnect to a restarted coordinator before the next one is stopped.
   minReadySeconds: 10
   selector:
     matchLabels: {app: baton}
@@ -63,7 +64,7 @@ spec:
       labels: {app: baton}
     spec:
       automountServiceAccountToken: false
-      # They would be variables that begin with BATON_, as its settings do.
+      # Service links would add BATON_* environment variables, which collide with the coordinator's settings.
       enableServiceLinks: false
       terminationGracePeriodSeconds: 30
       securityContext:
@@ -97,7 +98,7 @@ spec:
             - {name: api, containerPort: 7000}
             - {name: http, containerPort: 7001}
             - {name: raft, containerPort: 7002}
-          # No limit of processor time: a leader that is throttled loses elections.
+          # There is no CPU limit, because a throttled leader can lose its leadership.
           resources:
             requests: {cpu: 500m, memory: 1Gi}
             limits: {memory: 1Gi}
@@ -121,13 +122,13 @@ spec:
             - {name: data, mountPath: /var/lib/baton}
             - {name: config, mountPath: /etc/baton/config, readOnly: true}
             - {name: tls, mountPath: /etc/baton/tls, readOnly: true}
-            # Native libraries are unpacked there.
+            # The coordinator unpacks native libraries into /tmp.
             - {name: tmp, mountPath: /tmp}
       volumes:
         - name: config
           configMap: {name: baton}
         - name: tls
-          # 288 is 0440.
+          # Decimal 288 is the octal mode 0440.
           secret: {secretName: baton-coordinators, defaultMode: 288}
         - name: tmp
           emptyDir: {}

@@ -1,5 +1,5 @@
-# A service that runs in both pods, and is told by HTTP which one is active. Its image has the service, Java 17 and
-# /opt/baton.
+# Warm standby: the service runs in both pods, and is promoted and demoted through HTTP requests. The image must contain
+# the service, Java 17 and /opt/baton.
 apiVersion: apps/v1
 kind: Deployment
 metadata:
@@ -37,7 +37,8 @@ spec:
           ports:
             - {name: http, containerPort: 8080}
             - {name: role, containerPort: 7080}
-          # Asked of Baton, whatever the role: a rollout waits for members that are fit, not for one that is active.
+          # The probes query the supervisor. /ready succeeds on a healthy member whether it is active or passive, so a
+          # rollout does not wait for a pod to become active.
           startupProbe:
             httpGet: {path: /ready, port: role}
             periodSeconds: 1

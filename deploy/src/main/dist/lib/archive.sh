@@ -1,15 +1,15 @@
 # shellcheck shell=sh disable=SC2034,SC2154
-# The class-data archive of one Java and these jars, for bin/baton, which has set $home and $java. Beside it lies the
-# native library of RocksDB, unpacked: together they save more than half of what a start costs.
+# Finds and builds the AppCDS archive for the current JVM and jars. bin/baton sources this file after setting $home and
+# $java. RocksDB's native library is unpacked next to the archive. Together they cut the startup time by more than half.
 
-# It lies beside the jars, or in the user's cache where the installation is read-only. It is code: never where others
-# may write.
+# The archive is stored in the installation directory, or in the user's cache if the installation is read-only. It
+# contains executable code, so it must never be stored in a directory that other users can write to.
 cache=${XDG_CACHE_HOME:-${HOME:+$HOME/.cache}}
 cache=${cache:+$cache/baton}
 
-# Sets $key, which names the archive, and $archive: its file, or nothing where there is none. The JVM itself compares
-# times and sizes of jars only, and both can be the same after a change: so what is in ours counts, too. A directory
-# doesn't count: each build makes it anew.
+# Sets $key to the archive's name, and $archive to its path, or to an empty string if it does not exist. The JVM
+# validates only the sizes and modification times of jars, which can stay the same after a change, so the key also
+# covers the contents of Baton's own jars. It ignores directories, because every build recreates them.
 find_archive() {
   key=$({
     stat -L -c '%n %s %Y' "$java" "$home"/lib/*.* || stat -L -f '%N %z %m' "$java" "$home"/lib/*.*
@@ -19,61 +19,63 @@ find_archive() {
   archive=$home/archive/$key.jsa
   if [ -r "$archive" ]; then return; fi
   archive=$cache/$key.jsa
-  # Every sh that we know has -O.
+  # -O is not POSIX, but all common shells support it.
   # shellcheck disable=SC3067
   if [ -r "$archive" ] && [ -O "$archive" ]; then return; fi
   archive=
 }
 
-# Makes it, or says in $problem why not. It changes this process's traps and environment: nothing else may need them.
-make_archive() {
+# Builds the archive, or returns 1 and sets $archive_error. This function changes the shell's traps and environment, so
+# the caller must exit afterwards.
+build_archive() {
   unset JDK_JAVA_OPTIONS JAVA_TOOL_OPTIONS _JAVA_OPTIONS
-  problem="$home/archive can't be written, nor a cache of this user"
+  archive_error="neither $home/archive nor the user's cache directory is writable"
   for directory in "$home/archive" ${cache:+"$cache"}; do
     if mkdir -p "$directory" 2>/dev/null && [ -w "$directory" ]; then break; fi
     directory=
   done
   [ -n "$directory" ] || return 1
   if [ "$(df -Pk "$directory" | awk 'NR == 2 { print $4 }')" -lt 1000000 ]; then
-    problem="less than 1 GB is free in $directory"
+    archive_error="less than 1 GB is free in $directory"
     return 1
   fi
 
-  # The directory that it is made in is the lock, too. After an hour nobody is at work there any more.
+  # The work directory also serves as a lock. One that is older than an hour is considered abandoned.
   work=$directory/$key.new
   find "$directory" -name '*.new' -mmin +60 -prune -exec rm -rf {} +
   if ! mkdir "$work" 2>/dev/null; then
-    problem="another process is making it in $work"
+    archive_error="another process is already building it in $work"
     return 1
   fi
   trap 'rm -rf "$work"' EXIT
   trap 'exit 1' HUP INT TERM
 
-  # Java 17 stores objects with G1 only, and uses them with any collector.
+  # Java 17 archives heap objects only with G1, but the resulting archive works with any collector.
   if ! "$java" -Xshare:dump -XX:SharedClassListFile="$home/lib/classes.txt" -XX:SharedArchiveFile="$work/new.jsa" \
     -XX:+UseG1GC -Xmx256m -cp "$home/lib/*" >"$work/log" 2>&1; then
-    problem="Java says: $(tail -n 1 "$work/log")"
+    archive_error="java -Xshare:dump failed: $(tail -n 1 "$work/log")"
     return 1
   fi
   mkdir "$work/lib"
   if ! "$java" -cp "$home/lib/*" io.baton.coordinator.storage.RocksLibrary "$work/lib" >"$work/log" 2>&1; then
-    problem="RocksDB's library can't be unpacked: $(head -n 1 "$work/log")"
+    archive_error="cannot unpack the RocksDB native library: $(head -n 1 "$work/log")"
     return 1
   fi
   rm -rf "$directory/$key.lib"
   mv "$work/lib" "$directory/$key.lib"
   mv "$work/new.jsa" "$directory/$key.jsa"
-  # Of older ones the newest stays, for whoever changes between two Javas.
+  # Keep the previous archive too, for users who switch between two JVMs, and delete the older ones.
   # shellcheck disable=SC2012
   ls -t "$directory"/*.jsa | tail -n +3 | while IFS= read -r old; do rm -rf "$old" "${old%.jsa}.lib"; done
 }
 
-# Has it made at the lowest priority by a process that outlives this one. Not in a container, nor where this process
-# has its time or memory rationed: whoever it starts would take from its share.
-make_archive_meanwhile() {
-  groups=/sys/fs/cgroup
-  own=$groups$(sed -n 's/^0:://p' /proc/self/cgroup 2>/dev/null || true)
-  if [ $$ -eq 1 ] || grep -qs '^[0-9]' "$own/memory.max" "$own/cpu.max" "$groups/cpu/cpu.cfs_quota_us" ||
-    grep -Eqs '^[0-9]{1,15}$' "$groups/memory/memory.limit_in_bytes"; then return; fi
+# Builds the archive in a detached process at the lowest priority. Does nothing in a container or under a cgroup CPU or
+# memory limit, because the build would use up resources that the coordinator needs.
+build_archive_in_background() {
+  cgroup_root=/sys/fs/cgroup
+  own_cgroup=$cgroup_root$(sed -n 's/^0:://p' /proc/self/cgroup 2>/dev/null || true)
+  if [ $$ -eq 1 ] ||
+    grep -qs '^[0-9]' "$own_cgroup/memory.max" "$own_cgroup/cpu.max" "$cgroup_root/cpu/cpu.cfs_quota_us" ||
+    grep -Eqs '^[0-9]{1,15}$' "$cgroup_root/memory/memory.limit_in_bytes"; then return; fi
   (cd / && nice -n 19 "$home/bin/baton" server --prepare </dev/null >/dev/null 2>&1 &)
 }

@@ -1,13 +1,14 @@
 # shellcheck shell=sh
-# The part of bin/baton that is specific to "baton run", whose command must inherit exactly what the launcher did.
-# The shell and the JVM both change that state, so it is saved for the supervisor (see Inheritance.java).
+# Launcher functions for "baton run". The supervised command must inherit the signal masks, file descriptors and
+# environment that the launcher was started with. The shell and the JVM both change that state, so it is saved for the
+# supervisor (see Inheritance.java).
 
 # save_inheritance SIGNAL_MASKS
 save_inheritance() {
   BATON_INHERITED=$1
   for descriptor in "/proc/$$/fd/"*; do
     descriptor=${descriptor##*/}
-    # Only a descriptor that another program inherits counts, not one of the shell's own.
+    # Record only descriptors that a child process inherits, not the shell's internal ones.
     if [ "$descriptor" -gt 2 ] && readlink "/proc/self/fd/$descriptor" >/dev/null; then
       BATON_INHERITED="$BATON_INHERITED $descriptor"
     fi

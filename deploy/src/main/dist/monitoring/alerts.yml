@@ -1,5 +1,6 @@
-# Alerts for Baton, for a scrape interval of 15 s or less. One cause makes one alert: what only follows from another
-# alert's cause stays silent. Only the leader speaks of groups, so their rules drop the label "instance".
+# Prometheus alert rules for Baton. They assume a scrape interval of at most 15 s. Each root cause fires one alert, and
+# its consequences do not fire others. Only the leader exports group metrics, so the group rules drop the label
+# "instance".
 groups:
   - name: baton-coordinators
     rules:
@@ -8,79 +9,79 @@ groups:
         for: 30s
         labels: {severity: critical}
         annotations:
-          summary: "No coordinator knows a leader: leases run out, and none is granted."
-          action: "Start a majority of the coordinators, and see that they reach each other. Try: baton status"
+          summary: "The cluster has no leader. Leases are expiring, and no new leases can be granted."
+          action: "Make sure that a majority of the coordinators are running and can reach each other. Run: baton status"
 
       - alert: BatonCoordinatorDown
         expr: up{job="baton"} == 0
         for: 1m
         labels: {severity: warning}
         annotations:
-          summary: "Coordinator {{ $labels.instance }} does not answer Prometheus."
-          action: "Start it again. If it runs, see the target's error in Prometheus: 403 means a missing role."
+          summary: "Prometheus cannot scrape coordinator {{ $labels.instance }}."
+          action: "Restart the coordinator. If it is running, check the target's error in Prometheus. HTTP 403 means that Prometheus lacks the viewer role."
 
       - alert: BatonCoordinatorCutOff
         expr: baton_raft_has_leader == 0 and on (cluster) baton_raft_is_leader == 1
         for: 1m
         labels: {severity: warning}
         annotations:
-          summary: "Coordinator {{ $labels.instance }} does not hear the leader."
-          action: "See that the Raft ports of the coordinators reach each other."
+          summary: "Coordinator {{ $labels.instance }} has lost contact with the leader."
+          action: "Check that the coordinators can reach each other's Raft ports."
 
       - alert: BatonCoordinatorStuck
         expr: baton_core_responsive == 0
         for: 1m
         labels: {severity: critical}
         annotations:
-          summary: "The core thread of {{ $labels.instance }} does not answer."
-          action: "Look at its processor, its heap and its disk. Take a thread dump, and start it again."
+          summary: "The core thread of coordinator {{ $labels.instance }} is unresponsive."
+          action: "Check the coordinator's CPU, heap and disk. Take a thread dump, then restart it."
 
       - alert: BatonFollowerBehind
         expr: max by (cluster, peer) (baton_raft_peer_lag_entries > 1000 and baton_raft_peer_silent_seconds < 10)
         for: 5m
         labels: {severity: warning}
         annotations:
-          summary: "Coordinator {{ $labels.peer }} answers the leader, and does not catch up."
-          action: "Look at its disk, and at the network to it."
+          summary: "Coordinator {{ $labels.peer }} is reachable, but lags more than 1,000 log entries behind the leader."
+          action: "Check the follower's disk and its network connection to the leader."
 
       - alert: BatonFrequentElections
         expr: max by (cluster) (increase(baton_raft_elections_total[15m])) > 5
         for: 1m
         labels: {severity: warning}
         annotations:
-          summary: "More than five leaders were elected in 15 minutes."
-          action: "Look for slow disks, lost packets and starved processors. The logs say why a leader stepped down."
+          summary: "There were more than five leader elections in the last 15 minutes."
+          action: "Check for slow disks, packet loss and CPU starvation. The coordinators' logs show why a leader stepped down."
 
       - alert: BatonSlowDisk
         expr: histogram_quantile(0.99, rate(baton_raft_fsync_seconds_bucket[5m])) > 0.25
         for: 10m
         labels: {severity: warning}
         annotations:
-          summary: "The log of {{ $labels.instance }} waits more than 250 ms for one sync in a hundred."
-          action: "Give the data directory a disk of its own, or a faster one."
+          summary: "The p99 fsync latency of the Raft log on {{ $labels.instance }} is above 250 ms."
+          action: "Move the data directory to a dedicated or faster disk."
 
       - alert: BatonDiskFull
         expr: baton_read_only == 1
         labels: {severity: critical}
         annotations:
-          summary: "The disk of {{ $labels.instance }} is nearly full. As the leader it takes no commands and no new sessions."
-          action: "Free space where its data directory is."
+          summary: "The disk of coordinator {{ $labels.instance }} is almost full. If it is the leader, it rejects commands and new sessions."
+          action: "Free up space on the file system of the data directory."
 
       - alert: BatonBackupOverdue
         expr: time() - baton_backup_timestamp_seconds > 2 * baton_backup_interval_seconds + 120
         for: 10m
         labels: {severity: warning}
         annotations:
-          summary: "Coordinator {{ $labels.instance }} has missed two backups."
-          action: "Its log says why no backup was written."
+          summary: "Coordinator {{ $labels.instance }} has missed two scheduled backups."
+          action: "Check the coordinator's log for the backup error."
 
       - alert: BatonCertificateEnds
         expr: baton_certificate_end_timestamp_seconds - time() < 14 * 86400
         for: 10m
         labels: {severity: warning}
         annotations:
-          summary: "The certificate of {{ $labels.instance }} ends within 14 days."
-          action: "Put a new one in its place; it is read without a restart."
+          summary: "The TLS certificate of {{ $labels.instance }} expires within 14 days."
+          action: "Replace the certificate. It is reloaded without a restart."
 
   - name: baton-groups
     rules:
@@ -89,8 +90,8 @@ groups:
         for: 30s
         labels: {severity: critical}
         annotations:
-          summary: "Nobody is active in group {{ $labels.group }}."
-          action: "Try: baton explain {{ $labels.group }}"
+          summary: "Group {{ $labels.group }} has no active member."
+          action: "Find the reason with: baton explain {{ $labels.group }}"
 
       - alert: BatonSlotsWithoutActive
         expr: |
@@ -99,81 +100,81 @@ groups:
         for: 2m
         labels: {severity: warning}
         annotations:
-          summary: "Group {{ $labels.group }} has slots without an active: {{ $value }}."
-          action: "Try: baton group describe {{ $labels.group }}"
+          summary: "Group {{ $labels.group }} has {{ $value }} slot(s) without an active member."
+          action: "Find the affected slots with: baton group describe {{ $labels.group }}"
 
       - alert: BatonNoStandby
         expr: max by (cluster, group) (baton_group_standbys and baton_group_active_slots >= baton_group_slots) == 0
         for: 2m
         labels: {severity: warning}
         annotations:
-          summary: "Nobody could take over in group {{ $labels.group }}."
-          action: "Try: baton members {{ $labels.group }}"
+          summary: "Group {{ $labels.group }} has no standby that could take over."
+          action: "Check the members with: baton members {{ $labels.group }}"
 
       - alert: BatonFailover
         expr: time() - max by (cluster, group) (baton_group_last_failover_timestamp_seconds > 0) < 300
         labels: {severity: info}
         annotations:
-          summary: "Group {{ $labels.group }} has failed over."
-          action: "Try: baton history {{ $labels.group }} --handovers"
+          summary: "Group {{ $labels.group }} failed over in the last 5 minutes."
+          action: "Find the cause with: baton history {{ $labels.group }} --handovers"
 
       - alert: BatonForcedStop
-        # The coordinator that leads at that moment counts a stop, so the rule sums over all of them.
+        # A stop is counted by whichever coordinator is the leader at the time, so sum over all coordinators.
         expr: sum by (cluster) (increase(baton_stops_total{kind="forced"}[10m])) > 0
         labels: {severity: warning}
         annotations:
-          summary: "A holder was stopped by force in the last 10 minutes, so its work may be incomplete."
-          action: "Find the group and the reason with: baton history --handovers. If it needs more time, raise demote-deadline."
+          summary: "A lease holder was forced to stop in the last 10 minutes, so its work may be incomplete."
+          action: "Find the group and the reason with: baton history --handovers. If the service needs more time to stop, increase demote-deadline."
 
       - alert: BatonGroupFlapping
         expr: max by (cluster, group) (baton_group_flapping) == 1
         labels: {severity: warning}
         annotations:
-          summary: "Group {{ $labels.group }} has used up its flap budget, and waits for an operator."
-          action: "Find out why its members fail. Then: baton ack {{ $labels.group }}"
+          summary: "Group {{ $labels.group }} has exceeded its flap budget. Automatic failover is suspended until an operator acknowledges it."
+          action: "Find out why the members are failing, then run: baton ack {{ $labels.group }}"
 
       - alert: BatonPausedTooLong
-        # Over time, so that the gap of a change of leader does not begin the hours anew.
+        # max_over_time bridges the gap in the series during a leader change, which would reset the four-hour timer.
         expr: max by (cluster, group) (max_over_time(baton_group_paused[2m])) == 1
         for: 4h
         labels: {severity: warning}
         annotations:
-          summary: "Group {{ $labels.group }} has been paused for four hours: it would not fail over."
-          action: "Try: baton resume {{ $labels.group }}, or baton resume --cluster"
+          summary: "Automatic failover for group {{ $labels.group }} has been paused for more than four hours."
+          action: "Resume it with: baton resume {{ $labels.group }}. If the whole cluster is paused, run: baton resume --cluster"
 
   - name: baton-members
     rules:
       - alert: BatonTooManyActives
-        # Members are not read at one instant, so after a handover two may seem active until the next scrape.
+        # Members are scraped at different times, so two can appear active after a handover until the next scrape.
         expr: sum by (cluster, group) (baton_agent_leases) > max by (cluster, group) (baton_group_slots)
         for: 1m
         labels: {severity: critical}
         annotations:
-          summary: "The members of group {{ $labels.group }} hold more leases than it has slots."
-          action: "See that all of them speak with the same cluster, and that Prometheus reads each once."
+          summary: "The members of group {{ $labels.group }} report more leases than the group has slots."
+          action: "Check that all members connect to the same cluster, and that Prometheus scrapes each member only once."
 
       - alert: BatonMemberDisconnected
         expr: baton_agent_connected == 0 and on (cluster) baton_raft_is_leader == 1
         for: 1m
         labels: {severity: warning}
         annotations:
-          summary: "Member {{ $labels.member }} of group {{ $labels.group }} does not reach the leader."
-          action: "Its log says why. Look at its endpoints, its credentials and the network."
+          summary: "Member {{ $labels.member }} of group {{ $labels.group }} cannot reach the leader."
+          action: "Check the member's log, endpoints, credentials and network."
 
       - alert: BatonMemberStuck
         expr: baton_agent_stuck == 1
         labels: {severity: critical}
         annotations:
-          summary: "A callback of member {{ $labels.member }} of group {{ $labels.group }} does not end. It may work on without a lease."
-          action: "Take a thread dump, and kill the process."
+          summary: "A callback of member {{ $labels.member }} of group {{ $labels.group }} is stuck. The member may still be working without a lease."
+          action: "Take a thread dump, then kill the process."
 
       - alert: BatonSlowRenewals
         expr: histogram_quantile(0.99, rate(baton_agent_renewal_seconds_bucket[5m])) > 1
         for: 10m
         labels: {severity: warning}
         annotations:
-          summary: "One renewal in a hundred of {{ $labels.instance }} takes more than a second."
-          action: "Look at the network, the member's pauses and the coordinators' disks, or raise the TTL."
+          summary: "The p99 lease renewal latency of {{ $labels.instance }} is above 1 second."
+          action: "Check the network, the member's GC pauses and the coordinators' disks, or increase the TTL."
 
       - alert: BatonCommandDown
         expr: baton_run_command_up == 0 and on (cluster, instance, group, member) baton_agent_active == 1
@@ -181,11 +182,11 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: "Member {{ $labels.member }} of group {{ $labels.group }} is active, but its command is not running."
-          action: "Read the supervisor's log. To move the role: baton switchover {{ $labels.group }}"
+          action: "Check the supervisor's log. To make another member active, run: baton switchover {{ $labels.group }}"
 
       - alert: BatonCommandFailing
         expr: increase(baton_run_failures_total[15m]) > 3
         labels: {severity: warning}
         annotations:
-          summary: "The command of member {{ $labels.member }} of group {{ $labels.group }} keeps failing."
-          action: "The supervisor's output has its last words."
+          summary: "The command of member {{ $labels.member }} of group {{ $labels.group }} failed more than three times in the last 15 minutes."
+          action: "Check the supervisor's log for the command's last output."

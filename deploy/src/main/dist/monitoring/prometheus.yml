@@ -1,5 +1,5 @@
-# Prometheus for one cluster of Baton. The rules and the dashboard go by the job name "baton", and by the label
-# "cluster", which has to be the same on coordinators and members.
+# Example Prometheus configuration for one Baton cluster. The alert rules and the dashboard depend on the job name
+# "baton" and on the label "cluster", which must have the same value for coordinators and members.
 global:
   scrape_interval: 10s
   evaluation_interval: 10s
@@ -13,7 +13,7 @@ scrape_configs:
       - targets: ["n1:7001", "n2:7001", "n3:7001"]
         labels: {cluster: prod}
 
-  # Agents and supervisors, at their HTTP ports.
+  # The HTTP ports of agents and supervisors.
   - job_name: baton-members
     static_configs:
       - targets: ["node-1:7080", "node-2:7080"]
