@@ -1,91 +1,106 @@
-# Every setting that a group can have. `baton apply -f FILE` makes groups what a file says, one YAML document a group;
-# `baton group diff -f FILE` shows first what would change. Only `group` is needed. What a file leaves out takes its
-# default, also where the group had another value before. ${VAR} and ${VAR:-default} are taken from the environment.
+# Reference for all group settings. A file has one YAML document per group. `baton apply -f FILE` creates or updates the
+# groups, and `baton group diff -f FILE` previews the changes. Only `group` is required. An omitted setting is reset to
+# its default, even if the group had another value. ${VAR} and ${VAR:-default} are expanded from the environment.
 #
-# Durations are written 250ms, 5s, 10m or 1h. docs/concepts/failover.md has the rules that these settings steer.
+# Write durations as 250ms, 5s, 10m or 1h. docs/concepts/failover.md explains the rules that these settings control.
 
 # ---------------------------------------------------------------------------------------------------------------------
-# One member is active, the others stand by. All values of this document are the defaults.
+# An active-passive group: one member is active and the others stand by. All values in this document are the defaults.
 
-group: orders               # the name that agents join: a-z, 0-9, and . _ - inside it; 63 characters at most
-mode: active-passive        # one slot. Or n-active, sharded, all-active: see below
-min-active: 1               # drains and other moves that can wait never leave fewer members active
+group: orders               # The group's name: up to 63 characters from a-z, 0-9, ".", "_" and "-". It must start with
+                            # a letter or digit.
+mode: active-passive        # The group has one slot. See below for n-active, sharded and all-active.
+min-active: 1               # Drains and other moves that can wait never leave fewer active members than this.
 
-# Time.
-ttl: 5s                     # how long a silent member keeps its lease, so what a crash costs; 1s to the cluster's
-                            # maximum. Below the safe TTL of `baton status`, losing a coordinator may cost the lease
-keepalive: 0s               # how often members renew, from 100ms to a third of ttl; 0s: who is active every fifth of
-                            # ttl, who stands by every third
-promote-deadline: 30s       # how long onActive may take before the next candidate gets the slot
-demote-deadline: 10s        # how long a planned handover waits for the holder to finish its work and stop; at most
-                            # 24h, and independent of ttl. Below feature level 3, or with an agent before 0.3.0, the
-                            # holder has one ttl at most
-on-demote-deadline: force   # what happens then. force: revoke the lease and interrupt the work. abort: the handover
-                            # fails, and the holder keeps the role; needs feature level 3
+# Timeouts.
+ttl: 5s                     # How long a member keeps its lease without renewing it, which determines the failover time
+                            # after a crash. From 1s to the cluster's maximum. Below the safe TTL that `baton status`
+                            # shows, the lease may expire when a coordinator fails.
+keepalive: 0s               # The renewal interval, from 100ms to a third of ttl. With 0s, active members renew every
+                            # fifth of ttl, and standbys every third.
+promote-deadline: 30s       # How long onActive may take before the slot goes to the next candidate.
+demote-deadline: 10s        # How long a planned handover waits for the holder to finish its work and stop. At most 24h,
+                            # and independent of ttl. Below feature level 3, or with an agent older than 0.3.0, the
+                            # holder has at most one ttl.
+on-demote-deadline: force   # The action to take when demote-deadline passes.
+                            #   force: revoke the lease and interrupt the work.
+                            #   abort: fail the handover, so that the holder keeps its role. Requires feature level 3.
 
-# Failover: what happens when the active fails.
-failover: automatic         # manual: an operator decides. observe: the same, and history says what would have been done
-lock-delay: 0s              # a slot whose holder did not say that it stopped stays free for so long
-disconnect-grace: 0s        # a session lives for so long after its connection broke, instead of ttl. 0s: a broken
-                            # connection proves nothing. Otherwise two may be active for a moment: only a fence holds
-cool-down: 10s              # after a failover nothing is moved for so long that could stay
-flap-budget: 0              # so many failovers are allowed within flap-window. After one more the group waits for
-flap-window: 10m            # `baton ack`. 0: as many as there are
-failback: stay              # preferred: the lease goes back to the member that is preferred, once that is well
-on-coordinator-loss: stop   # what an active does whose lease no coordinator has confirmed in time. hold-if-fenced: it
-                            # works on, for resources that refuse an older epoch. hold-if-peers-agree: it works on while
-                            # all of its peers promise to start nothing; every member needs a peer port
+# Failover.
+failover: automatic         # The reaction to a failure of the active member.
+                            #   automatic: the best candidate takes over.
+                            #   manual: the slot waits for an operator.
+                            #   observe: like manual, but the history records what automatic would have done.
+lock-delay: 0s              # How long a slot stays free if its holder did not report that it had stopped.
+disconnect-grace: 0s        # How long a member keeps its lease after its connection breaks, in place of ttl. With 0s,
+                            # a broken connection has no effect. Any other value allows two members to be active for a
+                            # moment, so it is safe only with fencing.
+cool-down: 10s              # How long optional moves are postponed after a failover.
+flap-budget: 0              # The number of failovers allowed within flap-window, or 0 for no limit. Beyond it, the
+                            # group waits for `baton ack`.
+flap-window: 10m            # How long a failover counts against flap-budget.
+failback: stay              # Whether the lease moves back to a preferred member.
+                            #   stay: the current holder keeps the lease.
+                            #   preferred: the lease moves back once the preferred member is healthy.
+on-coordinator-loss: stop   # The behavior of an active member whose lease no coordinator has renewed in time.
+                            #   stop: the member stops.
+                            #   hold-if-fenced: it stays active. Use this only if the resource rejects older epochs.
+                            #   hold-if-peers-agree: it stays active while all its peers promise not to become active.
+                            #     Every member needs a peer port.
 
-# Who is preferred among candidates.
-max-lag: any                # how far a candidate's position may be behind the furthest that was reported: 0, 500, ...
-zones: []                   # the first is preferred; a zone that is not named comes last
-members: {}                 # priority and weight by member id; see below
+# Preferences among candidates.
+max-lag: any                # The maximum distance between a candidate's position and the highest reported position,
+                            # for example 0 or 500.
+zones: []                   # Zones in descending order of preference. Zones that are not listed rank last.
+members: {}                 # Priorities and weights by member ID. See the example below.
 
-# What every member's agent looks at, beside the checks of its own service; see below.
+# Health checks that every member's agent runs in addition to those of its service. See the example below.
 checks: {}
 
 ---
 # ---------------------------------------------------------------------------------------------------------------------
-# Slots are shared out among all members that are ready. The settings above are the same in each mode, but for
-# hold-if-peers-agree, which only an active-passive group can have. The numbers and times are the
-# defaults, but for slots.
+# A sharded group: the slots are distributed over all ready members. The settings above apply to every mode, except that
+# hold-if-peers-agree requires active-passive. The values of max-moves, return-grace, gather and history shown here are
+# the defaults.
 
 group: reports
-mode: sharded               # n-active: as many members as slots are active, in one role
-                            # all-active: every healthy member is active, and slots come by themselves
-slots: 64                   # needed for sharded and n-active groups; at most 16384
-max-moves: 16               # sharded: so many slots are on the move at a time
-return-grace: 10s           # sharded: how long slots are kept for a member that says that it comes back
-                            # (AgentBuilder.comesBack), so that a rolling restart moves none
-gather: 3s                  # how long a new group waits for its first members where one of them would have many slots,
-                            # or is active in another group; not in mode all-active
-history: 720h               # how long history keeps who was active and why, and what operators did
+mode: sharded               # The other modes with several slots are:
+                            #   n-active: one member is active per slot, and all have the same role.
+                            #   all-active: every healthy member is active, and slots are added automatically.
+slots: 64                   # The number of slots, at most 16384. Required for sharded and n-active groups.
+max-moves: 16               # Sharded only: the maximum number of slots that are rebalanced concurrently.
+return-grace: 10s           # Sharded only: how long slots are reserved for a member that has announced a restart
+                            # (AgentBuilder.comesBack), so that a rolling restart moves no slots.
+gather: 3s                  # How long a new group waits for more members if one member would get many slots, or is
+                            # already active in another group. Not available for all-active groups.
+history: 720h               # How long the history retains lease changes, their causes and operator actions.
 
 zones: [berlin, paris]
 members:
-  reports-1: {priority: 10} # the highest is chosen first; 0 where nothing is said
-  reports-2: {weight: 3}    # its share of the slots; where nothing is said, what the member says itself, or 1
-  reports-3: {priority: -1} # below 0: never active
+  reports-1: {priority: 10} # Members with a higher priority are chosen first. The default is 0.
+  reports-2: {weight: 3}    # The member's relative share of the slots. The default is the weight it reports, or 1.
+  reports-3: {priority: -1} # A member with a negative priority never becomes active.
 
-checks:                     # by name, 16 at most. A member is a candidate once all have passed, and unhealthy when one
-                            # has failed too often in a row
-  web:                      # well where a GET is answered with 200 to 299
+checks:                     # At most 16 checks, keyed by name. A member is a candidate once all checks have passed. It
+                            # is unhealthy when one check has failed `fall` times in a row.
+  web:                      # Passes if a GET request returns a status from 200 to 299.
     http: "http://127.0.0.1:8080/health"
-    interval: 2s            # from the end of one look to the next. These four go with every check, and are the defaults
-    timeout: 1s             # how long a look may take
-    rise: 1                 # so many successes in a row until it is well
-    fall: 3                 # so many failures in a row until it is ill
-  database: {tcp: "127.0.0.1:5432"}                    # well where a connection can be opened
-  rpc: {grpc: "127.0.0.1:50051", service: reports}     # well where gRPC's health protocol answers SERVING; without
-                                                       # service it is asked for the server as a whole
-  space: {disk: /var/lib/reports, min-free: 2GB}       # well where the file system has so much left
-  script: {command: [/usr/local/bin/check, --quick]}   # well where it ends with 0. Runs only in members whose service has
-                                                       # said AgentBuilder.allowSpecCommands(true)
+    # The next four settings apply to every kind of check. The values shown are the defaults.
+    interval: 2s            # The delay between the end of one attempt and the start of the next.
+    timeout: 1s             # The timeout of one attempt.
+    rise: 1                 # The number of consecutive successes after which the check is healthy.
+    fall: 3                 # The number of consecutive failures after which the check is unhealthy.
+  database: {tcp: "127.0.0.1:5432"}                    # Passes if a connection can be opened.
+  rpc: {grpc: "127.0.0.1:50051", service: reports}     # Passes if the gRPC health service reports SERVING. Omit
+                                                       # `service` to check the server as a whole.
+  space: {disk: /var/lib/reports, min-free: 2GB}       # Passes if the file system has at least this much free space.
+  script: {command: [/usr/local/bin/check, --quick]}   # Passes if the command exits with 0. Runs only on members that
+                                                       # call AgentBuilder.allowSpecCommands(true).
 ---
 # ---------------------------------------------------------------------------------------------------------------------
-# Some of the members are active, in one role.
+# An n-active group: a fixed number of members are active, and all have the same role.
 group: gateways
 mode: n-active
 slots: 2
-spread: host                # over what the actives are spread, where there is a choice: host, zone, or none, which is
-                            # the default
+spread: host                # The failure domain across which active members are spread if there is a choice: host, zone
+                            # or none. The default is none.

@@ -1,5 +1,8 @@
 <?xml version="1.0" encoding="UTF-8"?>
-<!-- One line an event, on stderr. Never blocks: a reader that stalls must not stall the core thread. -->
+<!--
+  Writes one line per event to stderr. The appenders drop events instead of blocking, so that a slow reader of stderr
+  cannot stall the core thread.
+-->
 <configuration>
   <statusListener class="ch.qos.logback.core.status.NopStatusListener" />
   <appender name="stderr" class="ch.qos.logback.core.ConsoleAppender">
@@ -13,7 +16,7 @@
     <neverBlock>true</neverBlock>
     <appender-ref ref="stderr" />
   </appender>
-  <!-- A queue of its own, so that no flood of other lines crowds these out. -->
+  <!-- The audit log has its own queue, so that a flood of other events cannot displace audit events. -->
   <appender name="audit-stderr" class="ch.qos.logback.core.ConsoleAppender">
     <target>System.err</target>
     <encoder>

@@ -1,8 +1,8 @@
 /**
- * The agent: the library a service embeds.
+ * The Baton agent, a library that a service embeds to join groups and hold leases and locks.
  *
- * <p>Not compiled with the classes, since it names relocated ones; the build adds it to the
- * finished jar.
+ * <p>This descriptor refers to relocated classes, so it is not compiled with the other sources. The
+ * build adds it to the shaded jar.
  */
 module io.baton.agent {
   requires static transitive org.jspecify;
