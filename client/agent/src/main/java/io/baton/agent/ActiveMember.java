@@ -5,10 +5,13 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Who is active, as the cluster sees it.
- *
- * @param address what the member advertises; may be empty
- * @param started its onActive has returned
+ * An active member of a group, as reported by the cluster. Immutable.
+ * @param slot the slot that the member holds; 0 in an active-passive group
+ * @param epoch the epoch of the member's lease
+ * @param member the member's id
+ * @param address the address that the member advertises; may be empty
+ * @param metadata the metadata that the member advertises
+ * @param started whether the member's {@code onActive} has returned
  */
 public record ActiveMember(
     int slot,
@@ -24,8 +27,8 @@ public record ActiveMember(
   }
 
   /**
-   * Its address as a host and a port, not looked up; empty where it advertises none, or something
-   * else. Brackets around an IPv6 address are left out.
+   * Parses the advertised address as {@code host:port}, without a DNS lookup. Brackets around an IPv6 address are removed.
+   * @return the unresolved address, or empty if the member advertises no address or one in another format
    */
   public Optional<InetSocketAddress> socketAddress() {
     int colon = address.lastIndexOf(':');

@@ -1,14 +1,14 @@
 package io.baton.agent;
 
-/** Work that is done by whoever is active. */
+/**
+ * Long-running work that only the active member performs. See {@link Agent#runWhileActive(String, ActiveTask)}.
+ */
 @FunctionalInterface
 public interface ActiveTask {
   /**
-   * Works until there is nothing to do or the thread is interrupted, which it is when the lease
-   * ends or its release is requested.
-   *
-   * @throws Exception the lease is given back, and the member is no candidate for 1 s to 30 s; for
-   *     1 s where it is a {@link NotActiveException}
+   * Runs until the work is done or the thread is interrupted. The agent interrupts the thread when the lease ends or its release is requested.
+   * @param lease the lease that the task runs under
+   * @throws Exception if the task fails. The agent then releases the lease, and the member is not a candidate for 1 s to 30 s, or for 1 s after a {@link NotActiveException}
    */
   void run(Lease lease) throws Exception;
 }

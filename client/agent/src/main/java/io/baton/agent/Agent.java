@@ -12,16 +12,15 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A process's part in its groups: it keeps a session with the coordinators, calls listeners when a
- * role changes, and tells who is active. It contends for as long as it is open: after every loss it
- * joins again by itself.
- *
- * <p>Every method may be called by any thread. Those without a group are for agents of one group
- * and throw {@link IllegalStateException} on others; those with one throw {@link
- * IllegalArgumentException} if the agent does not belong to it.
+ * The client that a process uses to take part in one or more groups. An agent maintains a session with the coordinators, calls listeners when a role changes, and reports which members are active. It competes for leases for as long as it is open, and rejoins automatically after it loses a membership.
  *
  * <pre>{@code
- * try (Agent agent = Agent.builder().endpoints("n1:7000", "n2:7000", "n3:7000").group("scheduler").member("sched-a").start()) {
+ * try (Agent agent =
+ *     Agent.builder()
+ *         .endpoints("n1:7000", "n2:7000", "n3:7000")
+ *         .group("scheduler")
+ *         .member("sched-a")
+ *         .start()) {
  *   agent.ready();
  *   agent.runWhileActive(lease -> {
  *     while (true) {
@@ -31,9 +30,15 @@ import org.jspecify.annotations.Nullable;
  *   });
  * }
  * }</pre>
+ *
+ * <p>Methods that take a group name throw {@link IllegalArgumentException} if the agent does not belong to that group. Their shorthands without a group name are for agents with exactly one group, and throw {@link IllegalStateException} otherwise.
+ *
+ * <p>All methods are thread-safe.
  */
 public interface Agent extends AutoCloseable {
-  /** Describes a new agent. */
+  /**
+   * Returns a builder for a new agent.
+   */
   static AgentBuilder builder() {
     return new AgentBuilder();
   }
@@ -42,7 +47,7 @@ public interface Agent extends AutoCloseable {
    * Returns a valid member id for this process: the normalized host name and a suffix of eight hex
    * digits, such as {@code desktop-ab12-3f9c01d7}.
    *
-   * @param stateDirectory the agent's {@linkplain AgentBuilder#stateDirectory state directory}. The
+   * @param stateDirectory the agent's {@linkplain AgentBuilder#stateDirectory(Path) state directory}. The
    *     suffix is derived from its absolute path and the host name, so a restarted process gets the
    *     same id. If null, the suffix is random
    */
@@ -50,222 +55,213 @@ public interface Agent extends AutoCloseable {
     return MemberIds.generate(HostName.ofThisMachine(), stateDirectory);
   }
 
-  /** The groups it belongs to, in the order they were named. */
+  /**
+   * Returns the names of the agent's groups, in the order in which they were added to the builder.
+   */
   Set<String> groups();
 
   /**
-   * What the service is in that group, now. It may be something else a moment later: work that only
-   * the active may do goes into {@link #runIfActive(String, LeaseTask)}, for which a handover
-   * waits. {@code if (role() == ACTIVE) work();} leaves two at work after a switchover.
+   * Returns the member's current role in the group. <p>The role can change at any moment, so do not use it to guard work: {@code if (role() == ACTIVE) work();} lets two members work at once after a switchover. Use {@link #runIfActive(String, LeaseTask)} instead, because a handover waits for that task.
+   * @param group the group's name
    */
   Role role(String group);
 
-  /** The lease held in that group; empty unless the role is ACTIVE. */
+  /**
+   * Returns the lease that the member holds in the group.
+   * @param group the group's name
+   * @return the lease, or empty unless the role is {@link Role#ACTIVE}
+   */
   Optional<Lease> lease(String group);
 
   /**
-   * The leases held in that group and valid now, by slot; several where it is sharded. One that no
-   * coordinator has confirmed in time is not among them, even where {@link Lease#isHeld} is true.
-   * Nor is one that is {@linkplain Lease#isReleaseRequested being released}: like the other methods
-   * that name a slot, this one says whether new work may begin.
+   * Returns the member's currently valid leases in the group, ordered by slot. A member of a sharded group can hold several. <p>Like the methods that take a slot, this method indicates whether new work may begin. It therefore omits leases that are {@linkplain Lease#isReleaseRequested being released}, and leases that no coordinator has confirmed in time, even if {@link Lease#isHeld} is still true.
+   * @param group the group's name
    */
   List<Lease> leases(String group);
 
   /**
-   * The lease of a slot; empty unless it is valid now ({@link Lease#isActive}) and not being
-   * released. Takes some 2 µs.
+   * Returns the member's lease for a slot. A call takes about 2 µs.
+   * @param group the group's name
+   * @param slot the slot, counted from 0
+   * @return the lease, or empty unless it is currently valid ({@link Lease#isActive}) and not being released
    */
   Optional<Lease> lease(String group, int slot);
 
-  /** Whether the lease of a slot is valid now ({@link Lease#isActive}) and not being released. */
+  /**
+   * Returns whether the member has a lease for the slot that is currently valid ({@link Lease#isActive}) and not being released.
+   * @param group the group's name
+   * @param slot the slot, counted from 0
+   */
   default boolean owns(String group, int slot) {
     return lease(group, slot).isPresent();
   }
 
   /**
-   * The lease of a slot, which is valid now and not being released.
-   *
-   * @throws NotActiveException it is not; {@link NotActiveException#isUnconfirmed unconfirmed}
-   *     where {@link Lease#isHeld} is still true
+   * Verifies that the member {@linkplain #owns(String, int) owns} the slot.
+   * @param group the group's name
+   * @param slot the slot, counted from 0
+   * @return the slot's lease, which is currently valid and not being released
+   * @throws NotActiveException if the member does not own the slot. The exception is {@linkplain NotActiveException#isUnconfirmed unconfirmed} if {@link Lease#isHeld} is still true
    */
   default Lease assertOwns(String group, int slot) {
     return lease(group, slot).orElseThrow(() -> new NotActiveException(group, slot, 0));
   }
 
   /**
-   * Who serves a key of a sharded group, as far as this agent has heard: whoever is active for
-   * {@link Slots#of its slot}. Empty while nobody is. Who is asked has to look itself ({@link
-   * #assertOwns}), since slots move.
+   * Returns the member that serves a key of a sharded group, which is the active member of {@linkplain Slots#of the key's slot}. <p>The result comes from the agent's latest view of the group, and slots can move at any time. The receiver of a request must therefore verify that it owns the slot, with {@link #assertOwns}.
+   * @param group the group's name
+   * @param key the key to route
+   * @return the owner, or empty if no member serves the slot
    */
   Optional<ActiveMember> ownerOf(String group, String key);
 
-  /** Waits until the role is ACTIVE; empty if that took too long or the agent was closed. */
+  /**
+   * Blocks until the member's role in the group is {@link Role#ACTIVE}.
+   * @param group the group's name
+   * @param timeout the maximum time to wait
+   * @return the lease, or empty if the timeout expired or the agent was closed
+   * @throws InterruptedException if the thread is interrupted while it waits
+   */
   Optional<Lease> awaitActive(String group, Duration timeout) throws InterruptedException;
 
   /**
-   * Runs the task on this thread each time the role is ACTIVE, until the agent is closed. The
-   * thread is interrupted as soon as the lease ends or its release is requested, and nobody else
-   * gets the lease before the task has returned or the lease has run out. If a handover is aborted,
-   * the task runs again, under the same epoch or a new one. A task that returns gives the lease
-   * back; one that throws does too, and the member is no candidate for 1 s to 30 s. A {@link
-   * NotActiveException} is no failure: the lease goes back, and the member is a candidate again
-   * after 1 s.
-   *
-   * @throws InterruptedException somebody else interrupted the thread; the lease has been given
-   *     back
-   * @throws IllegalStateException another thread is in here for the same group
+   * Runs the task on the calling thread each time the member becomes active, and blocks until the agent is closed. <p>The agent interrupts the thread as soon as the lease ends or its release is requested. No other member gets the lease until the task has returned or the lease has expired. If a handover is aborted, the task runs again, under the same epoch or a new one. <p>If the task returns, the agent releases the lease. If the task throws, the agent releases the lease too, and the member is not a candidate for 1 s to 30 s. A {@link NotActiveException} does not count as a failure: the lease is released, and the member is a candidate again after 1 s.
+   * @param group the group's name
+   * @param task the work to do while the member is active
+   * @throws InterruptedException if something other than the agent interrupted the thread. The lease has been released
+   * @throws IllegalStateException if another thread is in this method for the same group, or if the caller is itself a task of the group
    */
   void runWhileActive(String group, ActiveTask task) throws InterruptedException;
 
   /**
-   * Runs a piece of work now, on this thread, if the role is ACTIVE: what a timer calls. Nobody
-   * else gets the lease before it has returned or the lease has run out, and none begins once the
-   * lease is about to move. Several may run at once, and one within the other. What it throws
-   * reaches the caller and changes no role.
-   *
-   * <p>A planned handover, {@link #resign} and {@link #close} wait for the task, and its lease
-   * stays valid and is renewed meanwhile; onPassive follows. A long task can poll {@link
-   * Lease#isReleaseRequested} to finish early. The thread is interrupted if the stop is forced (by
-   * default at the group's {@code demote-deadline}), or if the lease runs out.
-   *
-   * @return whether it ran
+   * Runs the task once, on the calling thread, if the member is active. This is the method to call from a timer. <p>No other member gets the lease until the task has returned or the lease has expired, and no task starts once the lease is being released. Tasks may run concurrently, and may be nested. <p>A planned handover, {@link #resign} and {@link #close} wait for the task before they call {@code onPassive}. The lease stays valid and is renewed meanwhile. A long task can poll {@link Lease#isReleaseRequested} to finish early. The thread is interrupted if the stop is forced (by default at the group's {@code demote-deadline}), or if the lease expires.
+   * @param <E> the checked exception that the task may throw
+   * @param group the group's name
+   * @param task the work to do
+   * @return whether the task ran
+   * @throws E if the task throws it. An exception from the task does not change the member's role
    */
   default <E extends Exception> boolean runIfActive(String group, LeaseTask<E> task) throws E {
     throw new UnsupportedOperationException("runIfActive");
   }
 
-  /** As above, if the agent {@linkplain #owns(String, int) owns} that slot. */
+  /**
+   * Runs the task once, on the calling thread, if the member {@linkplain #owns(String, int) owns} the slot. The guarantees are those of {@link #runIfActive(String, LeaseTask)}.
+   * @param <E> the checked exception that the task may throw
+   * @param group the group's name
+   * @param slot the slot, counted from 0
+   * @param task the work to do
+   * @return whether the task ran
+   * @throws E if the task throws it
+   */
   default <E extends Exception> boolean runIfActive(String group, int slot, LeaseTask<E> task)
       throws E {
     throw new UnsupportedOperationException("runIfActive");
   }
 
-  /** As {@link #resign(String, String)}, without a reason. */
+  /**
+   * Calls {@link #resign(String, String)} without a reason.
+   */
   default void resign(String group) {
     resign(group, "");
   }
 
   /**
-   * Gives back what is held in that group. Returns at once; onPassive follows when the tasks of
-   * {@link #runIfActive} have returned. The lease is renewed until then and during onPassive, for
-   * up to the group's {@code demote-deadline}. The member is no candidate for 1 s. If the service
-   * has crashed, call {@link #fail} instead.
-   *
-   * @param why for people, such as the exit code and the last lines of a process that the service
-   *     watches over; cut at 512 characters. The record of the handover holds it
+   * Releases the member's leases in the group gracefully, and returns immediately. <p>The agent calls {@code onPassive} once the tasks of {@link #runIfActive} have returned. It renews the lease until {@code onPassive} has returned, for up to the group's {@code demote-deadline}. The member is not a candidate for 1 s. If the service has crashed, call {@link #fail} instead.
+   * @param group the group's name
+   * @param why a human-readable reason, such as the exit code and last output of a supervised process. It is recorded with the handover, truncated to 512 characters
    */
   void resign(String group, String why);
 
   /**
-   * Reports that the service has crashed or failed, and gives up every lease held in the group.
-   * Returns at once; onPassive follows with {@link Cause#FAILED}, and has until the lease runs out.
-   *
-   * <p>Unlike {@link #resign}, this is a failover: it runs the failover hooks, and counts in the
-   * metrics and against the flap budget. The member is not a candidate for 1 s to 30 s. Does
-   * nothing if no lease is held, or if onPassive is already due.
-   *
-   * @param reason shown in the history; truncated to 512 characters
+   * Reports that the service has crashed or failed, and gives up every lease held in the group. Returns immediately. The agent then calls {@code onPassive} with {@link Cause#FAILED}, and that call has until the lease expires. <p>Unlike {@link #resign}, this is a failover: it runs the failover hooks, and counts in the metrics and against the flap budget. The member is not a candidate for 1 s to 30 s. Does nothing if no lease is held, or if {@code onPassive} is already due.
+   * @param group the group's name
+   * @param reason a human-readable reason for the history; truncated to 512 characters
    */
   default void fail(String group, String reason) {
     resign(group, reason);
   }
 
-  /** As {@link #setReadiness(String, Readiness, String)}, without a reason. */
+  /**
+   * Calls {@link #setReadiness(String, Readiness, String)} without a reason.
+   */
   default void setReadiness(String group, Readiness readiness) {
     setReadiness(group, readiness, "");
   }
 
   /**
-   * Says whether the service can take a lease. An active that is UNHEALTHY keeps its lease until
-   * somebody healthier is there to have it.
-   *
-   * @param why for people, such as the check that failed; cut at 512 characters
+   * Reports whether the service can take a lease. An active member that becomes {@link Readiness#UNHEALTHY} keeps its lease until a healthier member is available to take it.
+   * @param group the group's name
+   * @param readiness the new readiness
+   * @param why a human-readable reason, such as the check that failed; truncated to 512 characters
    */
   void setReadiness(String group, Readiness readiness, String why);
 
   /**
-   * Says how much of the service's data this member has, in a count of the service's own: of two
-   * candidates the one that has more is preferred, and one that is too far behind is none, by the
-   * group's spec. Told with the next keepalive; never blocks.
-   *
-   * @param position 0: not said
-   * @throws IllegalArgumentException below 0
+   * Reports how much of the service's data this member has, such as a replication offset. The cluster prefers the candidate with the higher position. A member that lags by more than the group's spec allows is not a candidate. The value is sent with the next keepalive, so this method never blocks.
+   * @param group the group's name
+   * @param position the position in a unit of the service's choice, or 0 if it is unknown
+   * @throws IllegalArgumentException if the position is negative
    */
   void position(String group, long position);
 
   /**
-   * Says how far the service is with catching up, for people. Told with the next keepalive; never
-   * blocks.
-   *
-   * @param done from 0 to 1
-   * @throws IllegalArgumentException beyond that
+   * Reports how far the service has caught up, for display to operators. The value is sent with the next keepalive, so this method never blocks.
+   * @param group the group's name
+   * @param done the completed fraction, from 0 to 1
+   * @throws IllegalArgumentException if the fraction is out of range
    */
   void resyncing(String group, double done);
 
   /**
-   * A loop of the service has come round; see {@link AgentBuilder#progress}. Takes nanoseconds.
-   *
-   * @throws IllegalArgumentException no loop of that name is watched
+   * Records a heartbeat of the named loop. A call takes only nanoseconds, so the loop can make one in every iteration.
+   * @param group the group's name
+   * @param loop the name that was registered with {@link AgentBuilder#progress}
+   * @throws IllegalArgumentException if no loop of that name is registered
    */
   void progress(String group, String loop);
 
   /**
-   * Locks by name that the members of that group share, whatever their roles. {@link #close} waits
-   * for those that are held.
+   * Returns the group's named locks, which all of its members share regardless of their roles. {@link #close} waits until held locks are released.
+   * @param group the group's name
    */
   default Locks locks(String group) {
     throw new UnsupportedOperationException("locks");
   }
 
-  /** Everyone who is active in that group, by slot, as far as this agent has heard. */
+  /**
+   * Returns the group's active members, ordered by slot, according to the agent's latest view of the group.
+   * @param group the group's name
+   */
   List<ActiveMember> activeMembers(String group);
 
-  /** Has an observer told of every change from now on, and of the present state at once. */
+  /**
+   * Registers an observer for all of the agent's groups. The observer receives the current state immediately, and then every change.
+   * @param observer the observer to notify
+   */
   void observe(ActiveObserver observer);
 
-  /** Whether the session is in touch with the coordinators. */
+  /**
+   * Returns whether the agent's session is connected to the coordinators.
+   */
   boolean isConnected();
 
   /**
-   * What keeps the agent from working, or its members from being active: no coordinator answers,
-   * {@link #ready} was not called, a check fails, onActive threw, an operator has drained it. The
-   * log has the same words, and the NOTE of {@code baton members}. Empty if nothing is known, as
-   * for a member that stands by. For people.
+   * Returns a human-readable description of what prevents the agent from working, or its members from becoming active. For example, no coordinator responds, {@link #ready} was not called, a check fails, {@code onActive} threw, or an operator has drained the member. The same text appears in the log and in the NOTE column of {@code baton members}.
+   * @return the problem, or empty if none is known, as for a healthy passive member
    */
   Optional<String> problem();
 
   /**
-   * Shuts down gracefully. The agent takes no new work, leases or locks, and waits for running
-   * tasks, onPassive and held locks while it keeps renewing. Then it releases everything, so that
-   * the successors start at once.
-   *
-   * <p>Blocks until that is done, for the {@linkplain AgentBuilder#closeTimeout close timeout} at
-   * most; an interrupt does not end the wait. After the timeout the agent logs an error and stops
-   * renewing. It does not release what is still in use, so that lasts until the TTL has run out.
-   *
-   * <p>From within a callback or a task of this agent it returns at once, and the rest follows when
-   * that has returned. Closing again does nothing.
+   * Shuts down gracefully. The agent takes no new work, leases or locks. It keeps renewing while it waits for running tasks, {@code onPassive} and held locks. Then it releases everything, so that the successors can start immediately. <p>Blocks until the shutdown is complete, but no longer than the {@linkplain AgentBuilder#closeTimeout(Duration) close timeout}. An interrupt does not end the wait. After the timeout the agent logs an error and stops renewing. It does not release leases and locks that are still in use, so these last until their TTL expires. <p>If called from a callback or task of this agent, this method returns immediately, and the shutdown continues once that callback or task has returned. Closing again has no effect.
    */
   @Override
   void close();
 
   /**
-   * Begins a graceful shutdown that never gives up, and returns at once. The agent admits no new
-   * work, leases or locks. It keeps renewing for as long as guarded work runs or a lock is held,
-   * and then releases everything. Use it if something else, such as a framework or an orchestrator,
-   * decides when the process ends. It does not keep the JVM alive.
-   *
-   * <p>The first call of this method or of {@link #close} decides how the agent shuts down. After
-   * this method, {@code close()} of the agent and of its runtime return at once, and renewal goes
-   * on. A lease can still be lost as at any other time: if no coordinator renews it, or if a
-   * handover that the cluster requested is forced at the group's {@code demote-deadline}.
-   *
-   * <p>The default implementation calls {@link #close} on a daemon thread.
-   *
-   * @param interruptAfter tasks and callbacks that still run after this time are interrupted, and
-   *     still waited for. Holders of locks are never interrupted
-   * @return completes when all work has ended and everything is released. Cancelling it has no
-   *     effect on the agent
+   * Begins a graceful shutdown without a timeout, and returns immediately. The agent admits no new work, leases or locks. It keeps renewing for as long as guarded work runs or a lock is held, and then releases everything. Use this method if something else, such as a framework or an orchestrator, decides when the process exits. It does not keep the JVM alive. <p>The first call of this method or of {@link #close} decides how the agent shuts down. After this method, {@code close()} of the agent and of its runtime return immediately, and renewal continues. A lease can still be lost as at any other time: if no coordinator renews it, or if a handover that the cluster requested is forced at the group's {@code demote-deadline}. <p>The default implementation calls {@link #close} on a daemon thread.
+   * @param interruptAfter the time after which running tasks and callbacks are interrupted. The agent still waits for them. Lock holders are never interrupted
+   * @return a future that completes when all work has ended and everything is released. Cancelling it has no effect on the agent
    */
   default CompletableFuture<Void> closeAsync(Duration interruptAfter) {
     return CompletableFuture.runAsync(
@@ -277,109 +273,154 @@ public interface Agent extends AutoCloseable {
         });
   }
 
-  // ------------------------------------------------------------------ for agents of one group
+  // ------------------------------------------------------------------ single-group shorthands
 
-  /** As {@link #role(String)}. */
+  /**
+   * Calls {@link #role(String)} for the agent's only group.
+   */
   default Role role() {
     return role(onlyGroup());
   }
 
-  /** As {@link #lease(String)}. */
+  /**
+   * Calls {@link #lease(String)} for the agent's only group.
+   */
   default Optional<Lease> lease() {
     return lease(onlyGroup());
   }
 
-  /** As {@link #leases(String)}. */
+  /**
+   * Calls {@link #leases(String)} for the agent's only group.
+   */
   default List<Lease> leases() {
     return leases(onlyGroup());
   }
 
-  /** As {@link #owns(String, int)}. */
+  /**
+   * Calls {@link #owns(String, int)} for the agent's only group.
+   */
   default boolean owns(int slot) {
     return owns(onlyGroup(), slot);
   }
 
-  /** As {@link #assertOwns(String, int)}. */
+  /**
+   * Calls {@link #assertOwns(String, int)} for the agent's only group.
+   */
   default Lease assertOwns(int slot) {
     return assertOwns(onlyGroup(), slot);
   }
 
-  /** As {@link #ownerOf(String, String)}. */
+  /**
+   * Calls {@link #ownerOf(String, String)} for the agent's only group.
+   */
   default Optional<ActiveMember> ownerOf(String key) {
     return ownerOf(onlyGroup(), key);
   }
 
-  /** As {@link #awaitActive(String, Duration)}. */
+  /**
+   * Calls {@link #awaitActive(String, Duration)} for the agent's only group.
+   */
   default Optional<Lease> awaitActive(Duration timeout) throws InterruptedException {
     return awaitActive(onlyGroup(), timeout);
   }
 
-  /** As {@link #runWhileActive(String, ActiveTask)}. */
+  /**
+   * Calls {@link #runWhileActive(String, ActiveTask)} for the agent's only group.
+   */
   default void runWhileActive(ActiveTask task) throws InterruptedException {
     runWhileActive(onlyGroup(), task);
   }
 
-  /** As {@link #runIfActive(String, LeaseTask)}. */
+  /**
+   * Calls {@link #runIfActive(String, LeaseTask)} for the agent's only group.
+   */
   default <E extends Exception> boolean runIfActive(LeaseTask<E> task) throws E {
     return runIfActive(onlyGroup(), task);
   }
 
-  /** As {@link #runIfActive(String, int, LeaseTask)}. */
+  /**
+   * Calls {@link #runIfActive(String, int, LeaseTask)} for the agent's only group.
+   */
   default <E extends Exception> boolean runIfActive(int slot, LeaseTask<E> task) throws E {
     return runIfActive(onlyGroup(), slot, task);
   }
 
-  /** As {@link #locks(String)}. */
+  /**
+   * Calls {@link #locks(String)} for the agent's only group.
+   */
   default Locks locks() {
     return locks(onlyGroup());
   }
 
-  /** As {@link #resign(String)}. */
+  /**
+   * Calls {@link #resign(String)} for the agent's only group.
+   */
   default void resign() {
     resign(onlyGroup());
   }
 
-  /** The service can take a lease. */
+  /**
+   * Reports {@link Readiness#READY} in the agent's only group: the service can take a lease.
+   */
   default void ready() {
     setReadiness(onlyGroup(), Readiness.READY);
   }
 
-  /** The service catches up and can't take a lease. */
+  /**
+   * Reports {@link Readiness#SYNCING} in the agent's only group: the service is catching up and cannot take a lease.
+   */
   default void syncing() {
     setReadiness(onlyGroup(), Readiness.SYNCING);
   }
 
-  /** The service is broken and can't take a lease; {@code why} is for people. */
+  /**
+   * Reports {@link Readiness#UNHEALTHY} in the agent's only group: the service is broken and cannot take a lease.
+   * @param why a human-readable reason; truncated to 512 characters
+   */
   default void unhealthy(String why) {
     setReadiness(onlyGroup(), Readiness.UNHEALTHY, why);
   }
 
-  /** The service is broken and can't take a lease. */
+  /**
+   * Calls {@link #unhealthy(String)} without a reason.
+   */
   default void unhealthy() {
     unhealthy("");
   }
 
-  /** As {@link #position(String, long)}. */
+  /**
+   * Calls {@link #position(String, long)} for the agent's only group.
+   */
   default void position(long position) {
     position(onlyGroup(), position);
   }
 
-  /** As {@link #resyncing(String, double)}. */
+  /**
+   * Calls {@link #resyncing(String, double)} for the agent's only group.
+   */
   default void resyncing(double done) {
     resyncing(onlyGroup(), done);
   }
 
-  /** As {@link #progress(String, String)}. */
+  /**
+   * Calls {@link #progress(String, String)} for the agent's only group.
+   */
   default void progress(String loop) {
     progress(onlyGroup(), loop);
   }
 
-  /** Who is active in that group; empty if nobody is, as far as this agent has heard. */
+  /**
+   * Returns the group's active member, according to the agent's latest view of the group. If several are active, returns the first of {@link #activeMembers}.
+   * @param group the group's name
+   * @return the active member, or empty if there is none
+   */
   default Optional<ActiveMember> activeMember(String group) {
     return activeMembers(group).stream().findFirst();
   }
 
-  /** As {@link #activeMember(String)}. */
+  /**
+   * Calls {@link #activeMember(String)} for the agent's only group.
+   */
   default Optional<ActiveMember> activeMember() {
     return activeMember(onlyGroup());
   }
@@ -387,7 +428,7 @@ public interface Agent extends AutoCloseable {
   private String onlyGroup() {
     if (groups().size() != 1) {
       throw new IllegalStateException(
-          "the agent belongs to " + groups().size() + " groups; name one");
+          "the agent belongs to " + groups().size() + " groups; use the method that takes a group name");
     }
     return groups().iterator().next();
   }

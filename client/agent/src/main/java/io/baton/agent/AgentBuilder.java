@@ -21,8 +21,22 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Describes an agent. {@link #group} begins a group; what follows ({@link #member} to {@link
- * #readiness}) belongs to it until the next one begins. Used by one thread.
+ * Configures and starts an {@link Agent}.
+ *
+ * <pre>{@code
+ * Agent agent =
+ *     Agent.builder()
+ *         .endpoints("n1:7000", "n2:7000", "n3:7000")
+ *         .group("scheduler")
+ *         .member("sched-a")
+ *         .listener(scheduler)
+ *         .readiness(Readiness.READY)
+ *         .start();
+ * }</pre>
+ *
+ * <p>An agent can belong to several groups. The methods from {@link #member} to {@link #onResync} (member id, listener, address, metadata, weight, readiness and health checks) configure the group of the most recent {@link #group(String)} call, and throw {@link InvalidSettingException} if there was none. All other methods configure the whole agent. Most values are validated by {@link #start}.
+ *
+ * <p>A builder is not thread-safe.
  */
 public final class AgentBuilder {
   private final List<String> endpoints = new ArrayList<>();
@@ -47,9 +61,8 @@ public final class AgentBuilder {
   AgentBuilder() {}
 
   /**
-   * API addresses of coordinators, host:port; one that answers is enough, it names the others. A
-   * string may hold several, with commas in between, as BATON_ENDPOINTS does; the port is 7000
-   * unless given.
+   * Adds API addresses of coordinators. Required, except in {@linkplain #local(boolean) local mode}. One reachable coordinator is enough, because the agent discovers the others from it.
+   * @param addresses the addresses as {@code host:port}; the default port is 7000. A string may hold several comma-separated addresses, as {@code BATON_ENDPOINTS} does
    */
   public AgentBuilder endpoints(String... addresses) {
     Collections.addAll(endpoints, addresses);
@@ -57,52 +70,55 @@ public final class AgentBuilder {
   }
 
   /**
-   * Whether to run without coordinators, for development and tests. Off by default. The member
-   * becomes active in each group as soon as it is READY, and holds the group's only slot.
-   * Listeners, guarded work, {@link Agent#resign}, locks, metrics and close work as they do with a
-   * cluster.
-   *
-   * <p><b>Nothing is coordinated with any other agent or process:</b> each local agent is active,
-   * and its locks exclude only the threads that use that agent. Epochs start at 1 with each agent,
-   * so do not use them to fence a database that outlives it. {@link #endpoints}, {@link
-   * #stateDirectory}, {@link #peers} and {@link #margin} are ignored.
+   * Sets whether to run without coordinators, for development and tests. Off by default. The member becomes active in each group as soon as it is READY, and holds the group's only slot. Listeners, guarded work, {@link Agent#resign}, locks, metrics and close work as they do with a cluster. <p><b>Nothing is coordinated with any other agent or process:</b> each local agent is active, and its locks exclude only the threads that use that agent. Epochs start at 1 with each agent, so do not use them to fence a database that outlives it. {@link #endpoints(String...)}, {@link #stateDirectory(Path)}, {@link #peers} and {@link #margin(Duration)} are ignored.
    */
   public AgentBuilder local(boolean withoutCoordinators) {
     local = withoutCoordinators;
     return this;
   }
 
-  /** Begins a group to belong to. */
+  /**
+   * Adds a group to join. The per-group settings that follow apply to this group. At least one group is required.
+   * @param name the group's name
+   */
   public AgentBuilder group(String name) {
     groups.add(new GroupDefinition(name));
     return this;
   }
 
   /**
-   * The member's id within the group: 1 to 63 characters of a-z, 0-9, '.', '_' and '-'. Two live
-   * processes must not share one. Required; {@link Agent#generateMemberId} provides one.
+   * Sets the member's id within the group. Required; {@link Agent#generateMemberId} can provide one. Two running processes must not share an id.
+   * @param id 1 to 63 characters of a-z, 0-9, '.', '_' and '-', starting with a letter or digit
    */
   public AgentBuilder member(String id) {
     group().member = id;
     return this;
   }
 
-  /** Who is called when the role changes. */
+  /**
+   * Sets the listener that is called when the member's role changes. A group has one listener, so this replaces any earlier one.
+   */
   public AgentBuilder listener(RoleListener listener) {
     return listener(ListenerAdapter.of(listener), false);
   }
 
-  /** Who is called when the role changes, without blocking. */
+  /**
+   * Sets a non-blocking listener that is called when the member's role changes. A group has one listener, so this replaces any earlier one.
+   */
   public AgentBuilder listener(AsyncRoleListener listener) {
     return listener(ListenerAdapter.of(listener), false);
   }
 
-  /** Who is called when slots of a sharded group come and go. */
+  /**
+   * Sets the listener that is called when slots of a sharded group are assigned or revoked. A group has one listener, so this replaces any earlier one.
+   */
   public AgentBuilder shards(ShardListener listener) {
     return listener(ListenerAdapter.of(listener), true);
   }
 
-  /** Who is called when slots of a sharded group come and go, without blocking. */
+  /**
+   * Sets a non-blocking listener that is called when slots of a sharded group are assigned or revoked. A group has one listener, so this replaces any earlier one.
+   */
   public AgentBuilder shards(AsyncShardListener listener) {
     return listener(listener, true);
   }
@@ -113,21 +129,26 @@ public final class AgentBuilder {
     return this;
   }
 
-  /** What clients of the service connect to; told to every member and observer. */
+  /**
+   * Sets the address that clients of the service connect to. The cluster publishes it to all members and observers.
+   * @param address the address in any format, up to 512 characters; empty by default
+   */
   public AgentBuilder address(String address) {
     group().address = address;
     return this;
   }
 
-  /** Anything else members and observers should know; 4 KB a member. */
+  /**
+   * Adds a metadata entry, which the cluster publishes to all members and observers. A member's keys and values may have 4,096 characters in total.
+   */
   public AgentBuilder metadata(String key, String value) {
     group().metadata.put(key, value);
     return this;
   }
 
   /**
-   * Its share of a sharded group, beside the others' weights; 1 by default. The group's spec may
-   * say otherwise.
+   * Sets the member's share of a sharded group's slots, relative to the other members' weights. The group's spec can override it.
+   * @param from1To1000 the weight, from 1 to 1000; the default is 1
    */
   public AgentBuilder weight(int from1To1000) {
     group().weight = from1To1000;
@@ -135,24 +156,25 @@ public final class AgentBuilder {
   }
 
   /**
-   * The initial readiness. The default is SYNCING, so the member is not a candidate until the
-   * service calls {@link Agent#ready}. A framework that manages the agent's life sets SYNCING
-   * explicitly, which turns off the log's reminders about {@code ready()} and daemon threads.
+   * Sets the initial readiness. The default is SYNCING, so the member is not a candidate until the service calls {@link Agent#ready}. A framework that manages the agent's lifecycle sets SYNCING explicitly, which turns off the log's reminders about {@code ready()} and daemon threads.
    */
   public AgentBuilder readiness(Readiness readiness) {
     group().readiness = readiness;
     return this;
   }
 
-  /** A check with {@link CheckSettings#DEFAULT}; while it fails, the member is UNHEALTHY. */
+  /**
+   * Adds a health check with the {@linkplain CheckSettings#DEFAULT default settings}. See {@link #check(String, Check, CheckSettings)}.
+   */
   public AgentBuilder check(String name, Check check) {
     return check(name, check, CheckSettings.DEFAULT);
   }
 
   /**
-   * A check that runs for as long as the agent is open. The member is READY only where all of its
-   * checks have passed, and UNHEALTHY, with the check's reason, where one has failed too often in a
-   * row.
+   * Adds a health check that runs periodically for as long as the agent is open. The member is READY only if all of its checks have passed. If a check fails too many times in a row, the member becomes UNHEALTHY and reports that check's error.
+   * @param name the name that identifies the check in logs and status output
+   * @param check the check to run; {@link io.baton.agent.health.Checks} has the common ones
+   * @param settings the check's interval, timeout and thresholds
    */
   public AgentBuilder check(String name, Check check, CheckSettings settings) {
     group().checks.add(new HealthSettings.NamedCheck(name, check, settings));
@@ -160,11 +182,7 @@ public final class AgentBuilder {
   }
 
   /**
-   * Whether the checks, the member's own and those of the group's spec, look at something that runs
-   * only while the member is active. They count only then: the member counts as active, and {@code
-   * /active} says so, once all of them have passed, which the group's {@code promote-deadline} has
-   * to leave time for; and a member that is passive or stopping is READY whatever they say. Off by
-   * default.
+   * Sets whether the health checks run only while the member is active. Off by default. Use this if the checks probe something that only the active member runs. It applies to the member's own checks and to those in the group's spec. <p>The member then counts as active, and {@code /active} reports it as active, only once all checks have passed. The group's {@code promote-deadline} must leave time for that. A member that is passive or stopping is READY regardless of its checks.
    */
   public AgentBuilder checksWhileActive(boolean only) {
     group().checksWhileActive = only;
@@ -172,9 +190,7 @@ public final class AgentBuilder {
   }
 
   /**
-   * Whether commands that the group's spec has its members run as checks are run here. Whoever may
-   * change the spec then runs commands on this machine as this process. Off by default: such a
-   * check counts as not run, and harms nobody.
+   * Sets whether this member runs the command checks that the group's spec defines. Off by default: such a check is then reported as not run, and does not affect the member's readiness. <p>If this is on, anyone who may change the spec can run commands on this machine with the privileges of this process.
    */
   public AgentBuilder allowSpecCommands(boolean allow) {
     group().specCommands = allow;
@@ -182,10 +198,8 @@ public final class AgentBuilder {
   }
 
   /**
-   * Replaces how the commands that {@link #allowSpecCommands} allows are run, for example to run
-   * them in another environment. The default is {@link io.baton.agent.health.Checks#command}.
-   *
-   * @param runner given the command and its arguments, returns the check that runs it
+   * Replaces how the commands that {@link #allowSpecCommands} allows are run, for example to run them in another environment. The default is {@link io.baton.agent.health.Checks#command}.
+   * @param runner a function that takes the command and its arguments, and returns the check that runs it
    */
   public AgentBuilder specCommandRunner(Function<List<String>, Check> runner) {
     group().commandRunner = runner;
@@ -193,9 +207,10 @@ public final class AgentBuilder {
   }
 
   /**
-   * A loop of the service that calls {@link Agent#progress} each time it comes round: where it does
-   * not for that long, the member is UNHEALTHY. One that hangs while the process answers is found
-   * by this.
+   * Registers a loop of the service for stall detection. The loop must call {@link Agent#progress} in every iteration, or the member becomes UNHEALTHY. This detects a loop that hangs while the process is still responsive.
+   * @param loop the loop's name
+   * @param maxAge the longest allowed time between two heartbeats
+   * @throws InvalidSettingException if {@code maxAge} is not positive
    */
   public AgentBuilder progress(String loop, Duration maxAge) {
     if (maxAge.isNegative() || maxAge.isZero()) {
@@ -207,8 +222,7 @@ public final class AgentBuilder {
   }
 
   /**
-   * What brings the service's data up to date. Runs at the start, and again each time the member
-   * has lost its membership; until it has succeeded the member is SYNCING.
+   * Sets the task that brings the service's data up to date. It runs at startup, and again each time the member has lost its membership. The member is SYNCING until the task has succeeded.
    */
   public AgentBuilder onResync(Resync resync) {
     group().resync = resync;
@@ -216,33 +230,33 @@ public final class AgentBuilder {
   }
 
   /**
-   * The machine it runs on; members of one host are drained together. The default is the machine's
-   * host name as {@code hostname} prints it, without a DNS lookup. An empty string reports no host.
+   * Sets the host that the agent runs on. Members on the same host can be drained together. The default is the machine's host name as {@code hostname} prints it, without a DNS lookup.
+   * @param name the host's name, or an empty string to report no host
    */
   public AgentBuilder host(String name) {
     host = name;
     return this;
   }
 
-  /** The zone it runs in; a group's spec may prefer zones. By default not said. */
+  /**
+   * Sets the zone that the agent runs in. A group's spec can prefer certain zones. By default no zone is reported.
+   */
   public AgentBuilder zone(String name) {
     zone = name;
     return this;
   }
 
-  /** As {@link #peers(String, String)}, where others connect to what it listens on. */
+  /**
+   * Calls {@link #peers(String, String)} with the same address to listen on and to advertise.
+   */
   public AgentBuilder peers(String address) {
     return peers(address, address);
   }
 
   /**
-   * Where other members of its groups reach this one, for groups whose spec says {@code
-   * hold-if-peers-agree}: an active that no coordinator confirms in time asks the others whether
-   * they will stay passive, and works on while all of them say so. Who can't be asked is no
-   * candidate then, so every member of such a group needs this, and a {@link #stateDirectory}.
-   *
-   * @param bind host:port to listen on
-   * @param address what others connect to, host:port
+   * Opens a port for requests from other members, which groups with the policy {@code hold-if-peers-agree} need. <p>Under that policy, an active member whose lease no coordinator confirms in time requests a promise from the other members to stay passive. It keeps working for as long as all of them promise. A member without a peer port is not a candidate in such a group, so every member needs this setting and a {@link #stateDirectory(Path)}.
+   * @param bind the {@code host:port} to listen on
+   * @param address the {@code host:port} that other members connect to
    */
   public AgentBuilder peers(String bind, String address) {
     peerBind = bind;
@@ -251,9 +265,7 @@ public final class AgentBuilder {
   }
 
   /**
-   * Whether peers may be listened to on an address that other machines can reach, though this
-   * process has no certificate. Who can connect can then keep a member from becoming active. Off by
-   * default.
+   * Sets whether the {@linkplain #peers(String, String) peer port} may listen on a non-loopback address although this process has no certificate. Off by default. If this is on, anyone who can connect to the port can prevent the member from becoming active.
    */
   public AgentBuilder insecurePeers(boolean insecure) {
     insecurePeers = insecure;
@@ -261,15 +273,8 @@ public final class AgentBuilder {
   }
 
   /**
-   * Where balancers and platforms ask what a member is, by GET, HEAD or OPTIONS; 200 says yes, 503
-   * no. {@code /active}: send it what only the active does. {@code /passive}: it stands by. {@code
-   * /ready}: it is one or the other, for rollouts. {@code /live}: no new process is needed. {@code
-   * /role}: all of that as JSON, always with 200. An agent of several groups is asked for {@code
-   * /groups/NAME/active}. {@code /metrics} is for Prometheus, where the service has Micrometer's
-   * registry for that. The answers hold no secret, and are for whoever can connect. By default
-   * nowhere.
-   *
-   * @param bind host:port to listen on
+   * Opens an HTTP port on which load balancers and orchestrators can probe the member. By default no port is opened. The endpoints accept GET, HEAD and OPTIONS, and return 200 for yes and 503 for no: <ul> <li>{@code /active}: the member is active, and can take the requests that only the active member serves. <li>{@code /passive}: the member is on standby. <li>{@code /ready}: the member is active or on standby. Use this for rollouts. <li>{@code /live}: the process does not need a restart. <li>{@code /role}: all of this as JSON, always with status 200. <li>{@code /metrics}: Prometheus metrics, if the service has Micrometer's Prometheus registry. </ul> <p>An agent with several groups serves paths such as {@code /groups/NAME/active}. The responses contain no secrets, and anyone who can connect receives the status code. If the process uses TLS, only authorized clients receive the body.
+   * @param bind the {@code host:port} to listen on
    */
   public AgentBuilder http(String bind) {
     http = bind;
@@ -277,13 +282,7 @@ public final class AgentBuilder {
   }
 
   /**
-   * A directory on a local disk that belongs to this process alone. A restarted process that finds
-   * its predecessor's traces there can prove that it is dead, and need not wait for its lease to
-   * run out.
-   *
-   * <p>A copy of the directory, a reboot and another machine prove nothing. A clone of a running
-   * virtual machine can't be told from its original: to restart the service in one while the
-   * original is active makes two. Where running machines are cloned, do without.
+   * Sets a directory on a local disk that only this process uses. By default there is none. A restarted process that finds its predecessor's records there can prove that the predecessor is dead, and does not have to wait for the old lease to expire. <p>There is no such proof with a copy of the directory, after a reboot, or on another machine. However, a clone of a running virtual machine is indistinguishable from its original: restarting the service in the clone while the original is active results in two active members. Do not set a state directory if running machines are cloned.
    */
   public AgentBuilder stateDirectory(Path directory) {
     stateDirectory = directory;
@@ -291,10 +290,7 @@ public final class AgentBuilder {
   }
 
   /**
-   * Whether this start may use the {@linkplain #stateDirectory state directory} to prove that
-   * earlier processes are dead. On by default. Pass false if work of an earlier process may have
-   * outlived it, such as a child process. Their leases then last until the TTL has run out, and
-   * later starts do not prove those processes dead either.
+   * Sets whether this start may use the {@linkplain #stateDirectory(Path) state directory} to prove that earlier processes are dead. On by default. Pass false if work of an earlier process may have outlived it, such as a child process. The leases of earlier processes then last until their TTL expires, and later starts do not prove those processes dead either.
    */
   public AgentBuilder proveDeath(boolean prove) {
     proveDeath = prove;
@@ -302,23 +298,24 @@ public final class AgentBuilder {
   }
 
   /**
-   * How much earlier than the coordinators the agent counts a lease as ended; at least 50 ms, by
-   * default max(250 ms, TTL / 10). It has to cover the lateness of threads on a busy machine.
+   * Sets the safety margin: the agent treats a lease as expired this much earlier than the coordinators do. The margin must cover thread scheduling delays on a busy machine.
+   * @param atLeast50Millis the margin, at least 50 ms; the default is max(250 ms, TTL / 10)
    */
   public AgentBuilder margin(Duration atLeast50Millis) {
     margin = atLeast50Millis;
     return this;
   }
 
-  /** Run when a callback outlives its interrupt and the lease is about to move. */
+  /**
+   * Sets the hook that runs if a callback is still running after it was interrupted, and the lease is about to move to another member.
+   */
   public AgentBuilder emergencyHook(EmergencyHook hook) {
     emergencyHook = hook;
     return this;
   }
 
   /**
-   * Whether to halt the process, with status 75, when even the emergency hook did not end the
-   * callback in time. Off by default.
+   * Sets whether to halt the process, with exit code 75, if even the {@linkplain #emergencyHook(EmergencyHook) emergency hook} does not end a callback in time. Off by default.
    */
   public AgentBuilder haltWhenStuck(boolean halt) {
     haltWhenStuck = halt;
@@ -326,11 +323,7 @@ public final class AgentBuilder {
   }
 
   /**
-   * Whether to close the agent when the process is told to end. Off by default.
-   *
-   * <p>A callback or task may call {@link System#exit}: nobody waits for its return then. Where a
-   * stage of an {@link AsyncRoleListener} or {@link AsyncShardListener} does, on a thread of the
-   * service's own, the process ends after the {@linkplain #closeTimeout close timeout} only.
+   * Sets whether to close the agent from a JVM shutdown hook. Off by default. <p>A callback or task may call {@link System#exit}; the agent then does not wait for it to return. The agent cannot detect such a call if a stage of an {@link AsyncRoleListener} or {@link AsyncShardListener} makes it on one of the service's own threads. In that case the process exits only after the {@linkplain #closeTimeout(Duration) close timeout}.
    */
   public AgentBuilder shutdownHook(boolean hook) {
     shutdownHook = hook;
@@ -338,10 +331,7 @@ public final class AgentBuilder {
   }
 
   /**
-   * How long {@link Agent#close} waits for guarded work and held locks, which it keeps renewing
-   * meanwhile. The default is the longest {@code demote-deadline} of the agent's groups plus 5 s,
-   * and at least 15 s. Work that is still running is interrupted 2 s before the timeout, or after
-   * four fifths of it if that is later.
+   * Sets how long {@link Agent#close} waits for guarded work and held locks, which the agent keeps renewing meanwhile. The default is the longest {@code demote-deadline} of the agent's groups plus 5 s, and at least 15 s. Work that is still running is interrupted 2 s before the timeout, or after four fifths of the timeout if that is later.
    */
   public AgentBuilder closeTimeout(Duration timeout) {
     closeTimeout = timeout;
@@ -349,9 +339,7 @@ public final class AgentBuilder {
   }
 
   /**
-   * Whether the process is usually started again soon after the agent was closed, as in a rolling
-   * restart. Slots of a sharded group are then kept for it: nobody else gets them until the group's
-   * {@code return-grace} has passed. Off by default; needs feature level 2.
+   * Sets whether the process is expected to restart soon after the agent is closed, as in a rolling restart. The cluster then reserves the member's slots in a sharded group: no other member gets them until the group's {@code return-grace} has passed. Off by default. Requires feature level 2.
    */
   public AgentBuilder comesBack(boolean soon) {
     comesBack = soon;
@@ -359,8 +347,7 @@ public final class AgentBuilder {
   }
 
   /**
-   * Threads and connections to share with other agents, which end when the caller closes it. By
-   * default an agent has its own.
+   * Sets a runtime whose threads and connections the agent shares with other agents. The caller is responsible for closing it. By default an agent has its own runtime.
    */
   public AgentBuilder runtime(AgentRuntime shared) {
     runtime = shared;
@@ -368,12 +355,11 @@ public final class AgentBuilder {
   }
 
   /**
-   * Starts the agent; it connects in the background.
-   *
-   * @throws InvalidSettingException a setting is missing, or no coordinator would accept its value
-   * @throws IllegalStateException another process or agent uses the state directory
-   * @throws java.io.UncheckedIOException the state directory can't be used, or what other members
-   *     are to connect to can't be listened on
+   * Starts the agent, which connects in the background.
+   * @return the running agent, which the caller must close
+   * @throws InvalidSettingException if a setting is missing, or has a value that no coordinator would accept
+   * @throws IllegalStateException if another process or agent uses the state directory
+   * @throws java.io.UncheckedIOException if the state directory cannot be used, or the peer port or HTTP port cannot be opened
    */
   public Agent start() {
     List<GroupSettings> settings = groupSettings();
@@ -402,7 +388,7 @@ public final class AgentBuilder {
 
   private List<GroupSettings> groupSettings() {
     if (groups.isEmpty()) {
-      throw new InvalidSettingException("group", "at least one is needed; name a group to join");
+      throw new InvalidSettingException("group", "at least one group is required; name a group to join");
     }
     String reportedHost = host == null ? HostName.ofThisMachine() : host;
     SettingRules.site("host", reportedHost);

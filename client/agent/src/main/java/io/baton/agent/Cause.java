@@ -1,28 +1,44 @@
 package io.baton.agent;
 
-/** Why a service is passive again. */
+/**
+ * The reason why a lease ended and the member became passive.
+ */
 public enum Cause {
   /**
-   * The local deadline passed without an acknowledgement: no coordinator could be reached in time.
+   * The lease's local deadline passed, because no coordinator acknowledged a renewal in time.
    */
   DEADLINE,
-  /** onActive threw. */
+  /**
+   * {@code onActive} threw an exception.
+   */
   PROMOTION_FAILED,
-  /** onActive did not return within the group's promote deadline. */
+  /**
+   * {@code onActive} did not return within the group's {@code promote-deadline}.
+   */
   PROMOTION_TIMEOUT,
-  /** The service gave the lease back. */
+  /**
+   * The service released the lease.
+   */
   RESIGNED,
   /** The agent is closing. */
   CLOSING,
-  /** The cluster knows nothing of the lease any more. */
+  /**
+   * The cluster no longer has a record of the lease.
+   */
   LOST,
-  /** An operator moves the lease to another member. */
+  /**
+   * An operator is moving the lease to another member.
+   */
   SWITCHOVER,
   /** The group was deleted. */
   GROUP_DELETED,
-  /** A new process took the member's place. */
+  /**
+   * A new process has taken over the member's id.
+   */
   SUPERSEDED,
-  /** The cluster took the lease back for any other reason. */
+  /**
+   * The cluster revoked the lease for any other reason.
+   */
   REVOKED,
   /** The service reported a failure with {@link Agent#fail}. */
   FAILED

@@ -14,7 +14,9 @@ import java.util.Objects;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** A group to belong to, as far as it was described. */
+/**
+ * The mutable settings of one group, as collected by {@link AgentBuilder}.
+ */
 final class GroupDefinition {
   final String name;
   final Map<String, String> metadata = new LinkedHashMap<>();

@@ -4,8 +4,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A setting of {@link AgentBuilder} is missing, or has a value that no coordinator would accept.
- * The message is {@code setting() + ": " + reason()}.
+ * Thrown if a setting of {@link AgentBuilder} is missing, or has a value that no coordinator would accept. The message is {@code setting() + ": " + reason()}.
  */
 public final class InvalidSettingException extends IllegalArgumentException {
   private static final long serialVersionUID = 1L;
@@ -48,7 +47,9 @@ public final class InvalidSettingException extends IllegalArgumentException {
     return reason;
   }
 
-  /** Returns the group that the setting belongs to; empty if it applies to the whole agent. */
+  /**
+   * Returns the group that the setting belongs to, or empty if the setting applies to the whole agent.
+   */
   public Optional<String> group() {
     return Optional.ofNullable(group);
   }

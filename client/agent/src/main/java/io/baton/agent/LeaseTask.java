@@ -1,16 +1,15 @@
 package io.baton.agent;
 
 /**
- * A piece of work that only whoever is active may do.
- *
- * @param <E> what it may throw besides unchecked exceptions
+ * A unit of work that only the active member may perform. See {@link Agent#runIfActive(String, LeaseTask)}.
+ * @param <E> the checked exception that the task may throw
  */
 @FunctionalInterface
 public interface LeaseTask<E extends Exception> {
   /**
-   * Does the work. A planned handover waits for it and keeps the lease valid; see {@link
-   * Lease#isReleaseRequested}. The thread is interrupted if that takes too long, or if the lease
-   * runs out.
+   * Performs the work. A planned handover waits for the task and keeps the lease valid meanwhile; see {@link Lease#isReleaseRequested}. The thread is interrupted if the task delays the handover for too long, or if the lease expires.
+   * @param lease the lease that the task runs under
+   * @throws E if the task fails. The exception propagates to the caller of {@code runIfActive}
    */
   void run(Lease lease) throws E;
 }

@@ -1,11 +1,19 @@
 package io.baton.agent;
 
-/** Whether a member can take a lease, by its own word. */
+/**
+ * A member's own report of whether it can take a lease.
+ */
 public enum Readiness {
-  /** Catching up its own data: no candidate. */
+  /**
+   * The member is still catching up on its data, and is not a candidate.
+   */
   SYNCING,
-  /** A candidate. */
+  /**
+   * The member can take a lease.
+   */
   READY,
-  /** Broken by its own checks: no candidate. */
+  /**
+   * The member has found itself to be broken, and is not a candidate.
+   */
   UNHEALTHY
 }

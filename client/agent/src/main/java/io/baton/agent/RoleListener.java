@@ -1,32 +1,43 @@
 package io.baton.agent;
 
 /**
- * What a service does when its role changes. The calls of one group come one after the other, in
- * pairs: each onActive is followed by exactly one onPassive, even if it threw. They may block; the
- * lease is renewed meanwhile. A call is interrupted if it takes longer than the group's {@code
- * promote-deadline} or {@code demote-deadline} allows, or if the lease runs out.
+ * Starts and stops a service's work when its role changes. Register a listener with {@link AgentBuilder#listener(RoleListener)}.
+ *
+ * <pre>{@code
+ * class Scheduler implements RoleListener {
+ *   public void onActive(Lease lease) {
+ *     jobs.start(lease.epoch());
+ *   }
+ *
+ *   public void onPassive(Cause cause) {
+ *     jobs.stopAndWait();
+ *   }
+ * }
+ * }</pre>
+ *
+ * <p>The calls for one group are made one at a time, and in pairs: each {@code onActive} is followed by exactly one {@code onPassive}, even if it threw. A call may block, and the agent renews the lease meanwhile. The agent interrupts a call if it takes longer than the group's {@code promote-deadline} or {@code demote-deadline} allows, or if the lease expires.
  */
 public interface RoleListener {
   /**
-   * Starts the service's activity; returns when it is active.
-   *
-   * @param lease already valid; its epoch is to fence every write
-   * @throws Exception the lease is given back, and the member is no candidate for 1 s to 30 s
+   * Starts the service's work, and returns once the service is active.
+   * @param lease the lease, which is already valid. Use its epoch to fence every write
+   * @throws Exception if the service cannot start. The agent then releases the lease, and the member is not a candidate for 1 s to 30 s
    */
   void onActive(Lease lease) throws Exception;
 
   /**
-   * Stops the service's activity; nothing of it may be left when this returns. The lease is invalid
-   * already, but nobody else gets it before this returns or {@link Lease#remainingToStop} has run
-   * out. In a planned handover the agent keeps renewing, so this call may take far longer than the
-   * TTL. After a revocation it has only what was left of the TTL.
-   *
-   * @throws ForcedStopException to report that the activity has stopped, but by force
-   * @throws Exception is logged; the activity counts as stopped by force
+   * Stops the service's work. No work may still be running when this method returns. <p>The lease is already invalid, but no other member gets it until this method returns or {@link Lease#remainingToStop} has elapsed. In a planned handover the agent keeps renewing, so the call may take far longer than the TTL. After a revocation the call has only the remainder of the TTL.
+   * @param cause why the lease has ended
+   * @throws ForcedStopException to report that the work has stopped, but by force
+   * @throws Exception if stopping fails. The agent logs the exception, and counts the work as stopped by force
    */
   void onPassive(Cause cause) throws Exception;
 
-  /** As {@link #onPassive(Cause)}, for those who want to know which lease ended. */
+  /**
+   * Stops the service's work. The default implementation calls {@link #onPassive(Cause)}, whose contract applies. Override this method if the service needs the lease that has ended.
+   * @param lease the lease that has ended
+   * @param cause why the lease has ended
+   */
   default void onPassive(Lease lease, Cause cause) throws Exception {
     onPassive(cause);
   }

@@ -118,7 +118,9 @@ final class SettingRules {
     }
   }
 
-  /** Zero selects the default margin. */
+  /**
+   * Validates the margin. Zero selects the default.
+   */
   static void margin(Duration margin) {
     if (!margin.isZero()
         && (margin.compareTo(MIN_MARGIN) < 0 || margin.compareTo(MAX_MARGIN) > 0)) {

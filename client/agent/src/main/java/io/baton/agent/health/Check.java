@@ -1,13 +1,13 @@
 package io.baton.agent.health;
 
-/** Looks whether one thing is well. {@link Checks} has the common ones. */
+/**
+ * A health check. {@link Checks} provides the common ones. Register a check with {@link io.baton.agent.AgentBuilder#check(String, Check)}.
+ */
 @FunctionalInterface
 public interface Check {
   /**
-   * Returns if it is. May block; is interrupted after the check's timeout, and counts as failed
-   * then, whatever it does. Never runs twice at a time.
-   *
-   * @throws Exception it is not; the message goes to people, as the reason of a failover
+   * Runs the check once, and returns normally if it passes. <p>The call may block. After the check's timeout the agent interrupts it and counts it as failed, whatever its outcome. The agent never runs a check concurrently with itself.
+   * @throws Exception if the check fails. Operators see the message, for example as the reason for a failover
    */
   void run() throws Exception;
 }

@@ -1,8 +1,7 @@
 package io.baton.agent.health;
 
 /**
- * One check's looks, counted: it takes several in a row to change an opinion. Pure; not
- * thread-safe.
+ * Counts the consecutive results of one health check, and changes its verdict when they reach the check's rise or fall threshold. Has no side effects. Not thread-safe.
  */
 public final class CheckResultCounter {
   private final String name;
@@ -11,14 +10,20 @@ public final class CheckResultCounter {
   private int succeeded;
   private int failed;
 
-  /** Before the first look. */
+  /**
+   * Creates a counter whose verdict is {@link Verdict.State#UNKNOWN}.
+   * @param name the check's name, used in the verdict's reason
+   * @param settings the check's thresholds
+   */
   public CheckResultCounter(String name, CheckSettings settings) {
     this.name = name;
     this.settings = settings;
     this.verdict = new Verdict(Verdict.State.UNKNOWN, "check " + name + " has not passed yet");
   }
 
-  /** A look found it well. */
+  /**
+   * Records a successful run.
+   */
   public void succeeded() {
     failed = 0;
     succeeded = Math.min(succeeded + 1, settings.rise());
@@ -28,8 +33,8 @@ public final class CheckResultCounter {
   }
 
   /**
-   * A look found it ill, for this reason. The one that turned the opinion stays: it is told to the
-   * cluster, which need not hear of each look.
+   * Records a failed run. The verdict keeps the reason of the run that made it unhealthy, because that reason is sent to the cluster, which does not need an update for every run.
+   * @param why a human-readable reason for the failure
    */
   public void failed(String why) {
     succeeded = 0;
@@ -39,7 +44,9 @@ public final class CheckResultCounter {
     }
   }
 
-  /** What is to be thought of it. */
+  /**
+   * Returns the current verdict.
+   */
   public Verdict verdict() {
     return verdict;
   }

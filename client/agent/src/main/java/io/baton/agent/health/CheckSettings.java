@@ -3,39 +3,49 @@ package io.baton.agent.health;
 import java.time.Duration;
 
 /**
- * How a check is run and judged.
- *
- * @param interval from the end of one look to the next
- * @param timeout how long a look may take
- * @param rise how many looks in a row have to succeed before it is well
- * @param fall how many in a row have to fail before it is ill
+ * The schedule and thresholds of a health check. Immutable.
+ * @param interval the time from the end of one run to the start of the next
+ * @param timeout how long a run may take
+ * @param rise the number of consecutive successes after which the check is healthy
+ * @param fall the number of consecutive failures after which the check is unhealthy
  */
 public record CheckSettings(Duration interval, Duration timeout, int rise, int fall) {
-  /** Every 2 s, for at most 1 s, well after one success and ill after three failures. */
+  /**
+   * The defaults: an interval of 2 s, a timeout of 1 s, healthy after one success, and unhealthy after three failures.
+   */
   public static final CheckSettings DEFAULT =
       new CheckSettings(Duration.ofSeconds(2), Duration.ofSeconds(1), 1, 3);
 
-  /** Throws IllegalArgumentException where a value makes no sense. */
+  /**
+   * Validates the settings.
+   * @throws IllegalArgumentException if a duration is not positive, or a threshold is less than 1
+   */
   public CheckSettings {
     if (interval.isNegative() || interval.isZero() || timeout.isNegative() || timeout.isZero()) {
-      throw new IllegalArgumentException("interval and timeout have to be longer than nothing");
+      throw new IllegalArgumentException("interval and timeout must be positive");
     }
     if (rise < 1 || fall < 1) {
-      throw new IllegalArgumentException("rise and fall have to be at least 1");
+      throw new IllegalArgumentException("rise and fall must be at least 1");
     }
   }
 
-  /** With another interval. */
+  /**
+   * Returns a copy with the given interval.
+   */
   public CheckSettings every(Duration next) {
     return new CheckSettings(next, timeout, rise, fall);
   }
 
-  /** With another timeout. */
+  /**
+   * Returns a copy with the given timeout.
+   */
   public CheckSettings within(Duration next) {
     return new CheckSettings(interval, next, rise, fall);
   }
 
-  /** With other counts. */
+  /**
+   * Returns a copy with the given rise and fall thresholds.
+   */
   public CheckSettings counts(int nextRise, int nextFall) {
     return new CheckSettings(interval, timeout, nextRise, nextFall);
   }

@@ -14,9 +14,13 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * The common checks. Each of them ends when it is interrupted, except while the operating system is
- * asked something that can't be: the look-up of a host's name in {@link #tcp}, and a file system
- * that does not answer, such as a lost NFS mount, in {@link #diskSpace}.
+ * Factory methods for common health checks.
+ *
+ * <pre>{@code
+ * builder.check("database", Checks.tcp("localhost", 5432));
+ * }</pre>
+ *
+ * <p>Each check stops when it is interrupted, except during an uninterruptible system call: the DNS lookup in {@link #tcp}, or access to an unresponsive file system, such as a lost NFS mount, in {@link #diskSpace}.
  */
 public final class Checks {
   private static final int FIRST_REDIRECT = 300;
@@ -25,38 +29,46 @@ public final class Checks {
   private Checks() {}
 
   /**
-   * A GET is answered with a status of 200 to 299; redirects are not followed. In HTTP/1.1: some
-   * servers refuse whoever offers more.
+   * Returns a check that passes if a GET request returns a status from 200 to 299. Redirects are not followed. The request uses HTTP/1.1, because some servers reject clients that offer HTTP/2.
+   * @param uri the HTTP or HTTPS address to request
    */
   public static Check http(URI uri) {
     HttpRequest request = HttpRequest.newBuilder(uri).version(HttpClient.Version.HTTP_1_1).build();
     return () -> {
       int status = Http.CLIENT.send(request, HttpResponse.BodyHandlers.discarding()).statusCode();
       if (status < FIRST_GOOD || status >= FIRST_REDIRECT) {
-        throw new IOException(uri + " answers " + status);
+        throw new IOException(uri + " returned status " + status);
       }
     };
   }
 
-  /** Made when it is first needed: it has threads. */
+  /**
+   * Holds the HTTP client, which is created lazily because it starts threads.
+   */
   private static final class Http {
     static final HttpClient CLIENT = HttpClient.newHttpClient();
   }
 
-  /** A TCP connection can be opened. */
+  /**
+   * Returns a check that passes if a TCP connection to the host and port can be opened.
+   */
   public static Check tcp(String host, int port) {
     return () -> {
       try (SocketChannel channel = SocketChannel.open()) {
         channel.connect(new InetSocketAddress(host, port));
       } catch (UnresolvedAddressException e) {
-        throw new IOException(host + ": there is no such host", e);
+        throw new IOException(host + ": unknown host", e);
       } catch (ConnectException e) {
         throw new IOException(host + ":" + port + ": " + e.getMessage(), e);
       }
     };
   }
 
-  /** The file system of this path has so many bytes left for this process. */
+  /**
+   * Returns a check that passes if a file system has enough free space.
+   * @param path any path on the file system
+   * @param bytes the number of bytes that must be available to this process
+   */
   public static Check diskSpace(Path path, long bytes) {
     return () -> {
       long left = Files.getFileStore(path).getUsableSpace();
@@ -66,16 +78,18 @@ public final class Checks {
     };
   }
 
-  /** A command ends with 0; its last line of output is the reason where it does not. */
+  /**
+   * Returns a check that runs a command, and passes if it exits with code 0. Otherwise the command's last line of output is the reason for the failure.
+   * @param commandAndArguments the program and its arguments, which no shell interprets
+   */
   public static Check command(String... commandAndArguments) {
     return new CommandCheck(List.of(commandAndArguments));
   }
 
   /**
-   * The service at this address answers SERVING by gRPC's health protocol, without TLS and without
-   * a proxy in between.
-   *
-   * @param service empty: the server as a whole
+   * Returns a check that passes if a server reports SERVING through the gRPC health checking protocol. The check connects without TLS and without a proxy.
+   * @param address the server's {@code host:port}
+   * @param service the name of the service to check, or an empty string for the whole server
    */
   public static Check grpc(String address, String service) {
     return new GrpcCheck(address, service);

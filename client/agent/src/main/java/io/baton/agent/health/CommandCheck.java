@@ -7,7 +7,9 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/** Runs a command to its end, or to an interrupt, which kills it and what it started. */
+/**
+ * A check that runs a command until it exits. An interrupt kills the command and its descendants.
+ */
 final class CommandCheck implements Check {
   private static final long POLL_MILLIS = 20;
   private static final int KEPT_BYTES = 4_096;
@@ -31,7 +33,7 @@ final class CommandCheck implements Check {
       } while (!ended);
       if (process.exitValue() != 0) {
         throw new IOException(
-            command.get(0) + " ended with " + process.exitValue() + ": " + lastLine(end));
+            command.get(0) + " exited with code " + process.exitValue() + ": " + lastLine(end));
       }
     } finally {
       process.descendants().forEach(ProcessHandle::destroyForcibly);
@@ -39,7 +41,9 @@ final class CommandCheck implements Check {
     }
   }
 
-  /** Never blocks: a descendant may hold the pipe open for ever. */
+  /**
+   * Reads the available output without blocking, because a descendant may keep the pipe open forever.
+   */
   private static byte[] available(InputStream output) throws IOException {
     return output.readNBytes(output.available());
   }
@@ -56,6 +60,6 @@ final class CommandCheck implements Check {
   private static String lastLine(byte[] output) {
     List<String> lines =
         new String(output, StandardCharsets.UTF_8).lines().filter(l -> !l.isBlank()).toList();
-    return lines.isEmpty() ? "no word" : lines.get(lines.size() - 1).strip();
+    return lines.isEmpty() ? "no output" : lines.get(lines.size() - 1).strip();
   }
 }

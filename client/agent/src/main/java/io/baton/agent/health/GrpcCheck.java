@@ -15,13 +15,14 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Asks by gRPC's health protocol, on one connection that is kept from look to look. It goes when
- * nobody has looked for a while. Guarded by itself.
+ * A check that uses the gRPC health checking protocol. It reuses one connection across runs, which closes when it has been idle for a while. Thread-safe.
  */
 final class GrpcCheck implements Check {
   private static final int IDLE_SECONDS = 30;
 
-  /** Shuts down the channels of checks that nobody has any more: there is no end to tell them. */
+  /**
+   * Shuts down the channels of garbage-collected checks, because a {@link Check} has no close method.
+   */
   private static final Cleaner FORGOTTEN = Cleaner.create();
 
   private final String address;
@@ -29,9 +30,8 @@ final class GrpcCheck implements Check {
   private @Nullable Connection connection;
 
   /**
-   * A channel that stays open from look to look.
-   *
-   * @param end shuts it down
+   * A channel that stays open across runs.
+   * @param end shuts the channel down
    */
   private record Connection(ManagedChannel channel, Cleaner.Cleanable end) {}
 
@@ -47,10 +47,10 @@ final class GrpcCheck implements Check {
       ServingStatus status =
           HealthGrpc.newBlockingStub(present.channel()).check(request).getStatus();
       if (status != ServingStatus.SERVING) {
-        throw new IOException(address + " answers " + status);
+        throw new IOException(address + " reports " + status);
       }
     } catch (StatusRuntimeException e) {
-      // The next look connects anew, and at once: this connection may be dead without a sign.
+      // Reconnect immediately on the next run, because this connection may be silently broken.
       forget(present);
       throw new IOException(address + ": " + StatusText.of(e.getStatus()), e);
     }
@@ -78,12 +78,14 @@ final class GrpcCheck implements Check {
     }
   }
 
-  /** A host may be called as gRPC calls a scheme: unix. An IPv6 one's brackets are quoted. */
+  /**
+   * Returns the target with an explicit scheme, because a host name such as "unix" would otherwise be taken for one. The brackets of an IPv6 address are escaped.
+   */
   private String target() throws IOException {
     try {
       return new URI("dns", "", "/" + address, null).toString();
     } catch (URISyntaxException e) {
-      throw new IOException(address + " is not host:port", e);
+      throw new IOException(address + " is not a valid host:port", e);
     }
   }
 }

@@ -4,8 +4,7 @@ import java.time.Duration;
 import java.util.function.LongSupplier;
 
 /**
- * A loop that has to move: one that hangs while the process still answers is as dead as a process
- * that ended. Any thread.
+ * A check that fails if a loop has stopped sending heartbeats. A loop that hangs in a responsive process is as harmful as a crash. Thread-safe.
  */
 public final class Movement implements Check {
   private final Duration maxAge;
@@ -13,9 +12,9 @@ public final class Movement implements Check {
   private volatile long movedAt;
 
   /**
-   * Counts from now.
-   *
-   * @param nanos a monotonic clock
+   * Creates the check, and counts its creation as the first heartbeat.
+   * @param maxAge the longest allowed time between two heartbeats
+   * @param nanos a monotonic clock, in nanoseconds
    */
   public Movement(Duration maxAge, LongSupplier nanos) {
     this.maxAge = maxAge;
@@ -23,7 +22,9 @@ public final class Movement implements Check {
     this.movedAt = nanos.getAsLong();
   }
 
-  /** The loop has come round. */
+  /**
+   * Records a heartbeat of the loop.
+   */
   public void moved() {
     movedAt = nanos.getAsLong();
   }
@@ -32,7 +33,7 @@ public final class Movement implements Check {
   public void run() {
     Duration age = Duration.ofNanos(nanos.getAsLong() - movedAt);
     if (age.compareTo(maxAge) > 0) {
-      throw new IllegalStateException("has not moved for more than " + maxAge.toMillis() + " ms");
+      throw new IllegalStateException("no progress for more than " + maxAge.toMillis() + " ms");
     }
   }
 }

@@ -1,23 +1,31 @@
 package io.baton.agent.health;
 
 /**
- * What is to be thought of one check, or of all of them.
- *
- * @param why for people; empty where there is nothing to say
+ * The health status of one check, or the combined status of several. Immutable.
+ * @param state whether the check is healthy
+ * @param why a human-readable reason; may be empty
  */
 public record Verdict(State state, String why) {
-  /** Nothing is wrong. */
+  /**
+   * A healthy status without a reason.
+   */
   public static final Verdict WELL = new Verdict(State.WELL, "");
 
-  /** From good to bad. */
+  /**
+   * The health states, ordered from best to worst: {@code WELL} is healthy, and {@code ILL} is unhealthy.
+   */
   public enum State {
     WELL,
-    /** Not looked at often enough yet. */
+    /**
+     * The check has not run often enough to reach a threshold.
+     */
     UNKNOWN,
     ILL
   }
 
-  /** The worse of two; the first where they are equally bad. */
+  /**
+   * Returns the worse of the two verdicts, or this one if their states are equal.
+   */
   public Verdict and(Verdict other) {
     return other.state.compareTo(state) > 0 ? other : this;
   }

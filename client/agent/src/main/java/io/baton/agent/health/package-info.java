@@ -1,6 +1,5 @@
 /**
- * Whether a service is well: checks with rise and fall, and loops that have to move. What runs them
- * is the agent's runtime.
+ * Health checks with rise and fall thresholds, and stall detection for a service's loops. The agent's runtime runs the checks.
  */
 @NullMarked
 package io.baton.agent.health;

@@ -3,30 +3,27 @@ package io.baton.agent.lock;
 import java.time.Duration;
 
 /**
- * A lock, from one grant on. Any thread may use it, and release it.
- *
- * <p>It is valid for as long as its agent's membership is confirmed, as a {@link
- * io.baton.agent.Lease} is: each look compares the clock. What no look can see is time that passes
- * between the look and the act; a resource that must be safe against that too compares {@link
- * #epoch}.
+ * One grant of a distributed lock. Close it to release the lock. It is thread-safe, and any thread may release it. <p>Like a {@link io.baton.agent.Lease}, the lock is valid for as long as the coordinators confirm its agent's membership, and every check compares the deadline with the clock. No check can account for time that passes between the check and the action, as in a long GC pause. A resource that must be safe against that too has to compare the {@link #epoch}.
  */
 public interface HeldLock extends AutoCloseable {
-  /** The name that it was asked for by. */
+  /**
+   * Returns the lock's name.
+   */
   String name();
 
   /**
-   * The fencing token: greater than that of everybody who got this lock before. It can't be
-   * compared with the epoch of a lease.
+   * Returns the fencing token, which is greater than that of every earlier grant of this lock. It is not comparable with the epoch of a lease.
    */
   long epoch();
 
-  /** Whether it is valid now. */
+  /**
+   * Returns whether the lock is currently valid.
+   */
   boolean isHeld();
 
   /**
-   * Returns if it is valid now.
-   *
-   * @throws LockLostException it is not
+   * Verifies that the lock is currently valid.
+   * @throws LockLostException if the lock is not valid
    */
   default void assertHeld() {
     if (!isHeld()) {
@@ -35,18 +32,16 @@ public interface HeldLock extends AutoCloseable {
   }
 
   /**
-   * Counts its longest and its shortest time anew, from now. Does not block: the cluster hears of
-   * the shortest with the release, and keeps to the first where the holder dies.
-   *
-   * @return false: it is not valid any more
-   * @throws IllegalArgumentException as for a {@link LockRequest}
+   * Restarts the lock's maximum and minimum hold times, counted from now. <p>This method does not block. The cluster receives the new minimum only with the release, so the original minimum applies if the holder dies.
+   * @param atMost the time from now after which the lock expires
+   * @param atLeast the time from now during which no other caller gets the lock, even if it is released
+   * @return true if the lock was extended, or false if it is no longer valid
+   * @throws IllegalArgumentException if the times are not valid for a {@link LockRequest}
    */
   boolean extend(Duration atMost, Duration atLeast);
 
   /**
-   * Releases it, also where it is not valid any more: while its agent is in touch with the cluster,
-   * nobody else gets it before. Waits until the cluster knows, for five seconds at most; the agent
-   * goes on trying. Releasing again does nothing.
+   * Releases the lock. Call this even if the lock is no longer valid: while the agent is connected to the cluster, no other caller gets the lock until it is released or reaches its maximum hold time. <p>Waits up to five seconds for the cluster to confirm the release. After that the agent keeps trying in the background. Closing again has no effect.
    */
   @Override
   void close();

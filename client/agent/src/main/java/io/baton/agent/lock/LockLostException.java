@@ -1,9 +1,15 @@
 package io.baton.agent.lock;
 
-/** A lock does not cover this instant: somebody else may have it. */
+/**
+ * Thrown if a lock is no longer valid. Another caller may hold it by now.
+ */
 public final class LockLostException extends IllegalStateException {
-  /** Names the grant. */
+  /**
+   * Creates the exception.
+   * @param name the lock's name
+   * @param epoch the epoch of the grant that was lost
+   */
   public LockLostException(String name, long epoch) {
-    super("not held: lock " + name + ", epoch " + epoch);
+    super("lock " + name + " is no longer held (epoch " + epoch + ")");
   }
 }

@@ -4,72 +4,90 @@ import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 
 /**
- * Which lock is wanted, and on what terms.
+ * The name and options of a lock to acquire with {@link Locks#acquire}. Immutable.
  *
  * <pre>{@code
  * LockRequest.of("exports/acme").permits(3).patience(Duration.ofMinutes(1))
  * }</pre>
  *
- * @param name 1 to 255 characters, none of them a control character; case matters
- * @param permits how many may hold the lock at once. The smallest number among its holders counts
- * @param atMost so long after it was granted the lock ends, whether it was released or not
- * @param atLeast until so long after it was granted nobody else gets it, released or not. It may
- *     take a minute more where its holder dies, or coordinators restart
- * @param patience for how long to wait in the queue of a lock that is taken; zero: not at all
+ * @param name the lock's name: 1 to 255 characters without control characters; case-sensitive
+ * @param permits how many callers may hold the lock at once. If the holders differ, the smallest number applies
+ * @param atMost the maximum hold time. The lock expires this long after it was granted, even if it was not released
+ * @param atLeast the minimum hold time. No other caller gets the lock until this long after it was granted, even if it was released. That can take up to a minute longer if the holder dies or coordinators restart
+ * @param patience how long to wait in the queue if the lock is taken, or zero not to wait
  */
 public record LockRequest(
     String name, int permits, Duration atMost, Duration atLeast, Duration patience) {
-  /** No limit, for {@code atMost} and {@code patience}. */
+  /**
+   * An unlimited duration, for {@code atMost} and {@code patience}.
+   */
   public static final Duration FOR_EVER = ChronoUnit.FOREVER.getDuration();
 
-  /** The permits of a reader: it shares the lock with all others that do. */
+  /**
+   * The number of permits of a read lock, which any number of readers can share.
+   */
   public static final int SHARED = Integer.MAX_VALUE;
 
   private static final int LONGEST_NAME = 255;
   private static final Duration LONGEST_AT_LEAST = Duration.ofDays(366);
 
   /**
-   * Checks each part.
-   *
-   * @throws IllegalArgumentException the message names the part that is wrong
+   * Validates the request.
+   * @throws IllegalArgumentException if the name is invalid, {@code permits} is less than 1, a duration is negative, or {@code atLeast} exceeds {@code atMost} or a year. The message names the invalid component
    */
   public LockRequest {
     require(
         !name.isEmpty() && name.length() <= LONGEST_NAME && isText(name),
-        "name: takes 1 to " + LONGEST_NAME + " characters, and no control ones");
-    require(permits > 0, "permits: is below 1");
-    require(!patience.isNegative(), "patience: is negative");
+        "name: must have 1 to " + LONGEST_NAME + " characters, and no control characters");
+    require(permits > 0, "permits: must be at least 1");
+    require(!patience.isNegative(), "patience: must not be negative");
     requireTimes(atMost, atLeast);
   }
 
-  /** For one holder, until it is released, and without waiting. */
+  /**
+   * Returns a request for an exclusive lock that is held until it is released. The request does not wait if the lock is taken.
+   * @param name the lock's name
+   * @throws IllegalArgumentException if the name is invalid
+   */
   public static LockRequest of(String name) {
     return new LockRequest(name, 1, FOR_EVER, Duration.ZERO, Duration.ZERO);
   }
 
-  /** The same as a semaphore. */
+  /**
+   * Returns a copy with the given number of permits, which makes the lock a semaphore.
+   * @param count how many callers may hold the lock at once; at least 1
+   */
   public LockRequest permits(int count) {
     return new LockRequest(name, count, atMost, atLeast, patience);
   }
 
-  /** The same, held for a time between these. */
+  /**
+   * Returns a copy with the given hold times.
+   * @param longest the {@linkplain #atMost() maximum hold time}
+   * @param shortest the {@linkplain #atLeast() minimum hold time}
+   */
   public LockRequest held(Duration longest, Duration shortest) {
     return new LockRequest(name, permits, longest, shortest, patience);
   }
 
-  /** The same, waiting for so long. */
+  /**
+   * Returns a copy with the given wait timeout.
+   * @param time how long to wait if the lock is taken, or {@link #FOR_EVER}
+   */
   public LockRequest patience(Duration time) {
     return new LockRequest(name, permits, atMost, atLeast, time);
   }
 
   private static void requireTimes(Duration atMost, Duration atLeast) {
-    require(!atMost.isNegative(), "atMost: is negative");
-    require(!atLeast.isNegative(), "atLeast: is negative");
-    require(atLeast.compareTo(atMost) <= 0, "atLeast: is longer than atMost");
-    require(atLeast.compareTo(LONGEST_AT_LEAST) <= 0, "atLeast: is longer than a year");
+    require(!atMost.isNegative(), "atMost: must not be negative");
+    require(!atLeast.isNegative(), "atLeast: must not be negative");
+    require(atLeast.compareTo(atMost) <= 0, "atLeast: must not be longer than atMost");
+    require(atLeast.compareTo(LONGEST_AT_LEAST) <= 0, "atLeast: must not be longer than a year");
   }
 
-  /** Half of a surrogate pair would reach the coordinators as a question mark. */
+  /**
+   * Rejects control characters, and unpaired surrogates, which would reach the coordinators as question marks.
+   */
   private static boolean isText(String name) {
     return name.codePoints()
         .noneMatch(c -> Character.isISOControl(c) || Character.getType(c) == Character.SURROGATE);

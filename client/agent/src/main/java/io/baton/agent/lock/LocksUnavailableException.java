@@ -1,9 +1,15 @@
 package io.baton.agent.lock;
 
-/** Nobody has said whether a lock is free. The caller does not hold it. */
+/**
+ * Thrown if it cannot be determined whether a lock is free, for example because no coordinator responds. The caller does not hold the lock.
+ */
 public final class LocksUnavailableException extends IllegalStateException {
-  /** Says why, for people. */
+  /**
+   * Creates the exception.
+   * @param name the lock's name
+   * @param why a human-readable reason
+   */
   public LocksUnavailableException(String name, String why) {
-    super("lock " + name + " can't be asked for: " + why);
+    super("cannot acquire lock " + name + ": " + why);
   }
 }

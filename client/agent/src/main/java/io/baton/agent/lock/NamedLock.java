@@ -3,18 +3,24 @@ package io.baton.agent.lock;
 import java.util.concurrent.locks.Lock;
 
 /**
- * A lock of the cluster that a thread takes, again and again if it likes. It is fair, and has no
- * conditions.
+ * A reentrant distributed lock that is owned by a thread. It is fair, and does not support conditions. Thread-safe.
  *
- * <p>Unlike a lock in one process it can be lost while it is held: {@link #held} tells, and the
- * last {@code unlock} then throws {@link LockLostException}. Without coordinators {@code lock}
- * waits on, and {@code tryLock} throws {@link LocksUnavailableException}.
+ * <pre>{@code
+ * NamedLock lock = agent.locks().lock("exports");
+ * lock.lock();
+ * try {
+ *   export(lock.held().epoch());
+ * } finally {
+ *   lock.unlock();
+ * }
+ * }</pre>
+ *
+ * <p>Unlike an in-process lock, it can be lost while it is held. Use {@link #held} to check. The final {@code unlock} of a lost lock throws {@link LockLostException}. If no coordinator is reachable, {@code lock} keeps waiting, and {@code tryLock} throws {@link LocksUnavailableException}.
  */
 public interface NamedLock extends Lock {
   /**
-   * The grant under which this thread holds it.
-   *
-   * @throws IllegalMonitorStateException it has not taken it
+   * Returns the grant under which the current thread holds the lock. The grant has the lock's epoch and validity.
+   * @throws IllegalMonitorStateException if the current thread has not acquired the lock
    */
   HeldLock held();
 }

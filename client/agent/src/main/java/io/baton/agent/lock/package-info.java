@@ -1,4 +1,6 @@
-/** Locks by name, made when they are first asked for and gone when nobody asks any more. */
+/**
+ * Named distributed locks. A lock is created by its first request, and disappears when no caller holds it or waits for it. Start with {@link io.baton.agent.lock.Locks}.
+ */
 @NullMarked
 package io.baton.agent.lock;
 

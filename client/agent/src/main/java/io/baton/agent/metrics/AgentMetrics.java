@@ -7,9 +7,7 @@ import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.binder.MeterBinder;
 
 /**
- * Puts an agent's meters into a registry of the service's own: roles, leases, renewals, callbacks.
- * Their names begin with {@code baton.}. Gauges and counters leave the registry when the agent is
- * closed, so that its successor can have the same names.
+ * Registers an agent's metrics in the service's own Micrometer registry: roles, leases, renewals and callbacks. The names begin with {@code baton.}. Gauges and counters are removed from the registry when the agent is closed, so that a new agent can use the same names. Thread-safe.
  *
  * <pre>{@code
  * new AgentMetrics(agent).bindTo(registry);
@@ -18,14 +16,16 @@ import io.micrometer.core.instrument.binder.MeterBinder;
 public final class AgentMetrics implements MeterBinder {
   private final Agent agent;
 
-  /** Of an agent that {@link io.baton.agent.AgentBuilder#start} made; a mock has no meters. */
+  /**
+   * Creates a binder for the agent's metrics.
+   * @param agent an agent that {@link io.baton.agent.AgentBuilder#start} returned. Other implementations, such as mocks, have no metrics
+   */
   public AgentMetrics(Agent agent) {
     this.agent = agent;
   }
 
   /**
-   * Registers the meters; a second call with the same registry does nothing. The agent's threads
-   * record times there, so its timers must not block.
+   * Registers the meters. A second call with the same registry has no effect. The agent's threads record durations in the registry, so its timers must not block.
    */
   @Override
   public void bindTo(MeterRegistry registry) {

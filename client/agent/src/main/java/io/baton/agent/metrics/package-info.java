@@ -1,4 +1,6 @@
-/** An agent's meters for a service that has Micrometer. Nothing else of the agent needs that. */
+/**
+ * Exports an agent's metrics to Micrometer. The rest of the agent does not require Micrometer.
+ */
 @NullMarked
 package io.baton.agent.metrics;
 

@@ -5,35 +5,46 @@ import java.nio.file.Path;
 import java.util.function.LongSupplier;
 
 /**
- * The threads, connections and clock that the agents of a process share: a watchdog, two network
- * threads, two for I/O, two spare ones, and threads that come on demand and go when idle for
- * callbacks and for what may block, such as look-ups of names and writes to disks.
+ * The threads, connections and clock that several agents and watches in one process can share. Thread-safe.
  *
- * <p>Its connections use the credentials in the directory that the system property {@code
- * baton.credentials} or else {@code BATON_CREDENTIALS} names; without one they are plaintext.
+ * <pre>{@code
+ * try (AgentRuntime runtime = new AgentRuntime()) {
+ *   AgentBuilder builder = Agent.builder().endpoints("n1:7000").runtime(runtime);
+ *   Agent agent = builder.group("scheduler").member("sched-a").start();
+ *   serve(agent);
+ * } // also closes the agent
+ * }</pre>
+ *
+ * <p>A runtime has a watchdog, two network threads, two I/O threads and two spare threads. Threads for callbacks and for blocking operations, such as DNS lookups and disk writes, start on demand and stop when they are idle.
+ *
+ * <p>By default, connections use the credentials in the directory that is named by the system property {@code baton.credentials}, or otherwise by the environment variable {@code BATON_CREDENTIALS}. If neither is set, they use plaintext.
  */
 public final class AgentRuntime extends SharedRuntime {
-  /** How many callbacks may run at once by default. */
+  /**
+   * The default number of callbacks that may run at the same time.
+   */
   public static final int DEFAULT_CALLBACK_THREADS = 32;
 
-  /** A runtime with {@link #DEFAULT_CALLBACK_THREADS}. */
+  /**
+   * Creates a runtime with {@link #DEFAULT_CALLBACK_THREADS} callback threads at most.
+   */
   public AgentRuntime() {
     this(DEFAULT_CALLBACK_THREADS);
   }
 
   /**
-   * A runtime with at most that many callback threads: further callbacks wait, and count as slow
-   * meanwhile. One a group is always enough.
+   * Creates a runtime with a limit on its callback threads. Further callbacks wait, and the wait counts towards their deadlines.
+   * @param callbackThreads the maximum number of callback threads. One per group is always enough
    */
   public AgentRuntime(int callbackThreads) {
     super(callbackThreads);
   }
 
   /**
-   * A runtime with the credentials in that directory: {@code ca.crt}, and {@code tls.crt} with
-   * {@code tls.key}, or {@code token}. They are read again when they change.
-   *
-   * @throws IllegalArgumentException they can't be used; the message names the file
+   * Creates a runtime that uses the credentials in the given directory. They are reloaded when they change.
+   * @param callbackThreads the maximum number of callback threads
+   * @param credentials a directory with {@code ca.crt}, and either {@code tls.crt} and {@code tls.key}, or {@code token}
+   * @throws IllegalArgumentException if the credentials cannot be used. The message names the file
    */
   public AgentRuntime(int callbackThreads, Path credentials) {
     super(callbackThreads, credentials);
@@ -44,20 +55,15 @@ public final class AgentRuntime extends SharedRuntime {
   }
 
   /**
-   * A runtime whose agents live by that clock, and connect in plaintext; {@code baton-testkit}
-   * makes such. No promise holds where it runs slower than the coordinators' clocks.
-   *
-   * @param nanos never negative, and never less than before
+   * Creates a runtime for tests, whose agents use the given clock and connect in plaintext. {@code baton-testkit} uses such runtimes. Baton's guarantees do not hold if the clock runs slower than the coordinators' clocks.
+   * @param nanos a clock in nanoseconds, which must never be negative or go backwards
    */
   public static AgentRuntime forTests(LongSupplier nanos) {
     return new AgentRuntime(nanos);
   }
 
   /**
-   * Closes the agents that are not closed yet, as {@link io.baton.agent.Agent#close} does, then
-   * ends its threads and connections. Where a callback outlives that, they stay until it returns:
-   * they guard its lease. It does not wait for an agent on which {@link
-   * io.baton.agent.Agent#closeAsync} was called; the threads then end when that agent has closed.
+   * Closes the agents that are still open, as {@link io.baton.agent.Agent#close} does, and then stops the threads and closes the connections. If a callback is still running, they stay until it returns, because they guard its lease. <p>This method does not wait for an agent on which {@link io.baton.agent.Agent#closeAsync} was called. The threads then stop when that agent has closed.
    */
   @Override
   public void close() {

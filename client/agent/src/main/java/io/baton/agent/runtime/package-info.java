@@ -1,4 +1,6 @@
-/** What the agents of one process share. */
+/**
+ * The threads and connections that the agents of one process can share.
+ */
 @NullMarked
 package io.baton.agent.runtime;
 

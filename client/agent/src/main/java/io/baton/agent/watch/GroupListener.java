@@ -1,11 +1,13 @@
 package io.baton.agent.watch;
 
-/** Learns what a group looks like, at the beginning and whenever that has changed. */
+/**
+ * Receives a snapshot of a watched group, initially and after every change. Register a listener with {@link GroupWatchBuilder#listener(GroupListener)}.
+ */
 @FunctionalInterface
 public interface GroupListener {
   /**
-   * Called in the order of revisions, one call at a time, on a thread that it may block. Pictures
-   * that were overtaken meanwhile are left out: the latest always comes.
+   * Called with the group's current state. <p>Calls are made in revision order, one at a time, and may block. Snapshots that are superseded in the meantime are skipped, but the latest snapshot is always delivered.
+   * @param snapshot the group's state
    */
   void changed(GroupSnapshot snapshot);
 }

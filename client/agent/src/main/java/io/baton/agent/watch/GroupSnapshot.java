@@ -8,17 +8,14 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * A group as it was at one revision. Unchanging.
- *
- * @param revision 0: nothing was heard yet
- * @param exists whether there was such a group
- * @param slots how many slots the group has; 0: as many as members, or nothing is known
- * @param actives who is active, by slot; without those who were told to stop. A client that
- *     connects to one may find it passive by now: who is asked has to look itself
- * @param members who is present, by id
- * @param releasing holders that are finishing their work for a planned handover, by slot. They are
- *     not among {@code actives}: send them nothing new, but leave their connections open. They
- *     return to {@code actives} if the handover is aborted
+ * The state of a group at one revision. Immutable.
+ * @param group the group's name
+ * @param revision the revision of this state, or 0 if no update has been received yet
+ * @param exists whether the group existed at that revision
+ * @param slots the group's number of slots, or 0 if it has one per member or the number is unknown
+ * @param actives the active members by slot, without those that have been told to stop. A member may be passive by the time that a request reaches it, so the receiver must verify that it owns the slot
+ * @param members all members that are present, by id
+ * @param releasing the holders that are finishing their work for a planned handover, by slot. They are not among {@code actives}: send them nothing new, but leave their connections open. They return to {@code actives} if the handover is aborted
  */
 public record GroupSnapshot(
     String group,
@@ -34,7 +31,9 @@ public record GroupSnapshot(
     releasing = Collections.unmodifiableSortedMap(new TreeMap<>(releasing));
   }
 
-  /** A snapshot in which no lease is being released. */
+  /**
+   * Creates a snapshot in which no lease is being released.
+   */
   public GroupSnapshot(
       String group,
       long revision,
@@ -45,19 +44,26 @@ public record GroupSnapshot(
     this(group, revision, exists, slots, actives, members, new TreeMap<>());
   }
 
-  /** Before the first word. */
+  /**
+   * Returns the placeholder for a group about which no update has been received yet. Its revision is 0.
+   */
   public static GroupSnapshot unknown(String group) {
     return new GroupSnapshot(group, 0, false, 0, new TreeMap<>(), new TreeMap<>());
   }
 
-  /** Who serves a slot: is active for it and has started. Empty while nobody does. */
+  /**
+   * Returns the member that serves a slot, which is its active member once {@code onActive} has returned.
+   * @param slot the slot, counted from 0
+   * @return the owner, or empty if no member serves the slot
+   */
   public Optional<ActiveMember> ownerOf(int slot) {
     return Optional.ofNullable(actives.get(slot)).filter(ActiveMember::started);
   }
 
   /**
-   * Who serves a key: its {@link Slots#of slot}, as {@code Agent.ownerOf} has it. Empty while
-   * nobody does, and in an all-active group, where everybody does.
+   * Returns the member that serves {@linkplain Slots#of the key's slot}, as {@code Agent.ownerOf} does.
+   * @param key the key to route
+   * @return the owner, or empty if no member serves the slot. Always empty in an all-active group, in which every member serves every key
    */
   public Optional<ActiveMember> ownerOf(String key) {
     return slots == 0 ? Optional.empty() : ownerOf(Slots.of(key, slots));

@@ -5,54 +5,67 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * Keeps the picture of a group, for a process that is no member of it: a router, a side-car, a
- * client. It follows any coordinator that answers and goes on at another one when that falls
- * silent, lags, or loses the cluster's leader; what it shows never goes back to an older revision.
- *
- * <p>What it shows is as old as the last word: without a coordinator the last picture stays, and
- * {@link #isConnected} says so. Any thread may call any method; only {@link #await} blocks.
+ * Maintains a view of a group for a process that is not one of its members, such as a router, a sidecar or a client.
  *
  * <pre>{@code
- * try (GroupWatch orders = GroupWatch.builder().endpoints("n1:7000", "n2:7000", "n3:7000").group("orders").open()) {
+ * try (GroupWatch orders =
+ *     GroupWatch.builder().endpoints("n1:7000", "n2:7000", "n3:7000").group("orders").open()) {
  *   orders.await(Duration.ofSeconds(5));
  *   orders.ownerOf(customer).ifPresent(owner -> send(owner.address(), owner.epoch(), request));
  * }
  * }</pre>
+ *
+ * <p>The watch streams updates from any coordinator. It switches to another one if that coordinator stops responding, lags behind, or loses the cluster's leader. The view never goes back to an older revision. While no coordinator is reachable, the watch keeps its last snapshot, and {@link #isConnected} returns false.
+ *
+ * <p>All methods are thread-safe, and only {@link #await} blocks.
  */
 public interface GroupWatch extends AutoCloseable {
-  /** Describes a new watch. */
+  /**
+   * Returns a builder for a new watch.
+   */
   static GroupWatchBuilder builder() {
     return new GroupWatchBuilder();
   }
 
-  /** The latest picture; before the first word {@link GroupSnapshot#unknown}. */
+  /**
+   * Returns the latest snapshot, or {@link GroupSnapshot#unknown} before the first update.
+   */
   GroupSnapshot latest();
 
-  /** Waits for the first picture; empty if that took too long or the watch was closed. */
+  /**
+   * Blocks until the first snapshot has arrived.
+   * @param timeout the maximum time to wait
+   * @return the latest snapshot, or empty if the timeout expired or the watch was closed before the first one arrived
+   * @throws InterruptedException if the thread is interrupted while it waits
+   */
   Optional<GroupSnapshot> await(Duration timeout) throws InterruptedException;
 
-  /** As {@link GroupSnapshot#ownerOf(int)}, of the latest picture. */
+  /**
+   * Calls {@link GroupSnapshot#ownerOf(int)} on the latest snapshot.
+   */
   default Optional<ActiveMember> ownerOf(int slot) {
     return latest().ownerOf(slot);
   }
 
-  /** As {@link GroupSnapshot#ownerOf(String)}, of the latest picture. */
+  /**
+   * Calls {@link GroupSnapshot#ownerOf(String)} on the latest snapshot.
+   */
   default Optional<ActiveMember> ownerOf(String key) {
     return latest().ownerOf(key);
   }
 
   /**
-   * Whether the latest picture was confirmed within the last 3 s, by a coordinator that knows a
-   * leader and is not behind what was seen before.
+   * Returns whether a coordinator has confirmed the latest snapshot within the last 3 s. That coordinator must have a leader, and must not be behind any revision seen before.
    */
   boolean isConnected();
 
-  /** What keeps the watch from being connected; empty if nothing is known. For people. */
+  /**
+   * Returns a human-readable description of why the watch is not connected, or reports that the group does not exist. Returns empty if no problem is known.
+   */
   Optional<String> problem();
 
   /**
-   * Ends it; the listener is not called again once a present call is over. Closing again does
-   * nothing.
+   * Closes the watch. A listener call that is in progress finishes, but no further one starts. Closing again has no effect.
    */
   @Override
   void close();

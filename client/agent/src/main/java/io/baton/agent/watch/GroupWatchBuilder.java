@@ -8,7 +8,9 @@ import java.util.Collections;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Describes a watch. Used by one thread. */
+/**
+ * Configures and opens a {@link GroupWatch}. Not thread-safe.
+ */
 public final class GroupWatchBuilder {
   private final List<String> endpoints = new ArrayList<>();
   private String group = "";
@@ -18,37 +20,42 @@ public final class GroupWatchBuilder {
   GroupWatchBuilder() {}
 
   /**
-   * API addresses of the coordinators, host:port; all of them, since it goes on at another one. A
-   * string may hold several, with commas in between, as BATON_ENDPOINTS does; the port is 7000
-   * unless given.
+   * Adds API addresses of coordinators. Required. List all coordinators, because the watch fails over only to these addresses.
+   * @param addresses the addresses as {@code host:port}; the default port is 7000. A string may hold several comma-separated addresses, as {@code BATON_ENDPOINTS} does
    */
   public GroupWatchBuilder endpoints(String... addresses) {
     Collections.addAll(endpoints, addresses);
     return this;
   }
 
-  /** The group to watch. Required; it need not exist yet. */
+  /**
+   * Sets the group to watch. Required. The group does not have to exist yet.
+   */
   public GroupWatchBuilder group(String name) {
     group = name;
     return this;
   }
 
-  /** Who is told of each change. */
+  /**
+   * Sets the listener that is notified of each change. By default there is none.
+   */
   public GroupWatchBuilder listener(GroupListener told) {
     listener = told;
     return this;
   }
 
-  /** Threads and connections to share; by default the watch has its own. */
+  /**
+   * Sets a runtime whose threads and connections the watch shares. The caller is responsible for closing it. By default the watch has its own runtime.
+   */
   public GroupWatchBuilder runtime(AgentRuntime shared) {
     runtime = shared;
     return this;
   }
 
   /**
-   * Opens the watch; it connects in the background.
-   *
-   * @throws IllegalArgumentException a setting is missing or wrong; the message names it
+   * Opens the watch, which connects in the background.
+   * @return the watch, which the caller must close
+   * @throws IllegalArgumentException if a setting is missing or invalid. The message names the setting
    */
   public GroupWatch open() {
     return RunningGroupWatch.open(new WatchSettings(endpoints, group, listener, runtime));

@@ -1,6 +1,5 @@
 /**
- * Who is active in a group and where, for processes that are no members: routers, side-cars,
- * clients.
+ * Discovers a group's active members and their addresses, for processes that are not members, such as routers, sidecars and clients. Start with {@link io.baton.agent.watch.GroupWatch}.
  */
 @NullMarked
 package io.baton.agent.watch;

@@ -3,17 +3,22 @@ package io.baton.agent.internal.clock;
 import io.baton.agent.internal.protocol.AgentInstant;
 
 /**
- * Agent time: monotonic time plus the suspensions it missed (rule 12). Any thread may ask; nothing
- * here blocks or fails.
+ * The source of agent time: monotonic time plus the duration of machine suspensions, during which the monotonic clock stops (protocol rule 12). Thread-safe. No method blocks or throws.
  */
 public interface AgentClock extends AutoCloseable {
-  /** Nanoseconds since some origin, never negative. Allocates nothing. */
+  /**
+   * Returns the nanoseconds since an arbitrary origin, which are never negative. Does not allocate.
+   */
   long nanos();
 
-  /** The same, with the number of suspensions noticed. */
+  /**
+   * Returns the current agent time together with the number of suspensions detected so far.
+   */
   AgentInstant reading();
 
-  /** Frees what it reads. It goes on. */
+  /**
+   * Frees the resources of the underlying time sources. The clock remains usable.
+   */
   @Override
   default void close() {}
 }

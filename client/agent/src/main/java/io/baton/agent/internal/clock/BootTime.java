@@ -3,23 +3,28 @@ package io.baton.agent.internal.clock;
 import java.io.IOException;
 import java.util.function.LongSupplier;
 
-/** A clock that goes on while the machine is suspended. Not thread-safe. */
+/**
+ * A clock that keeps running while the machine is suspended. Not thread-safe.
+ */
 public interface BootTime {
   /**
-   * Nanoseconds since an arbitrary origin.
-   *
-   * @throws IOException it can't be read, and won't be from now on
+   * Returns the nanoseconds since an arbitrary origin.
+   * @throws IOException if the clock cannot be read. The failure is permanent
    */
   long nanos() throws IOException;
 
-  /** How much it may seem to gain on monotonic time without a suspension, in nanoseconds. */
+  /**
+   * Returns how far this clock may appear to gain on monotonic time without a suspension, in nanoseconds.
+   */
   long toleranceNanos();
 
-  /** Ends what it needs threads for. */
+  /**
+   * Stops any threads that the clock uses.
+   */
   default void close() {}
 
   /**
-   * Counts suspensions, and every step forward of the wall clock too: that costs a lease at worst.
+   * Uses the wall clock. A forward step of the wall clock is mistaken for a suspension, which at worst costs a lease.
    */
   final class WallTime implements BootTime {
     private final LongSupplier millis;

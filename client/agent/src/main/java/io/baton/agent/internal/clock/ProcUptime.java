@@ -7,16 +7,15 @@ import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Linux's time since boot: the first number of {@code /proc/uptime}. The kernel writes it in steps
- * of 10 ms; what containers put in its place may have steps of a second, whatever decimals it
- * shows, so the step is learnt. The file stays open. A {@link RandomAccessFile}, since an
- * interrupted thread would close a channel.
+ * Reads the time since boot on Linux, which is the first number in {@code /proc/uptime}. <p>The kernel's resolution is 10 ms. A container's replacement for the file may have a resolution of one second, however many decimals it shows, so this class infers the resolution from the values. The file stays open as a {@link RandomAccessFile}, because an interrupt would close a channel.
  */
 final class ProcUptime implements BootTime {
   private static final Path FILE = Path.of("/proc/uptime");
   private static final long SECOND = 1_000_000_000L;
 
-  /** For two clocks that are not read at the same instant. */
+  /**
+   * The allowance for reading the two clocks at slightly different instants.
+   */
   private static final long PLAY = 20_000_000L;
 
   private final Path path;
@@ -35,7 +34,9 @@ final class ProcUptime implements BootTime {
     }
   }
 
-  /** That of this machine; null where there is none. */
+  /**
+   * Returns this machine's uptime clock, or null if it has none.
+   */
   static @Nullable BootTime ofThisMachine() {
     try {
       return Files.isReadable(FILE) ? open(FILE) : null;
@@ -44,7 +45,9 @@ final class ProcUptime implements BootTime {
     }
   }
 
-  /** The kernel answers at once; a file system of some process's making may never. */
+  /**
+   * Opens the file. The kernel responds immediately, but a user-space file system may hang, so the latter is sampled on a separate thread.
+   */
   private static BootTime open(Path path) throws IOException {
     boolean kernels = Files.getFileStore(path).type().equals("proc");
     return kernels
@@ -62,7 +65,9 @@ final class ProcUptime implements BootTime {
     return nanos;
   }
 
-  /** Digits, and perhaps a point and more digits, up to a space. */
+  /**
+   * Parses a decimal number of seconds, up to the first space, into nanoseconds.
+   */
   private long parse(int length) throws IOException {
     long nanos = 0;
     long unit = SECOND;
@@ -76,7 +81,7 @@ final class ProcUptime implements BootTime {
       } else if (text[i] == '.' && !fraction) {
         fraction = true;
       } else {
-        throw new IOException(path + " holds no number");
+        throw new IOException(path + " does not start with a number");
       }
       i++;
     }

@@ -5,23 +5,27 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A boot time whose source may hang: a thread of its own reads it, and nobody waits for that. What
- * it shows between two samples goes on at the pace of monotonic time; one that has brought no
- * sample for a second of looking can't be read.
+ * Wraps a {@link BootTime} whose source may hang. A background thread samples the source, so callers never block. Between samples the value advances with monotonic time. Reading fails once callers have polled for a second without a new sample.
  */
 final class SampledBootTime implements BootTime, Runnable {
   private static final long EVERY_MILLIS = 50;
   private static final long PATIENCE_NANOS = 1_000_000_000L;
 
-  /** Whoever is held up within a look takes another: its two times don't belong together. */
+  /**
+   * A read that takes longer than this is retried, because its two timestamps do not match.
+   */
   private static final long LONGEST_LOOK_NANOS = 5_000_000L;
 
   private static final int MOST_LOOKS = 3;
 
-  /** Time in which nobody looked proves nothing: the whole process may have stood still. */
+  /**
+   * The most that a gap between two calls adds to the timeout. A longer gap proves nothing about the source, because the whole process may have been paused.
+   */
   private static final long LONGEST_COUNTED_NANOS = 2 * EVERY_MILLIS * 1_000_000L;
 
-  /** A look at the source, the monotonic time right after it, and how long it took. */
+  /**
+   * A value of the source, the monotonic time right after the read, and the read's duration.
+   */
   private record Sample(long boot, long at, long took) {}
 
   private final BootTime source;
@@ -76,7 +80,7 @@ final class SampledBootTime implements BootTime, Runnable {
   public long nanos() throws IOException {
     Throwable thrown = failure;
     if (thrown != null) {
-      throw new IOException("it can't be read: " + thrown, thrown);
+      throw new IOException("cannot read the clock source: " + thrown, thrown);
     }
     Sample sample = latest;
     long now = monotonic.getAsLong();
@@ -84,7 +88,7 @@ final class SampledBootTime implements BootTime, Runnable {
     seenAt = sample.at();
     lookedAt = now;
     if (silence > PATIENCE_NANOS) {
-      throw new IOException("it does not answer");
+      throw new IOException("the clock source does not respond");
     }
     return sample.boot() + now - sample.at();
   }

@@ -7,13 +7,7 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Monotonic time that also counts what the machine slept (rule 12). Each look reads a measure,
- * which goes on meanwhile, between two monotonic readings: what it has gained by more than its
- * tolerance was a suspension.
- *
- * <p>A measure that can't be read any more counts as a suspension of unknown length, and wall time
- * takes its place. So does wall time that runs ahead of the measure: a machine that its host has
- * paused finds all its clocks as they stood, until somebody sets the wall clock.
+ * A monotonic clock that also counts the time during which the machine was suspended (protocol rule 12). <p>Each call reads a reference clock, which keeps running during a suspension, between two monotonic readings. If the reference has gained more than its tolerance, the gain was a suspension. <p>If the reference clock fails, that counts as a suspension of unknown length, and the wall clock replaces it. A wall clock that jumps ahead of the reference also counts as a suspension of unknown length: when a host pauses a virtual machine, all of the machine's clocks stop until the wall clock is corrected.
  */
 public final class SuspendAwareClock implements AgentClock {
   private final LongSupplier monotonic;
@@ -25,7 +19,9 @@ public final class SuspendAwareClock implements AgentClock {
   private int suspensions;
   private int doubts;
 
-  /** A boot time, and by how much it was ahead of agent time. */
+  /**
+   * A boot time source and its offset from agent time.
+   */
   private static final class Gauge {
     private final BootTime time;
     private long lead;
@@ -36,9 +32,7 @@ public final class SuspendAwareClock implements AgentClock {
     }
 
     /**
-     * What it has gained; 0 within the tolerance. The later reading bounds the gain from below, so
-     * that a pause between the readings is no suspension; the earlier one bounds the lead from
-     * above, for clocks that can go back.
+     * Returns how much the source has gained on agent time, or 0 if that is within its tolerance. The gain is measured against the later reading, so that a pause between the readings is not mistaken for a suspension. The earlier reading caps the offset, for clocks that can go backwards.
      */
     long gained(long value, long before, long after) {
       long gained = value - after - lead;
@@ -55,10 +49,10 @@ public final class SuspendAwareClock implements AgentClock {
   }
 
   /**
-   * A clock that begins at 0.
-   *
-   * @param witness wall time, where the measure is not
-   * @param news told when the measure has failed; must neither block nor throw
+   * Creates a clock that starts at 0.
+   * @param measure the reference clock
+   * @param witness the wall clock as a cross-check, or null if the reference is the wall clock
+   * @param news receives a warning if the reference clock fails; must neither block nor throw
    */
   public SuspendAwareClock(
       LongSupplier monotonic, BootTime measure, @Nullable BootTime witness, Consumer<String> news) {
@@ -70,7 +64,7 @@ public final class SuspendAwareClock implements AgentClock {
     this.measure = first == null ? second : first;
     this.witness = first == null ? null : second;
     if (first == null) {
-      news.accept("the clock that counts suspensions can't be read, " + instead(second));
+      news.accept("cannot read the clock that detects suspensions, " + instead(second));
     }
   }
 
@@ -82,7 +76,9 @@ public final class SuspendAwareClock implements AgentClock {
         : new SuspendAwareClock(System::nanoTime, uptime, wall, news);
   }
 
-  /** A pause between the two looks makes the lead smaller; the largest of some is right. */
+  /**
+   * Measures a source's offset, or returns null if the source cannot be read. A pause between the two readings makes the offset too small, so the largest of several attempts is used.
+   */
   private @Nullable Gauge gauge(BootTime time) {
     try {
       long lead = Long.MIN_VALUE;
@@ -122,7 +118,7 @@ public final class SuspendAwareClock implements AgentClock {
     try {
       value = by.time.nanos();
     } catch (StackOverflowError e) {
-      throw e; // the caller's own trouble: it learns of nothing, and nothing has changed
+      throw e; // the caller's problem, not the clock's; no state has changed
     } catch (Throwable e) {
       by.time.close();
       replaceMeasure(e);
@@ -142,14 +138,11 @@ public final class SuspendAwareClock implements AgentClock {
     measure = witness;
     witness = null;
     news.accept(
-        "the clock that counts suspensions failed, "
-            + instead(measure)
-            + ": "
-            + CallbackRun.describe(failure));
+        "the clock that detects suspensions failed, " + instead(measure) + ": " + CallbackRun.describe(failure));
   }
 
   private static String instead(@Nullable Gauge other) {
-    return other == null ? "there is no other" : "wall time takes its place";
+    return other == null ? "and there is no fallback" : "falling back to the wall clock";
   }
 
   private void hearWitness() {

@@ -3,7 +3,9 @@ package io.baton.agent.internal.clock;
 import io.baton.agent.internal.protocol.AgentInstant;
 import java.util.function.LongSupplier;
 
-/** Agent time as a test says it is. It notices no suspension. */
+/**
+ * An agent clock that a test controls. It never reports a suspension.
+ */
 public record TestClock(LongSupplier source) implements AgentClock {
   @Override
   public long nanos() {

@@ -12,9 +12,7 @@ import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
 
 /**
- * Writes the lines of those who must not wait for a log: a full disk or a stopped terminal holds up
- * one thread that nothing depends on. Lines beyond the queue's bound are dropped and counted. To
- * write one neither blocks nor throws.
+ * Logs on a background thread, for callers that must not block. A full disk or a stopped terminal stalls only that thread. Lines that overflow the bounded queue are dropped and counted. Logging never blocks or throws.
  */
 public final class AsyncLog implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger("io.baton.agent");
@@ -54,7 +52,7 @@ public final class AsyncLog implements AutoCloseable {
   private void write(Level level, String line, @Nullable Throwable cause) {
     try {
       write(() -> writeWhole(level, line, cause));
-    } catch (RuntimeException | Error e) { // no memory for the line
+    } catch (RuntimeException | Error e) { // out of memory
       dropped.incrementAndGet();
     }
   }
@@ -62,7 +60,7 @@ public final class AsyncLog implements AutoCloseable {
   private static void writeWhole(Level level, String line, @Nullable Throwable cause) {
     try {
       writeNow(level, line, cause);
-    } catch (Throwable e) { // a user's exception that can't describe itself
+    } catch (Throwable e) { // a user exception that throws when it is printed
       writeNow(level, line, null);
     }
   }
@@ -75,7 +73,9 @@ public final class AsyncLog implements AutoCloseable {
     }
   }
 
-  /** As above, for what takes more than a line. */
+  /**
+   * Queues an arbitrary action for the logging thread, or drops it if the queue is full.
+   */
   void write(Runnable line) {
     try {
       lane.execute(() -> writeNow(line));
@@ -88,10 +88,10 @@ public final class AsyncLog implements AutoCloseable {
     try {
       long lost = dropped.getAndSet(0);
       if (lost > 0) {
-        LOG.warn("{} lines could not be logged in time and are lost", lost);
+        LOG.warn("dropped {} log lines because logging could not keep up", lost);
       }
       line.run();
-    } catch (Throwable e) { // a thread that it ended might have no successor
+    } catch (Throwable e) { // keep this thread alive: starting a new one might fail
       dropped.incrementAndGet();
     }
   }
@@ -100,7 +100,9 @@ public final class AsyncLog implements AutoCloseable {
     return dropped.get();
   }
 
-  /** Waits a moment for the lines that are queued now. */
+  /**
+   * Waits briefly for the lines that are currently queued to be written.
+   */
   public void flush() {
     CountDownLatch written = new CountDownLatch(1);
     if (!lane.isShutdown()) {
@@ -113,7 +115,9 @@ public final class AsyncLog implements AutoCloseable {
     }
   }
 
-  /** Waits a moment for the last lines. */
+  /**
+   * Stops accepting lines, and waits briefly for the queued ones to be written.
+   */
   @Override
   public void close() {
     lane.shutdown();

@@ -12,14 +12,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * The pools of a runtime.
- *
- * @param io for what never blocks
- * @param callbacks for listeners
- * @param spare for what has to run when no other thread comes to it; they are there from the
- *     beginning, since a machine may have none to give in the moment of need
- * @param blocking for what may block for long
- * @param observers for observers, which may block as long as they like: as many as are busy
+ * The thread pools of an agent runtime.
+ * @param io runs tasks that never block
+ * @param callbacks runs listener callbacks
+ * @param spare runs urgent tasks that no other thread picks up. Its threads are started in advance, because the machine may be unable to start one when it is needed
+ * @param blocking runs tasks that may block for a long time
+ * @param observers runs observers, which may block indefinitely. It grows without a limit
  */
 public record RuntimeThreads(
     ScheduledExecutorService io,
@@ -66,7 +64,9 @@ public record RuntimeThreads(
     };
   }
 
-  /** Takes no more tasks; doesn't wait for those that run. */
+  /**
+   * Stops accepting tasks. Does not wait for running tasks.
+   */
   public void shutdown() {
     List.of(callbacks, spare, blocking, observers, io).forEach(ExecutorService::shutdown);
   }

@@ -6,9 +6,7 @@ import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs tasks one after the other, in order, on threads of a pool. Adding one neither blocks nor
- * fails: those that the pool has no thread for stay in their places, and run with the next that is
- * added, or after a {@link #retry}.
+ * Runs tasks one at a time, in order, on the threads of a pool. Submitting a task never blocks or fails. If the pool cannot provide a thread, tasks stay queued until the next submission or {@link #retry}.
  */
 public final class SerialExecutor implements Executor {
   private final Executor pool;
@@ -29,7 +27,9 @@ public final class SerialExecutor implements Executor {
     boolean unused = retry();
   }
 
-  /** Has what waits run; false if the pool still has no thread for it. */
+  /**
+   * Schedules the queued tasks. Returns false if the pool still cannot provide a thread.
+   */
   public boolean retry() {
     synchronized (tasks) {
       if (running || tasks.isEmpty()) {
@@ -53,7 +53,7 @@ public final class SerialExecutor implements Executor {
       try {
         task.run();
       } catch (Throwable e) {
-        log.error("a task of an agent failed", e);
+        log.error("an internal task of the agent failed", e);
       }
     }
   }

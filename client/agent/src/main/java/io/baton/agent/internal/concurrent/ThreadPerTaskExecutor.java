@@ -3,7 +3,9 @@ package io.baton.agent.internal.concurrent;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ThreadFactory;
 
-/** Runs each task at once: on a new thread, or on a spare one where none can be started. */
+/**
+ * Runs each task immediately on a new thread, or on a spare thread if no new one can be started.
+ */
 public final class ThreadPerTaskExecutor implements Executor {
   private final ThreadFactory threads;
   private final Executor spare;

@@ -35,15 +35,21 @@ import io.grpc.Status;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** What coordinators say, as the core understands it. */
+/**
+ * Converts the coordinators' protobuf messages and gRPC statuses to the types of the protocol core.
+ */
 public final class InboundCodec {
-  /** The trailer in which a coordinator says what was wrong. */
+  /**
+   * The gRPC trailer that carries a coordinator's error detail.
+   */
   public static final Metadata.Key<byte[]> ERROR_DETAIL =
       Metadata.Key.of("baton-error-bin", Metadata.BINARY_BYTE_MARSHALLER);
 
   private InboundCodec() {}
 
-  /** Null: a message of a later version, to be passed over. */
+  /**
+   * Converts a message. Returns null for a message type of a later version, which the caller must skip.
+   */
   public static @Nullable InboundMessage message(CoordinatorMessage message) {
     return switch (message.getMessageCase()) {
       case WELCOME -> welcome(message.getWelcome());
@@ -59,7 +65,9 @@ public final class InboundCodec {
     };
   }
 
-  /** Who leads, and which coordinators there are. */
+  /**
+   * Converts a hint that names the leader and lists the coordinators.
+   */
   public static LeaderHint hint(io.baton.proto.v1.LeaderHint hint) {
     List<String> coordinators =
         hint.getCoordinatorsList().stream()
@@ -156,7 +164,9 @@ public final class InboundCodec {
         check.getFall());
   }
 
-  /** What this version does not know it does not risk. */
+  /**
+   * Converts the policy. A policy that this version does not know maps to the safe choice, STOP.
+   */
   private static CoordinatorLossPolicy loss(io.baton.proto.v1.CoordinatorLoss loss) {
     return switch (loss) {
       case COORDINATOR_LOSS_HOLD_IF_FENCED -> CoordinatorLossPolicy.HOLD_IF_FENCED;
@@ -228,7 +238,9 @@ public final class InboundCodec {
     return new InboundMessage.JoinRefused(reason, withRemedy(group, reason, error));
   }
 
-  /** The agent adds the remedy, so that it is also there with older coordinators. */
+  /**
+   * Appends the remedy to a rejection. The agent adds it, so that it is also there with older coordinators.
+   */
   private static String withRemedy(String group, Reason reason, ErrorDetail error) {
     if (reason == Reason.NOT_FOUND && error.getField().endsWith("group")) {
       return error.getMessage()
@@ -267,7 +279,9 @@ public final class InboundCodec {
         gone.getSession(), gone.getRevision(), gone.getCause().name());
   }
 
-  /** Why a stream ended, by its status and the detail in its trailers. */
+  /**
+   * Determines why a stream was closed, from its status and the error detail in its trailers.
+   */
   public static StreamCloseReason streamEnd(Status status, @Nullable Metadata trailers) {
     ErrorDetail detail = detail(trailers);
     if (detail == null) {
@@ -280,9 +294,7 @@ public final class InboundCodec {
       case ERROR_CODE_NOT_LEADER -> new StreamCloseReason.NotLeader(hint(detail.getLeader()));
       case ERROR_CODE_WRONG_CLUSTER ->
           new StreamCloseReason.Refused(
-              "the coordinator belongs to another cluster than before ("
-                  + detail.getMessage()
-                  + "). If the cluster was replaced on purpose, restart this process",
+              "the coordinator belongs to a different cluster than the one that this agent joined (" + detail.getMessage() + "). If the cluster was replaced on purpose, restart this process",
               detail.getDevClusterId());
       case ERROR_CODE_INVALID -> new StreamCloseReason.Refused(describe(detail));
       case ERROR_CODE_OVERLOADED, ERROR_CODE_LIMIT, ERROR_CODE_DENIED, ERROR_CODE_UNAUTHENTICATED ->
@@ -296,7 +308,9 @@ public final class InboundCodec {
         leader.getClusterId(), leader.getTerm(), leader.getAddress(), 0, List.of());
   }
 
-  /** What was wrong; null where no coordinator said so. */
+  /**
+   * Returns the error detail in the trailers, or null if there is none.
+   */
   public static @Nullable ErrorDetail detail(@Nullable Metadata trailers) {
     byte[] bytes = trailers == null ? null : trailers.get(ERROR_DETAIL);
     if (bytes == null) {
@@ -305,11 +319,13 @@ public final class InboundCodec {
     try {
       return ErrorDetail.parseFrom(bytes);
     } catch (InvalidProtocolBufferException e) {
-      return ErrorDetail.newBuilder().setMessage("unreadable detail: " + e.getMessage()).build();
+      return ErrorDetail.newBuilder().setMessage("cannot parse the error detail: " + e.getMessage()).build();
     }
   }
 
-  /** The same in one line, with the field that it is about. */
+  /**
+   * Formats an error as one line, prefixed with the field that it refers to.
+   */
   public static String describe(ErrorDetail error) {
     return error.getField().isEmpty()
         ? error.getMessage()

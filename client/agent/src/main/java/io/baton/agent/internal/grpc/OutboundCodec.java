@@ -20,12 +20,16 @@ import io.baton.proto.v1.Report;
 import io.baton.proto.v1.Site;
 import io.baton.proto.v1.SlotEpoch;
 
-/** What the core says, as the wire has it. */
+/**
+ * Converts the protocol core's messages to protobuf.
+ */
 public final class OutboundCodec implements OutboundMessage.Handler<AgentMessage> {
   private static final int PROTOCOL = 1;
   private static final int LONGEST_DETAIL = 512;
 
-  /** For {@link OutboundMessage#accept}. */
+  /**
+   * The shared instance, to be passed to {@link OutboundMessage#accept}.
+   */
   public static final OutboundCodec TO_WIRE = new OutboundCodec();
 
   private OutboundCodec() {}
@@ -184,7 +188,7 @@ public final class OutboundCodec implements OutboundMessage.Handler<AgentMessage
       case CLOSING -> LapseCause.LAPSE_CAUSE_CLOSING;
       case LOST, FAILED -> LapseCause.LAPSE_CAUSE_LOST;
       case SWITCHOVER, GROUP_DELETED, SUPERSEDED, REVOKED ->
-          throw new IllegalArgumentException(cause + " is no lapse");
+          throw new IllegalArgumentException(cause + " is not a valid cause for a lapse");
     };
   }
 

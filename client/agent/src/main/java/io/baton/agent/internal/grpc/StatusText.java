@@ -3,11 +3,15 @@ package io.baton.agent.internal.grpc;
 import io.grpc.Status;
 import java.util.StringJoiner;
 
-/** What a call ended with, in one line: a status by itself brings the stack trace of its cause. */
+/**
+ * Formats a gRPC status as one line. {@code Status.toString} would include the stack trace of the cause.
+ */
 public final class StatusText {
   private StatusText() {}
 
-  /** Code, description and the message of what was first to blame. */
+  /**
+   * Returns the status code, the description, and the message of the root cause.
+   */
   public static String of(Status status) {
     StringJoiner words = new StringJoiner(" ");
     words.add(status.getCode().name());
@@ -24,7 +28,9 @@ public final class StatusText {
     return words.toString().replaceAll("\\s+", " ");
   }
 
-  /** As above; asks for the port where it was no coordinator's API that answered. */
+  /**
+   * Formats the status of a call to a coordinator. Adds a hint to check the port if the response did not come from a coordinator's API.
+   */
   public static String ofCoordinator(Status status) {
     String text = of(status);
     return status.getCode() == Status.Code.UNIMPLEMENTED || isNoHttp2(text)
@@ -32,7 +38,9 @@ public final class StatusText {
         : text;
   }
 
-  /** An HTTP/1 server's answer, or silence where HTTP/2 would begin. */
+  /**
+   * Returns whether the error shows that the server responded with HTTP/1, or did not start HTTP/2.
+   */
   private static boolean isNoHttp2(String text) {
     return text.contains("http2 exception") || text.contains("HTTP/2");
   }

@@ -1,4 +1,6 @@
-/** What the agent's clients of gRPC share: the wire's codec, and what a call ended with. */
+/**
+ * Code shared by the agent's gRPC clients: protobuf conversion and status formatting.
+ */
 @NullMarked
 package io.baton.agent.internal.grpc;
 

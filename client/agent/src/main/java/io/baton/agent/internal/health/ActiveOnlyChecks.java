@@ -10,8 +10,7 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks of something that runs only while the member is active. So do they, and they count from
- * when all have passed; a member that is passive or stopping is well. Guarded by itself.
+ * Health checks that run only while the member is active, because they probe something that only the active member runs. Failures are ignored until all checks have passed once. A member that is passive or stopping is healthy. Thread-safe.
  */
 final class ActiveOnlyChecks implements HealthChecks {
   private static final CompletionStage<?> DONE = CompletableFuture.completedStage(null);
@@ -29,7 +28,9 @@ final class ActiveOnlyChecks implements HealthChecks {
     this.told = told;
   }
 
-  /** From one onActive to its end. */
+  /**
+   * The checks of one activation, from {@code onActive} until the member stops.
+   */
   private final class Duty {
     private final CompletableFuture<Void> passed = new CompletableFuture<>();
     private final RunningChecks health = new RunningChecks(settings, runtime, this::look);
@@ -39,7 +40,9 @@ final class ActiveOnlyChecks implements HealthChecks {
       look();
     }
 
-    /** Once they have passed, each word counts. */
+    /**
+     * Handles a check result. Results are reported only once all checks have passed.
+     */
     private void look() {
       boolean first =
           health.verdict().state() == Verdict.State.WELL
@@ -83,7 +86,9 @@ final class ActiveOnlyChecks implements HealthChecks {
     return next.passed;
   }
 
-  /** The service was running all along, so its checks start afresh and count at once. */
+  /**
+   * Restarts the checks. The service never stopped, so their results apply immediately.
+   */
   @Override
   public void resumed(BooleanSupplier idle) {
     Duty next;
@@ -99,12 +104,14 @@ final class ActiveOnlyChecks implements HealthChecks {
 
   private synchronized Duty newDuty() {
     Duty next = new Duty();
-    next.health.ofSpec(ofSpec); // under the lock, or a newer one could come first
+    next.health.ofSpec(ofSpec); // under the lock, so that it cannot overwrite a newer spec
     duty = next;
     return next;
   }
 
-  /** Whoever waits for them need not any more. */
+  /**
+   * Stops the checks, and unblocks an activation that is waiting for them to pass.
+   */
   @Override
   public void ended(BooleanSupplier idle) {
     Duty last;
@@ -140,7 +147,7 @@ final class ActiveOnlyChecks implements HealthChecks {
     if (present != null) {
       present.health.moved(loop);
     } else if (!settings.movements().containsKey(loop)) {
-      throw new IllegalArgumentException("progress: no loop " + loop + " is watched");
+      throw new IllegalArgumentException("progress: no loop named " + loop + " is registered");
     }
   }
 

@@ -12,8 +12,7 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Looks again and again whether one thing is well. A look that outlives its timeout has failed, and
- * is interrupted; no other begins while it is still running. Guarded by itself.
+ * Runs one health check periodically. A run that exceeds its timeout counts as failed and is interrupted. No new run starts while the previous one is still running. Thread-safe.
  */
 final class CheckLoop {
   private final Check check;
@@ -28,11 +27,10 @@ final class CheckLoop {
   private boolean closed;
 
   /**
-   * Begins at {@link #start}.
-   *
-   * @param timer for what never blocks
-   * @param threads for looks, which do
-   * @param told run after each look, on whatever thread
+   * Creates a loop, which does nothing until {@link #start}.
+   * @param timer schedules the runs and their timeouts; its tasks never block
+   * @param threads executes the runs, which may block
+   * @param told called after each run, on an arbitrary thread
    */
   CheckLoop(
       String name,
@@ -50,12 +48,16 @@ final class CheckLoop {
     this.told = told;
   }
 
-  /** The last one; never blocks. */
+  /**
+   * Returns the latest verdict. Never blocks.
+   */
   Verdict verdict() {
     return verdict;
   }
 
-  /** What the look threw that turned the opinion; null: it threw nothing, or all is well. */
+  /**
+   * Returns the exception of the run that made the check unhealthy, or null if the check is healthy or that run threw nothing.
+   */
   @Nullable Throwable cause() {
     return cause;
   }
@@ -64,7 +66,9 @@ final class CheckLoop {
     begin();
   }
 
-  /** Begins no other look, and interrupts the present one. */
+  /**
+   * Interrupts the current run, and starts no further ones.
+   */
   synchronized void close() {
     closed = true;
     if (present != null) {
@@ -79,7 +83,9 @@ final class CheckLoop {
     }
   }
 
-  /** Begins a look; says why it could not. */
+  /**
+   * Starts a run. Returns the reason if it could not be started, and null otherwise.
+   */
   private synchronized @Nullable String look() {
     if (closed) {
       return null;
@@ -96,11 +102,13 @@ final class CheckLoop {
       return null;
     } catch (RuntimeException | Error e) {
       present = null;
-      return "it can't be run: " + e;
+      return "cannot start the check: " + e;
     }
   }
 
-  /** Nobody is told under the lock: he may ask other loops, which tell him, too. */
+  /**
+   * Records a result and schedules the next run. The callback is invoked outside the lock, because it may query other loops that invoke it too.
+   */
   private void judge(@Nullable String failure, @Nullable Throwable thrown) {
     synchronized (this) {
       if (closed) {
@@ -122,7 +130,7 @@ final class CheckLoop {
   }
 
   private String noAnswer() {
-    return "no answer within " + settings.timeout().toMillis() + " ms";
+    return "timed out after " + settings.timeout().toMillis() + " ms";
   }
 
   private synchronized void ended(Look look) {
@@ -131,7 +139,9 @@ final class CheckLoop {
     }
   }
 
-  /** One look: judged once, when it ends or when its time is up. */
+  /**
+   * One run of the check. Its result is recorded once, when it finishes or times out.
+   */
   private final class Look implements Runnable {
     private @Nullable Thread thread;
     private @Nullable ScheduledFuture<?> alarm;

@@ -8,47 +8,54 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
-/** The checks of one group's member, its own and those of the group's spec. Any thread. */
+/**
+ * The health checks of a member in one group: its own, and those in the group's spec. Thread-safe.
+ */
 interface HealthChecks extends AutoCloseable {
-  /** Begins; none runs before. */
+  /**
+   * Starts the checks. None runs before this call.
+   */
   void start();
 
-  /** The group's spec says this now. Never blocks, and tells nobody before it has returned. */
+  /**
+   * Replaces the checks that the group's spec defines. Never blocks, and does not invoke the result callback before it returns.
+   */
   void ofSpec(List<GroupCheck> checks);
 
   /**
-   * The service has been told to become active: done when they agree that it has.
-   *
-   * @param over whether its lease has ended since: then nobody waits for them
+   * Called when the service has been activated.
+   * @param over returns whether the lease has ended since, in which case there is nothing to wait for
+   * @return a stage that completes when the checks confirm that the service is active
    */
   default CompletionStage<?> begun(BooleanSupplier over) {
     return CompletableFuture.completedStage(null);
   }
 
   /**
-   * The service is about to be told to stop, or admits no new work.
-   *
-   * @param idle whether that is still so; calls may overtake each other
+   * Called when the service is about to be stopped, or admits no new work.
+   * @param idle returns whether that is still the case, because calls may arrive out of order
    */
   default void ended(BooleanSupplier idle) {}
 
   /**
-   * A release was withdrawn, and the service admits work again.
-   *
-   * @param idle whether it has stopped doing so since
+   * Called when a release was withdrawn, and the service admits work again.
+   * @param idle returns whether the service has stopped admitting work again since
    */
   default void resumed(BooleanSupplier idle) {}
 
-  /** What all of them say together, now; never blocks. */
+  /**
+   * Returns the current combined verdict of all checks. Never blocks.
+   */
   Verdict verdict();
 
-  /** What the check threw that is ill for this reason; null: nothing, or there is none. */
+  /**
+   * Returns the exception of the check that is unhealthy for the given reason, or null if there is no such check or it threw nothing.
+   */
   @Nullable Throwable causeOf(String why);
 
   /**
-   * A loop has come round.
-   *
-   * @throws IllegalArgumentException nobody watches a loop of that name
+   * Records a heartbeat of the named loop.
+   * @throws IllegalArgumentException if no loop of that name is registered
    */
   void moved(String loop);
 

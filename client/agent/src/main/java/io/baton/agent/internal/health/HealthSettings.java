@@ -11,13 +11,12 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What decides, beside the service's own word, whether a member can take a lease.
- *
- * @param movements by loop: how long it may stand still
- * @param resync null: the service says itself when it is up to date
- * @param specCommands whether commands of the group's spec are run
- * @param whileActive whether checks count only while the member is active
- * @param commandRunner builds the check for a command of the group's spec
+ * The settings that determine a member's readiness, in addition to the readiness that the service reports.
+ * @param movements the longest allowed time between heartbeats, by loop name
+ * @param resync the resync task, or null if the service itself reports when it is up to date
+ * @param specCommands whether command checks in the group's spec are run
+ * @param whileActive whether the checks apply only while the member is active
+ * @param commandRunner builds the check for a command in the group's spec
  */
 public record HealthSettings(
     List<NamedCheck> checks,
@@ -30,7 +29,9 @@ public record HealthSettings(
   public static final Function<List<String>, Check> CHILD_PROCESS =
       argv -> Checks.command(argv.toArray(String[]::new));
 
-  /** No checks, and no resync. */
+  /**
+   * Settings without checks and without a resync.
+   */
   public static final HealthSettings NONE =
       new HealthSettings(List.of(), Map.of(), null, false, false, CHILD_PROCESS);
 
@@ -39,6 +40,8 @@ public record HealthSettings(
     movements = Map.copyOf(movements);
   }
 
-  /** One check, and how it is run. */
+  /**
+   * A health check with its name and settings.
+   */
   public record NamedCheck(String name, Check check, CheckSettings settings) {}
 }

@@ -10,15 +10,18 @@ import java.util.function.BooleanSupplier;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/** Keeps watch over one group's member: its checks, and its resync. Any thread. */
+/**
+ * Runs the health checks and the resync of a member in one group. Thread-safe.
+ */
 public final class MemberHealth implements AutoCloseable {
-  /** What it changes, on any thread. */
+  /**
+   * Receives changes to the member's readiness. It may be called on any thread.
+   */
   public interface Listener extends Resync.Progress {
     void changed(UnaryOperator<ReadinessEvaluator> change);
 
     /**
-     * A resync has brought what was wanted in that {@link MemberHealth#resyncGeneration
-     * generation}.
+     * Called when a resync that started in the given {@linkplain MemberHealth#resyncGeneration generation} has succeeded.
      */
     void resynced(long generation);
   }
@@ -26,10 +29,13 @@ public final class MemberHealth implements AutoCloseable {
   private final HealthChecks health;
   private final @Nullable ResyncLoop resync;
 
-  /** Watches nothing before {@link #start}. */
+  /**
+   * Creates an instance, which runs nothing until {@link #start}.
+   */
   public MemberHealth(GroupSettings group, SharedRuntime runtime, Listener listener) {
     HealthSettings settings = group.health();
-    // Asked when the word is taken, or an older one could come last.
+    // The verdict is read when the listener applies the change, so that an older verdict cannot
+    // overwrite a newer one.
     Runnable told = () -> listener.changed(this::checked);
     health =
         settings.whileActive()
@@ -42,32 +48,44 @@ public final class MemberHealth implements AutoCloseable {
             : new ResyncLoop(group.group(), wanted, listener, runtime, listener::resynced);
   }
 
-  /** What it has become by its checks; never blocks. */
+  /**
+   * Returns the evaluator updated with the current verdict of the checks. Never blocks.
+   */
   public ReadinessEvaluator checked(ReadinessEvaluator fitness) {
     return fitness.checks(health.verdict());
   }
 
-  /** As {@link HealthChecks#begun}. */
+  /**
+   * Delegates to {@link HealthChecks#begun}.
+   */
   public CompletionStage<?> begun(BooleanSupplier over) {
     return health.begun(over);
   }
 
-  /** As {@link HealthChecks#ended}. */
+  /**
+   * Delegates to {@link HealthChecks#ended}.
+   */
   public void ended(BooleanSupplier idle) {
     health.ended(idle);
   }
 
-  /** As {@link HealthChecks#resumed}. */
+  /**
+   * Delegates to {@link HealthChecks#resumed}.
+   */
   public void resumed(BooleanSupplier idle) {
     health.resumed(idle);
   }
 
-  /** What a check threw where that is its reason; null: nothing, or it is nobody's reason. */
+  /**
+   * Returns the exception of the check that is unhealthy for the given reason, or null if there is none.
+   */
   public @Nullable Throwable causeOf(String why) {
     return health.causeOf(why);
   }
 
-  /** The group's spec has its members look at something else. Never blocks, and calls nobody. */
+  /**
+   * Replaces the checks that the group's spec defines. Never blocks, and does not call the listener before it returns.
+   */
   public void ofSpec(List<GroupCheck> checks) {
     health.ofSpec(checks);
   }
@@ -77,19 +95,25 @@ public final class MemberHealth implements AutoCloseable {
     resync();
   }
 
-  /** Whether the member has to catch up after each loss of its membership. */
+  /**
+   * Returns whether the member has to resync after each loss of its membership.
+   */
   public boolean resyncs() {
     return resync != null;
   }
 
-  /** The membership has ended: the data may be out of date. */
+  /**
+   * Marks the data as outdated, because the membership has ended.
+   */
   public void left() {
     if (resync != null) {
       resync.outdate();
     }
   }
 
-  /** One that began in an earlier generation has brought what is out of date. */
+  /**
+   * Returns the current resync generation. The result of a resync that started in an earlier generation is outdated.
+   */
   public long resyncGeneration() {
     return resync == null ? 0 : resync.generation();
   }

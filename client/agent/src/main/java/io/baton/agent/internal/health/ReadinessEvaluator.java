@@ -4,17 +4,17 @@ import io.baton.agent.Readiness;
 import io.baton.agent.health.Verdict;
 
 /**
- * Whether a member can take a lease, all in all: by the service's own word, by its checks, and by
- * whether it is catching up. The worst counts. Pure.
- *
- * @param said the service's word
- * @param why its reason
- * @param checks what the checks say together
- * @param resyncing whether it is still to catch up
+ * Combines the inputs to a member's readiness: the readiness that the service reported, the health checks, and the resync. The worst of them applies. Immutable.
+ * @param said the readiness that the service reported
+ * @param why the reason that the service gave
+ * @param checks the combined verdict of the health checks
+ * @param resyncing whether a resync has yet to succeed
  */
 public record ReadinessEvaluator(Readiness said, String why, Verdict checks, boolean resyncing) {
 
-  /** What is told to the cluster. */
+  /**
+   * The readiness and reason to report to the cluster.
+   */
   public record Told(Readiness readiness, String why) {}
 
   public ReadinessEvaluator said(Readiness next, String reason) {
@@ -31,16 +31,16 @@ public record ReadinessEvaluator(Readiness said, String why, Verdict checks, boo
 
   public Told told() {
     if (said == Readiness.UNHEALTHY) {
-      return new Told(said, why.isEmpty() ? "the service says that it is unhealthy" : why);
+      return new Told(said, why.isEmpty() ? "the service reported itself unhealthy" : why);
     }
     if (checks.state() == Verdict.State.ILL) {
       return new Told(Readiness.UNHEALTHY, checks.why());
     }
     if (said == Readiness.SYNCING && !(resyncing && why.isEmpty())) {
-      return new Told(said, why.isEmpty() ? "waits for the service to call ready()" : why);
+      return new Told(said, why.isEmpty() ? "waiting for the service to call ready()" : why);
     }
     if (resyncing) {
-      return new Told(Readiness.SYNCING, "is catching up");
+      return new Told(Readiness.SYNCING, "resync in progress");
     }
     return checks.state() == Verdict.State.UNKNOWN
         ? new Told(Readiness.SYNCING, checks.why())

@@ -9,13 +9,16 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs a member's resync until it has succeeded, each time it is asked to and not at it already.
- * Guarded by itself.
+ * Runs a member's resync on request, and retries it with exponential backoff until it succeeds. At most one resync runs at a time. Thread-safe.
  */
 final class ResyncLoop implements AutoCloseable {
-  /** Told of each resync that has succeeded, on its own thread. */
+  /**
+   * Notified of each successful resync, on the thread that ran it.
+   */
   interface Done {
-    /** What it brought is as of {@code generation}: {@link #generation()} when it began. */
+    /**
+     * Called with the value that {@link #generation()} had when the resync started.
+     */
     void succeeded(long generation);
   }
 
@@ -36,7 +39,9 @@ final class ResyncLoop implements AutoCloseable {
   private boolean closed;
   private long pauseMillis = FIRST_PAUSE_MILLIS;
 
-  /** Does nothing before {@link #run}. */
+  /**
+   * Creates a loop, which does nothing until {@link #run}.
+   */
   ResyncLoop(
       String group, Resync resync, Resync.Progress progress, SharedRuntime runtime, Done done) {
     this.group = group;
@@ -49,19 +54,22 @@ final class ResyncLoop implements AutoCloseable {
   }
 
   /**
-   * What was brought so far, and what one that is under way brings, is out of date: another has to
-   * follow. Never blocks.
+   * Marks the results of past and running resyncs as outdated, so that another resync must follow. Never blocks.
    */
   synchronized void outdate() {
     generation++;
   }
 
-  /** How often what was brought has become out of date; that of another generation is of no use. */
+  /**
+   * Returns how often the data has become outdated. The result of a resync from another generation must be ignored.
+   */
   synchronized long generation() {
     return generation;
   }
 
-  /** One is wanted. Never blocks. */
+  /**
+   * Starts a resync unless one is in progress. Never blocks.
+   */
   synchronized void run() {
     if (!busy && !closed) {
       busy = true;
@@ -73,7 +81,7 @@ final class ResyncLoop implements AutoCloseable {
     try {
       threads.execute(this::attempt);
     } catch (RuntimeException | Error e) {
-      again("it can't be run", e);
+      again("could not be scheduled", e);
     }
   }
 
@@ -91,7 +99,7 @@ final class ResyncLoop implements AutoCloseable {
     if (failure == null) {
       succeeded();
     } else {
-      again("it failed", failure);
+      again("failed", failure);
     }
   }
 
@@ -109,7 +117,9 @@ final class ResyncLoop implements AutoCloseable {
     Thread.interrupted();
   }
 
-  /** Begins anew at once if it is out of date. What becomes so later is for who is told to see. */
+  /**
+   * Starts again immediately if the result is already outdated, and notifies the listener otherwise. The listener must detect a result that becomes outdated later.
+   */
   private void succeeded() {
     long began;
     synchronized (this) {
@@ -129,7 +139,7 @@ final class ResyncLoop implements AutoCloseable {
       return;
     }
     log.warn(
-        "group " + group + ": resync: " + what + ", next try in " + pauseMillis + " ms", failure);
+        "group " + group + ": resync " + what + "; retrying in " + pauseMillis + " ms", failure);
     var unused = timer.schedule(this::begin, pauseMillis, TimeUnit.MILLISECONDS);
     pauseMillis = Math.min(2 * pauseMillis, LONGEST_PAUSE_MILLIS);
   }

@@ -14,9 +14,13 @@ import java.util.Map;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** All checks of one group's member at work, its own and those of the group's spec. Any thread. */
+/**
+ * Runs all health checks of a member in one group: its own, and those in the group's spec. Thread-safe.
+ */
 final class RunningChecks implements HealthChecks {
-  /** A loop that stands still is noticed that much later, at most. */
+  /**
+   * How often a loop is checked per maximum age. A stall is detected at most that fraction of the maximum age late.
+   */
   private static final int LOOKS_AN_AGE = 5;
 
   private static final Duration SHORTEST_INTERVAL = Duration.ofMillis(20);
@@ -33,9 +37,8 @@ final class RunningChecks implements HealthChecks {
   private volatile String notRun = "";
 
   /**
-   * None runs before {@link #start}.
-   *
-   * @param told run each time one was looked at
+   * Creates the checks, which do not run until {@link #start}.
+   * @param told called after each run of a check
    */
   RunningChecks(HealthSettings settings, SharedRuntime runtime, Runnable told) {
     this.runtime = runtime;
@@ -74,8 +77,7 @@ final class RunningChecks implements HealthChecks {
   }
 
   /**
-   * Looks at what the group's spec says now: what it said before goes on as it was, the rest begins
-   * or ends. Never blocks, and tells nobody before it has returned.
+   * Replaces the checks that the group's spec defines. Unchanged checks keep running, new ones start, and removed ones stop. Never blocks, and does not invoke the result callback before it returns.
    */
   @Override
   public synchronized void ofSpec(List<GroupCheck> checks) {
@@ -148,7 +150,7 @@ final class RunningChecks implements HealthChecks {
   public void moved(String loop) {
     Movement movement = movements.get(loop);
     if (movement == null) {
-      throw new IllegalArgumentException("progress: no loop " + loop + " is watched");
+      throw new IllegalArgumentException("progress: no loop named " + loop + " is registered");
     }
     movement.moved();
   }

@@ -14,31 +14,38 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes checks of what a group's spec says. A command is run only where the service has allowed it:
- * whoever may change the spec would run it here.
+ * Creates health checks from the definitions in a group's spec. A command check runs only if the service has allowed it, because anyone who may change the spec could otherwise run commands on this machine.
  */
 final class SpecChecks {
-  /** No name of a service's own check begins so by accident. */
+  /**
+   * A name prefix that the service's own checks are unlikely to have by accident.
+   */
   private static final String PREFIX = "spec/";
 
   private SpecChecks() {}
 
-  /** Why this one is not run here; empty: it is. */
+  /**
+   * Returns why the check is not run by this agent, or an empty string if it is run.
+   */
   static String obstacle(GroupCheck check, boolean commandsAllowed) {
     return switch (check.kind()) {
       case COMMAND ->
-          commandsAllowed ? "" : "the service does not allow commands of the group's spec";
-      case UNKNOWN -> "this version of the agent does not know its kind";
+          commandsAllowed ? "" : "the service does not allow command checks from the group's spec";
+      case UNKNOWN -> "this agent version does not support its type";
       case HTTP, TCP, GRPC, DISK -> "";
     };
   }
 
-  /** What people call it. */
+  /**
+   * Returns the check's display name.
+   */
   static String nameOf(GroupCheck check) {
     return PREFIX + check.name();
   }
 
-  /** Made at its first look, by the thread that runs it: what can't be made has failed. */
+  /**
+   * Converts a definition. The actual check is created on its first run, by the thread that runs it, so that an invalid definition counts as a failed check.
+   */
   static HealthSettings.NamedCheck of(GroupCheck check, Function<List<String>, Check> commands) {
     AtomicReference<@Nullable Check> made = new AtomicReference<>();
     return new HealthSettings.NamedCheck(

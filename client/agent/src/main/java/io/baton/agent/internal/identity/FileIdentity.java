@@ -6,10 +6,12 @@ import java.nio.file.Path;
 import java.util.Set;
 
 /**
- * What tells one file from every other, copies of it included: {@code machine:boot:device:inode}.
+ * Computes an identity, {@code machine:boot:device:inode}, that distinguishes a file from every other file, including its copies.
  */
 final class FileIdentity {
-  /** File systems whose locks and inodes can be trusted, since one kernel has them. */
+  /**
+   * The file systems whose locks and inode numbers are reliable, because a single kernel manages them.
+   */
   private static final Set<String> LOCAL =
       Set.of(
           "ext2",
@@ -31,8 +33,7 @@ final class FileIdentity {
   private FileIdentity() {}
 
   /**
-   * The identity of an existing file; empty where it can't be told, or where locks can't be
-   * trusted.
+   * Returns the identity of an existing file, or an empty string if it cannot be determined or the file system's locks are unreliable.
    */
   static String of(Path file) throws IOException {
     if (!Files.isReadable(BOOT_ID) || !isLocal(Files.getFileStore(file).type())) {

@@ -17,32 +17,24 @@ import java.util.Set;
 import java.util.UUID;
 
 /**
- * Proof of death (rule 18): a file that is locked for the process's whole life and lists
- * incarnations, each with the identity the file had when it was added. Whoever gets the lock knows
- * that those listed under the file's present identity are dead. A copy of the file, another boot or
- * another machine has another identity and proves nothing; nor does a network file system.
- *
- * <p>One line an incarnation, {@code identity incarnation}; anything else in the file is passed
- * over. Lines are only added, and synced, before the incarnation is used; a torn write can lose a
- * proof, never make one.
+ * A directory that lets a restarted process prove that its predecessors are dead, so that it does not have to wait for their leases to expire (protocol rule 18). <p>The directory holds a file that stays locked for the life of the process. The file lists incarnations, each with the identity that the file had when the entry was added. If a process acquires the lock, all incarnations listed under the file's current identity are dead. A copy of the file, another boot or another machine has a different identity and proves nothing. Neither does a network file system. <p>Each line has the form {@code identity incarnation}, and anything else is ignored. A line is appended and synced before its incarnation is used, so a torn write can lose a proof but never create one.
  */
 public final class StateDirectory implements AutoCloseable {
   private static final String FILE = "incarnations";
   private static final int LARGEST_FILE_BYTES = 1 << 20;
 
-  /** The most recent ones are named; more than that never joined anything. */
+  /**
+   * The number of most recent predecessors to report. Any older ones never joined a group.
+   */
   private static final int MOST_PREDECESSORS = 64;
 
   /**
-   * Directories open in this process. Looked at before the file is touched: closing any descriptor
-   * of a file drops the process's locks on it.
+   * The directories that are open in this process. The set is checked before the file is opened, because closing any descriptor of a file drops the process's locks on it.
    */
   private static final Set<Path> OPEN = new HashSet<>();
 
   /**
-   * Files whose lock somebody else in this process holds, such as another copy of this class or a
-   * directory reached by another link: they stay open for as long as the process lives, since to
-   * close one would drop that lock, and make a proof of death of somebody who lives.
+   * Files that are locked elsewhere in this process, for example by another copy of this class or through another link to the directory. They stay open for the life of the process. Closing one would drop that lock, and let another process prove the death of a running member.
    */
   private static final List<RandomAccessFile> NEVER_CLOSED = new ArrayList<>();
 
@@ -68,18 +60,16 @@ public final class StateDirectory implements AutoCloseable {
   }
 
   /**
-   * Locks the directory, which is made if need be, and lists a new incarnation in it.
-   *
-   * @param proveDeath if false, the earlier incarnations are erased, so that no start proves them
-   *     dead
-   * @throws IllegalStateException another process or agent has it
+   * Creates the directory if necessary, locks it, and records a new incarnation in it.
+   * @param proveDeath if false, the earlier incarnations are erased, so that no start proves them dead
+   * @throws IllegalStateException if another process or agent holds the lock
    */
   public static StateDirectory open(Path path, boolean proveDeath) {
     try {
       Path directory = Files.createDirectories(path).toRealPath();
       synchronized (OPEN) {
         if (!OPEN.add(directory)) {
-          throw inUse(directory, "another agent of this process");
+          throw inUse(directory, "another agent in this process");
         }
         try {
           return openFile(directory, proveDeath);
@@ -96,7 +86,9 @@ public final class StateDirectory implements AutoCloseable {
     }
   }
 
-  /** The message of these exceptions is only the path. */
+  /**
+   * Describes an I/O error. The message of some exceptions is only the path.
+   */
   private static String describe(IOException e) {
     if (e instanceof AccessDeniedException) {
       return "permission denied: " + e.getMessage();
@@ -117,7 +109,7 @@ public final class StateDirectory implements AutoCloseable {
       return new StateDirectory(directory, file, lock, FileIdentity.of(path), proveDeath);
     } catch (OverlappingFileLockException e) {
       NEVER_CLOSED.add(file);
-      throw inUse(directory, "another agent of this process");
+      throw inUse(directory, "another agent in this process");
     } catch (IOException | RuntimeException e) {
       file.close();
       throw e;
@@ -130,17 +122,23 @@ public final class StateDirectory implements AutoCloseable {
             .formatted(directory, by));
   }
 
-  /** What identifies the locked file; empty: it proves nothing. */
+  /**
+   * Returns the identity of the locked file, or an empty string if the directory cannot prove anything.
+   */
   public String identity() {
     return identity;
   }
 
-  /** This start of the process. */
+  /**
+   * Returns the incarnation id of this process.
+   */
   public String incarnation() {
     return incarnation;
   }
 
-  /** Those who lived in exactly this directory and are dead. */
+  /**
+   * Returns the dead incarnations that used this same directory.
+   */
   public List<String> predecessors() {
     return predecessors;
   }
@@ -182,8 +180,7 @@ public final class StateDirectory implements AutoCloseable {
   }
 
   /**
-   * Lists this incarnation only: the joins that named the others are acknowledged. Blocks for a
-   * disk write.
+   * Removes the predecessors from the file. Called once the joins that reported them have been acknowledged. Blocks for a disk write.
    */
   public synchronized void forgetPredecessors() {
     if (identity.isEmpty() || predecessors.isEmpty() || !lock.isValid()) {
@@ -196,16 +193,18 @@ public final class StateDirectory implements AutoCloseable {
       file.setLength(only.length);
       file.getFD().sync();
     } catch (IOException e) {
-      throw new UncheckedIOException("state directory " + directory + " can't be written", e);
+      throw new UncheckedIOException("cannot write to state directory " + directory, e);
     }
   }
 
-  /** Lists no incarnation, so that no later start proves this one dead. Blocks for a disk write. */
+  /**
+   * Removes all incarnations from the file, so that no later start proves this one dead. Blocks for a disk write.
+   */
   public synchronized void forgetAll() {
     try {
       erase();
     } catch (IOException e) {
-      throw new UncheckedIOException("state directory " + directory + " can't be written", e);
+      throw new UncheckedIOException("cannot write to state directory " + directory, e);
     }
   }
 
@@ -214,14 +213,16 @@ public final class StateDirectory implements AutoCloseable {
     file.getFD().sync();
   }
 
-  /** Gives up the lock: the activity this incarnation stood for is over. */
+  /**
+   * Releases the lock. All work of this incarnation must have stopped.
+   */
   @Override
   public synchronized void close() {
     synchronized (OPEN) {
       try {
         file.close();
       } catch (IOException e) {
-        throw new UncheckedIOException("state directory " + directory + " can't be closed", e);
+        throw new UncheckedIOException("cannot close state directory " + directory, e);
       } finally {
         OPEN.remove(directory);
       }

@@ -9,11 +9,12 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Plays the coordinator for one agent in local mode, so that the agent runs the same code as with a
- * cluster. The session never expires. Not thread-safe.
+ * Stands in for the coordinators of one agent in local mode, so that the agent runs the same code as with a cluster. The session never expires. Not thread-safe.
  */
 public final class LocalCoordinator {
-  /** The address that the agent reports for it. */
+  /**
+   * The address that the agent reports for this coordinator.
+   */
   public static final String ADDRESS = "local";
 
   static final long SESSION = 1;
@@ -21,7 +22,9 @@ public final class LocalCoordinator {
   /** One day, so that a breakpoint or a sleeping laptop does not cost the lease. */
   static final long TTL_MILLIS = 86_400_000;
 
-  /** No order is ever outdated, since messages are delivered in order. */
+  /**
+   * A constant revision is enough, because messages are delivered in order and are never stale.
+   */
   static final long REVISION = 1;
 
   private final Map<String, LocalGroup> groups = new LinkedHashMap<>();
@@ -39,7 +42,9 @@ public final class LocalCoordinator {
     return locks.expire(nowNanos);
   }
 
-  /** When the next {@link #tick} is due; {@code Long.MAX_VALUE} if never. */
+  /**
+   * Returns when the next {@link #tick} is due, or {@code Long.MAX_VALUE} if none is.
+   */
   public long nextWakeNanos() {
     return locks.nextExpiryNanos();
   }

@@ -12,7 +12,9 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** The locks of one group: waits, on the caller's thread, for what the core makes of its claims. */
+/**
+ * Implements {@link Locks} for one group. Each call submits a claim to the protocol core, and waits for the outcome on the caller's thread.
+ */
 public final class GroupLocks implements Locks {
   private static final long RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
 
@@ -53,7 +55,7 @@ public final class GroupLocks implements Locks {
   }
 
   /**
-   * Otherwise it is given up. A patience that is shorter than a round trip still gets a free lock.
+   * Waits for the lock, and returns whether it was granted. Otherwise the claim is withdrawn. A free lock is acquired even if the wait timeout is shorter than a round trip.
    */
   private static boolean isGranted(LockGrant grant, long begun, long patience)
       throws InterruptedException {
@@ -78,7 +80,7 @@ public final class GroupLocks implements Locks {
     if (engine.isClosing()) {
       return "the agent is closed";
     }
-    return refusal != null ? refusal.why() : engine.problem().orElse("no coordinator has answered");
+    return refusal != null ? refusal.why() : engine.problem().orElse("no coordinator has responded");
   }
 
   @Override
@@ -86,7 +88,9 @@ public final class GroupLocks implements Locks {
     return acquireUninterruptibly(LockRequest.of(name).held(atMost, atLeast));
   }
 
-  /** An interrupt costs the place in the queue, and is set again afterwards. */
+  /**
+   * Acquires a lock despite interrupts. An interrupt loses the place in the queue. The thread's interrupt flag is restored afterwards.
+   */
   Optional<HeldLock> acquireUninterruptibly(LockRequest request) {
     boolean interrupted = Thread.interrupted();
     try {

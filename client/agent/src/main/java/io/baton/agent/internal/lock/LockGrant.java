@@ -10,10 +10,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Predicate;
 
-/** What the service sees of a claim. One thread at a time waits for it. */
+/**
+ * Implements {@link HeldLock} on top of a claim. Only one thread at a time may wait on it.
+ */
 final class LockGrant implements HeldLock {
   /**
-   * How long a caller waits for a response, and an outage is waited out: longer than an election.
+   * How long a caller waits for a response, or for an outage to end. It is longer than an election.
    */
   private static final long ANSWER_NANOS = TimeUnit.SECONDS.toNanos(5);
 
@@ -23,7 +25,9 @@ final class LockGrant implements HeldLock {
   private final AtomicBoolean released = new AtomicBoolean();
   private final LockClaim claim;
 
-  /** Asks for the lock. */
+  /**
+   * Submits a claim for the lock.
+   */
   LockGrant(AgentEngine engine, String group, LockRequest request) {
     this.engine = engine;
     this.group = group;
@@ -37,7 +41,9 @@ final class LockGrant implements HeldLock {
     this.claim = engine.ask((core, now) -> core.claim(now, group, terms, changes::release));
   }
 
-  /** {@code Long.MAX_VALUE} for what does not fit. */
+  /**
+   * Converts a duration to nanoseconds, saturating at {@code Long.MAX_VALUE}.
+   */
   static long nanos(Duration time) {
     return TimeUnit.NANOSECONDS.convert(time);
   }
@@ -46,7 +52,9 @@ final class LockGrant implements HeldLock {
     return claim;
   }
 
-  /** Waits until the claim is so, or that much has passed since {@code begunNanos}. */
+  /**
+   * Waits until the condition holds, or until the timeout has passed since the given start time.
+   */
   void await(Predicate<LockClaim> wanted, long nanos, long begunNanos) throws InterruptedException {
     while (!wanted.test(claim)) {
       if (!changes.tryAcquire(nanos - (System.nanoTime() - begunNanos), TimeUnit.NANOSECONDS)) {
@@ -67,14 +75,15 @@ final class LockGrant implements HeldLock {
   }
 
   /**
-   * How much longer a response is worth waiting for. An outage that began before the call counts
-   * from its own start, so that callers do not each wait in vain during a long one.
+   * Returns how much longer a response is worth waiting for. An outage that began before the call counts from its own start, so that callers do not each wait in vain during a long outage.
    */
   long responseTimeLeft(long begunNanos) {
     return ANSWER_NANOS - Math.max(System.nanoTime() - begunNanos, engine.outageNanos(group));
   }
 
-  /** Does not wait for the cluster. */
+  /**
+   * Releases or withdraws the claim, without waiting for the cluster.
+   */
   void giveUp() {
     if (claim.phase() != LockClaim.Phase.OVER) {
       engine.drive((core, now) -> core.release(now, group, claim));

@@ -13,18 +13,21 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Condition;
 
 /**
- * Which thread holds which lock of a group, and how often. Each thread has a claim of its own, so
- * threads of one process queue with those of all others.
+ * Makes the locks of a group reentrant, by tracking which thread holds which lock and how many times. Each thread has its own claim, so the threads of one process wait in the same queue as those of other processes.
  */
 final class ThreadLocks {
   private record Owner(Thread thread, String name) {}
 
-  /** Its thread owns it. */
+  /**
+   * One thread's hold on a lock. Only that thread accesses it.
+   */
   private static final class Hold {
     final HeldLock grant;
     final int permits;
 
-    /** How often it was entered, by the permits of the form that was used. */
+    /**
+     * The hold counts, keyed by the permits of the lock mode (read or write).
+     */
     final Map<Integer, Integer> entries = new HashMap<>();
 
     Hold(HeldLock grant, int permits) {
@@ -88,7 +91,7 @@ final class ThreadLocks {
       }
       if (hold.permits > request.permits()) {
         throw new IllegalMonitorStateException(
-            "lock " + request.name() + ": a reader would wait for itself to write");
+            "cannot upgrade the read lock " + request.name() + " to a write lock; release it first");
       }
       hold.grant.assertHeld();
       hold.entries.merge(request.permits(), 1, Integer::sum);
@@ -123,13 +126,13 @@ final class ThreadLocks {
 
     @Override
     public Condition newCondition() {
-      throw new UnsupportedOperationException("a lock of the cluster has no conditions");
+      throw new UnsupportedOperationException("distributed locks do not support conditions");
     }
 
     private Hold own() {
       Hold hold = holds.get(owner());
       if (hold == null || !hold.entries.containsKey(request.permits())) {
-        throw new IllegalMonitorStateException("lock " + request.name() + " is not this thread's");
+        throw new IllegalMonitorStateException("lock " + request.name() + " is not held by the current thread");
       }
       return hold;
     }

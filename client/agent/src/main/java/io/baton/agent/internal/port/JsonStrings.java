@@ -3,7 +3,9 @@ package io.baton.agent.internal.port;
 import java.util.Collection;
 import java.util.stream.Collectors;
 
-/** Texts as JSON has them. */
+/**
+ * Encodes strings as JSON.
+ */
 final class JsonStrings {
   private static final char FIRST_PRINTABLE = ' ';
 

@@ -20,8 +20,7 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The ports on which an agent listens, if any: for other members, and for who asks for its role or
- * its metrics.
+ * Owns the agent's optional listening ports: the peer port for other members, and the HTTP port for role probes and metrics.
  */
 public final class MemberPorts implements AutoCloseable {
   private static final Duration HTTP_LIMIT = Duration.ofSeconds(10);
@@ -32,9 +31,8 @@ public final class MemberPorts implements AutoCloseable {
   private final @Nullable MetricsPage metrics;
 
   /**
-   * Opens all of them, or none.
-   *
-   * @throws UncheckedIOException it can't listen there
+   * Opens all configured ports, or none of them.
+   * @throws UncheckedIOException if a port cannot be opened
    */
   public MemberPorts(
       AgentSettings settings,
@@ -73,8 +71,7 @@ public final class MemberPorts implements AutoCloseable {
   }
 
   /**
-   * Coordinators may know it by a token; other members know only its certificate, and would say so
-   * in an outage.
+   * Warns if the access policy rejects this agent's own certificate. The coordinators may authenticate the agent by a token, but peers see only its certificate, so the mismatch would otherwise show up only in an outage.
    */
   private static void warnIfRefusedItself(
       AgentSettings settings, SharedRuntime runtime, PortAccessPolicy audience) {
@@ -91,18 +88,19 @@ public final class MemberPorts implements AutoCloseable {
                   runtime
                       .log()
                       .warn(
-                          "group=%s other members will promise nothing: the certificate's name %s may not be member %s"
-                              .formatted(group.group(), name, group.member())));
+                          "group=%s peers will reject this member's promise requests: the certificate name %s is not authorized to act as member %s".formatted(group.group(), name, group.member())));
     } catch (CertificateException e) {
-      runtime.log().warn("other members will promise nothing: " + e.getMessage());
+      runtime.log().warn("peers will reject this member's promise requests: " + e.getMessage());
     }
   }
 
-  /** To who may read the roles of all of the agent's groups. */
+  /**
+   * Serves the metrics to callers that may read the roles of all of the agent's groups.
+   */
   private static MetricsPage serveMetrics(
       HttpServerPort port, PageAuthorizer guard, MetricsPage.Source meters, AsyncLog log) {
     MetricsPage page =
-        new MetricsPage(meters, failure -> log.warn("the metrics can't be read", failure));
+        new MetricsPage(meters, failure -> log.warn("cannot collect the metrics", failure));
     port.route(MetricsPage.PATH, guard.restrict(page));
     return page;
   }
@@ -115,7 +113,7 @@ public final class MemberPorts implements AutoCloseable {
     } catch (IOException e) {
       close();
       throw new UncheckedIOException(
-          "http: can't listen on " + bind.host() + ":" + bind.port() + ": " + e.getMessage(), e);
+          "http: cannot listen on " + bind.host() + ":" + bind.port() + ": " + e.getMessage(), e);
     }
   }
 

@@ -15,8 +15,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * Once this process speaks TLS, only who has proven that it may be a member asks in that member's
- * name.
+ * Authenticates and authorizes calls on the peer port. Once this process uses TLS, a caller may request a promise in a member's name only if its certificate is authorized to act as that member.
  */
 record PeerAuthorizer(Credentials credentials, Supplier<PortAccessPolicy> audience, Audit audit)
     implements ServerInterceptor {
@@ -36,25 +35,27 @@ record PeerAuthorizer(Credentials credentials, Supplier<PortAccessPolicy> audien
           credentials
               .keys()
               .proven(call.getAttributes().get(Grpc.TRANSPORT_ATTR_SSL_SESSION))
-              .orElseThrow(() -> new CertificateException("a certificate is needed"));
+              .orElseThrow(() -> new CertificateException("a client certificate is required"));
       return Contexts.interceptCall(
           Context.current().withValue(ASKER, new Asker(name, from)), call, headers, next);
     } catch (CertificateException e) {
-      audit.refused("", from, "ask for a promise", String.valueOf(e.getMessage()));
+      audit.refused("", from, "request a promise", String.valueOf(e.getMessage()));
       call.close(Status.UNAUTHENTICATED.withDescription(e.getMessage()), new Metadata());
       return new ServerCall.Listener<>() {};
     }
   }
 
-  /** Why the call whose method runs on this thread may not ask as that member. */
+  /**
+   * Returns the error status if the current thread's call may not act as the given member, or empty if it may.
+   */
   Optional<Status> refusal(String group, String member) {
     Asker asker = ASKER.get();
     if (asker == null || audience.get().mayBe(asker.name(), group, member)) {
       return Optional.empty();
     }
-    String why = "no role is known here that lets " + asker.name() + " be that member";
+    String why = "the access policy does not allow " + asker.name() + " to act as that member";
     audit.refused(
-        asker.name(), asker.from(), "ask for a promise in " + group + " as " + member, why);
+        asker.name(), asker.from(), "request a promise in " + group + " as " + member, why);
     return Optional.of(Status.PERMISSION_DENIED.withDescription(why));
   }
 }

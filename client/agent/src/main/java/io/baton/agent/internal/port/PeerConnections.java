@@ -18,16 +18,15 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Bounds the connections where members ask each other, since their descriptors are the service's. A
- * connection is a stranger's until it was answered, which takes the {@link PeerAuthorizer}'s
- * consent. Strangers have little time, and a room of their own: they never close a member's.
- * Thread-safe.
+ * Limits the connections to the peer port, because they use the service's file descriptors. <p>A connection is unverified until it has received a response, which requires approval by the {@link PeerAuthorizer}. Unverified connections have a short timeout and a separate limit, so they never displace a member's connection. Thread-safe.
  */
 final class PeerConnections implements ServerInterceptor {
   static final int STRANGERS = 256;
   static final int MEMBERS = 1_024;
 
-  /** From the connection to its first answer. */
+  /**
+   * The time allowed from accepting a connection until its first response.
+   */
   static final Duration PATIENCE = Duration.ofSeconds(10);
 
   private final ConnectionLimiter<Visit> strangers;
@@ -36,7 +35,9 @@ final class PeerConnections implements ServerInterceptor {
   private final Audit audit;
   private final Map<Ends, Visit> open = new ConcurrentHashMap<>();
 
-  /** All that a call knows of its connection. */
+  /**
+   * The two addresses of a connection, which are all that a gRPC call exposes about it.
+   */
   private record Ends(@Nullable SocketAddress remote, @Nullable SocketAddress local) {}
 
   private record Visit(Channel channel, String from) {}
@@ -48,14 +49,16 @@ final class PeerConnections implements ServerInterceptor {
     this.audit = audit;
   }
 
-  /** Counts one that was just accepted, on its event loop. */
+  /**
+   * Registers a newly accepted connection. Must be called on the connection's event loop.
+   */
   void admit(Channel channel) {
     Ends ends = new Ends(channel.remoteAddress(), channel.localAddress());
     Visit visit = new Visit(channel, Audit.host(ends.remote()));
     open.put(ends, visit);
     strangers
         .enter(visit.from(), visit)
-        .ifPresent(oldest -> refuse(oldest, "too many connections of strangers"));
+        .ifPresent(oldest -> refuse(oldest, "too many unverified connections"));
     Future<?> end =
         channel
             .eventLoop()
@@ -73,7 +76,7 @@ final class PeerConnections implements ServerInterceptor {
 
   private void timeIsUp(Visit visit) {
     if (strangers.leave(visit.from(), visit)) {
-      refuse(visit, "it has not asked as a member within " + patience.toSeconds() + " s");
+      refuse(visit, "no authorized request within " + patience.toSeconds() + " s");
     }
   }
 
@@ -81,7 +84,7 @@ final class PeerConnections implements ServerInterceptor {
     if (strangers.leave(visit.from(), visit)) {
       members
           .enter(visit.from(), visit)
-          .ifPresent(oldest -> refuse(oldest, "too many connections of members"));
+          .ifPresent(oldest -> refuse(oldest, "too many connections from members"));
     }
   }
 
@@ -90,7 +93,9 @@ final class PeerConnections implements ServerInterceptor {
     members.leave(visit.from(), visit);
   }
 
-  /** From the pipeline's head: gRPC would wait for the other side to end its calls. */
+  /**
+   * Closes a connection from the head of its pipeline, because gRPC would wait for the other side to finish its calls.
+   */
   private void refuse(Visit visit, String why) {
     audit.refused("", visit.from(), "connect to the peer port", why);
     Channel channel = visit.channel();

@@ -14,9 +14,13 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongConsumer;
 
-/** Asks other members. What is not answered soon is not answered: the core asks again. */
+/**
+ * Sends promise requests to other members. A request times out quickly and is not retried here, because the protocol core sends new ones periodically.
+ */
 public final class PeerRequester {
-  /** Half of a promise: a later answer would be worth little. */
+  /**
+   * Half the duration of a promise. A later response would be of little use.
+   */
   private static final long PATIENCE_MILLIS = 1_000;
 
   private final CoordinatorChannels channels;
@@ -28,7 +32,9 @@ public final class PeerRequester {
     this.log = log;
   }
 
-  /** Asks; {@code promised} is told the milliseconds if there is an answer. Does not block. */
+  /**
+   * Sends a request without blocking. If a response arrives, the callback receives the promised milliseconds.
+   */
   public void ask(Peer peer, PromiseRequest ask, LongConsumer promised) {
     String whom = "group=" + ask.group() + " peer=" + peer.member() + "@" + peer.address();
     PeerServiceGrpc.newStub(channels.to(peer.address()))
@@ -59,12 +65,14 @@ public final class PeerRequester {
             });
   }
 
-  /** Each reason once, until there is another. */
+  /**
+   * Logs a peer's refusal, unless the reason is the same as last time.
+   */
   private void said(String whom, String refusal) {
     if (refusal.isEmpty()) {
       refusals.remove(whom);
     } else if (!refusal.equals(refusals.put(whom, refusal))) {
-      log.warn(whom + " promises nothing: " + refusal);
+      log.warn(whom + " did not promise to stay passive: " + refusal);
     }
   }
 }

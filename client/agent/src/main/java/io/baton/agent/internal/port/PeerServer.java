@@ -20,7 +20,9 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
-/** Answers other members of the agent's groups. */
+/**
+ * The gRPC server that handles promise requests from other members of the agent's groups.
+ */
 final class PeerServer implements AutoCloseable {
   private static final int LARGEST_MESSAGE_BYTES = 64 * 1024;
   private static final int CALLS_A_CONNECTION = 64;
@@ -34,9 +36,8 @@ final class PeerServer implements AutoCloseable {
   }
 
   /**
-   * Starts to answer.
-   *
-   * @throws UncheckedIOException it can't listen there
+   * Starts the server.
+   * @throws UncheckedIOException if the port cannot be opened
    */
   static PeerServer start(
       PeerSettings settings,
@@ -48,7 +49,7 @@ final class PeerServer implements AutoCloseable {
     if (credentials.isSecure() && !credentials.canServe()) {
       throw new InvalidSettingException(
           "peers",
-          "other members speak TLS, so this one needs a certificate for " + settings.address());
+          "other members connect with TLS, so this member needs a certificate for " + settings.address());
     }
     if (!credentials.isSecure()) {
       settings.requirePlaintextAllowed();
@@ -70,7 +71,7 @@ final class PeerServer implements AutoCloseable {
               .build()
               .start());
     } catch (IOException e) {
-      throw new UncheckedIOException("peers: can't listen on " + settings.bind(), e);
+      throw new UncheckedIOException("peers: cannot listen on " + settings.bind(), e);
     }
   }
 
@@ -108,7 +109,9 @@ final class PeerServer implements AutoCloseable {
     }
   }
 
-  /** Answers nobody any more; returns at once. */
+  /**
+   * Shuts the server down, and returns immediately.
+   */
   @Override
   public void close() {
     server.shutdownNow();

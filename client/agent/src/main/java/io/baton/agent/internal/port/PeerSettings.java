@@ -6,11 +6,10 @@ import java.net.InetAddress;
 import java.net.UnknownHostException;
 
 /**
- * Where an agent answers other members.
- *
- * @param bind host:port to listen on
- * @param address what others connect to, host:port
- * @param insecure whether that may be reached from other machines, though nothing is encrypted
+ * The settings of the port on which an agent serves other members.
+ * @param bind the host:port to listen on
+ * @param address the host:port that other members connect to
+ * @param insecure whether the port may be reachable from other machines without TLS
  */
 public record PeerSettings(String bind, String address, boolean insecure) {
   public PeerSettings {
@@ -18,14 +17,14 @@ public record PeerSettings(String bind, String address, boolean insecure) {
     CoordinatorEndpoint.parse(address);
   }
 
-  /** Throws unless it may listen without a certificate. */
+  /**
+   * Throws {@link InvalidSettingException} unless the port may be opened without a certificate.
+   */
   void requirePlaintextAllowed() {
     if (!insecure && !isLoopback(CoordinatorEndpoint.parse(bind).host())) {
       throw new InvalidSettingException(
           "peers",
-          bind
-              + " can be reached from other machines, and nothing is encrypted: say"
-              + " insecurePeers(true) if that is what you want");
+          bind + " is reachable from other machines without TLS; configure a certificate, or set insecurePeers(true) to allow this");
     }
   }
 

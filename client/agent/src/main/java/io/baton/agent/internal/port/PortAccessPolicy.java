@@ -5,19 +5,27 @@ import io.baton.proto.v1.Account;
 import java.util.List;
 import java.util.function.Predicate;
 
-/** Whom a member serves at its own ports, as the cluster has said it. Pure. */
+/**
+ * The cluster's access list, which determines the callers that a member serves on its own ports. Immutable.
+ */
 public record PortAccessPolicy(String version, boolean enforced, List<Account> accounts) {
-  /** Until the cluster has said anything. */
+  /**
+   * Denies every caller. It applies until the cluster has sent a policy.
+   */
   static final PortAccessPolicy NOBODY = new PortAccessPolicy("", true, List.of());
 
-  /** Whether who has proven that name may know what goes on in that group. */
+  /**
+   * Returns whether the authenticated name may read the state of the group.
+   */
   boolean mayRead(String name, String group) {
     return allows(
         name,
         account -> account.getRole() == AccessRole.ACCESS_ROLE_VIEWER || isAgent(account, group));
   }
 
-  /** Whether it may speak as that member. */
+  /**
+   * Returns whether the authenticated name may act as the given member.
+   */
   public boolean mayBe(String name, String group, String member) {
     return allows(
         name,
@@ -42,7 +50,9 @@ public record PortAccessPolicy(String version, boolean enforced, List<Account> a
         && account.getGroupsList().stream().anyMatch(pattern -> fits(pattern, group));
   }
 
-  /** Only the last star is ever tried anew, so no name takes long. */
+  /**
+   * Matches a name against a pattern with {@code *} wildcards. Only the most recent wildcard is backtracked, so no name can make matching slow.
+   */
   private static boolean fits(String pattern, String name) {
     int at = 0;
     int star = -1;

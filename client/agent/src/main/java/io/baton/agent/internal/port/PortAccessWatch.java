@@ -18,15 +18,15 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps an agent's {@link PortAccessPolicy} current. The last one counts while no coordinator
- * answers: that is when members need each other. A coordinator that denies this agent is not away,
- * and will not say what has changed: then nobody is served. Thread-safe.
+ * Polls the leader to keep an agent's {@link PortAccessPolicy} current. <p>The last policy stays in force while no coordinator responds, because that is when members need each other. If a coordinator denies this agent, the agent can no longer receive policy changes, so it rejects all callers. Thread-safe.
  */
 public final class PortAccessWatch implements AutoCloseable {
   private static final long ASK_SECONDS = 2;
   private static final long PATIENCE_SECONDS = 5;
 
-  /** Fewer in a row come with each change of the leader. */
+  /**
+   * The number of consecutive failures at which a warning is logged. Fewer are normal during a leader change.
+   */
   private static final int FAILURES_TO_TELL = 3;
 
   private final SharedRuntime runtime;
@@ -38,7 +38,10 @@ public final class PortAccessWatch implements AutoCloseable {
   private final AtomicInteger failures = new AtomicInteger();
   private volatile @Nullable Future<?> timer;
 
-  /** Asks nothing yet; {@code leader} says where the agent's session is served, if it is. */
+  /**
+   * Creates a watch that does not poll yet.
+   * @param leader supplies the address of the coordinator that serves the agent's session, if there is one
+   */
   public PortAccessWatch(SharedRuntime runtime, Supplier<Optional<String>> leader) {
     this.runtime = runtime;
     this.leader = leader;
@@ -48,7 +51,9 @@ public final class PortAccessWatch implements AutoCloseable {
     return audience;
   }
 
-  /** While it still speaks plaintext, too: its ports are guarded from the moment that this ends. */
+  /**
+   * Starts polling if the process has credentials. It also polls while the process still uses plaintext, so that the ports are protected from the moment that it switches to TLS.
+   */
   void start(Consumer<PortAccessPolicy> listener) {
     changed = listener;
     if (!runtime.channels().credentials().equals(Credentials.NONE)) {
@@ -59,12 +64,16 @@ public final class PortAccessWatch implements AutoCloseable {
     }
   }
 
-  /** Whether it was started, and has no answer that counts. */
+  /**
+   * Returns whether polling has started, but no policy is in force.
+   */
   public boolean awaitsFirstAnswer() {
     return timer != null && audience.equals(PortAccessPolicy.NOBODY);
   }
 
-  /** Neither blocks nor throws, which would end the timer. */
+  /**
+   * Requests the current policy. Never blocks or throws, because an exception would cancel the timer.
+   */
   public void ask() {
     if (!asking.compareAndSet(false, true)) {
       return;
@@ -73,11 +82,13 @@ public final class PortAccessWatch implements AutoCloseable {
       leader.get().ifPresentOrElse(this::askAt, () -> asking.set(false));
     } catch (RuntimeException | Error e) {
       asking.set(false);
-      runtime.log().warn("could not ask whom to serve", e);
+      runtime.log().warn("failed to request the access list for the agent's ports", e);
     }
   }
 
-  /** A call to a coordinator, or the session's stream, has ended so. */
+  /**
+   * Discards the policy if the status of a coordinator call, or of the session stream, shows that this agent is denied.
+   */
   public void forgetIfDenied(Status status) {
     Status.Code code = status.getCode();
     if ((code == Status.Code.PERMISSION_DENIED || code == Status.Code.UNAUTHENTICATED)
@@ -85,19 +96,23 @@ public final class PortAccessWatch implements AutoCloseable {
       runtime
           .log()
           .warn(
-              "serves nobody at its ports while it is denied: " + StatusText.ofCoordinator(status));
+              "the coordinator denied this agent; rejecting all callers on the agent's ports: " + StatusText.ofCoordinator(status));
     }
   }
 
-  /** Whether there was something to forget. */
+  /**
+   * Discards the policy, and returns whether there was one.
+   */
   private synchronized boolean forget() {
     boolean knew = !audience.equals(PortAccessPolicy.NOBODY);
     audience = PortAccessPolicy.NOBODY;
-    denials.incrementAndGet(); // last: who reads the new count reads NOBODY
+    denials.incrementAndGet(); // last, so that a reader of the new count also sees DENY_ALL
     return knew;
   }
 
-  /** Not what was asked before a denial: it may say only "as you know", which reads as "all". */
+  /**
+   * Applies a response, and returns whether the policy changed. A response to a request from before a denial is ignored: it may only mean "unchanged", and its empty policy would allow every caller.
+   */
   private synchronized boolean take(GetAudienceResponse said, int denialsBefore) {
     if (denials.get() != denialsBefore || said.getVersion().equals(audience.version())) {
       return false;
@@ -128,8 +143,7 @@ public final class PortAccessWatch implements AutoCloseable {
                   runtime
                       .log()
                       .warn(
-                          "is not told whom to serve at its ports: "
-                              + StatusText.ofCoordinator(Status.fromThrowable(failure)));
+                          "cannot fetch the access list for the agent's ports: " + StatusText.ofCoordinator(Status.fromThrowable(failure)));
                 }
               }
 

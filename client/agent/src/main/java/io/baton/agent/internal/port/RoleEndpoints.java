@@ -10,9 +10,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
- * What balancers and platforms ask of a member, as HTTP statuses. Whether it can be sent what only
- * the active does is one question, and whether it is fit another: a rollout waits for members that
- * are fit, and would wait for ever if only the active were.
+ * Serves the HTTP endpoints that load balancers and orchestrators use to probe a member. Being active and being ready are separate probes: a rollout waits for members to be ready, and would wait forever if only the active member were.
  */
 public final class RoleEndpoints {
   private static final int OK = 200;
@@ -21,17 +19,22 @@ public final class RoleEndpoints {
   private static final int UNAVAILABLE = 503;
   private static final Set<String> METHODS = Set.of("GET", "HEAD", "OPTIONS");
 
-  /** Of a group that is one of several. */
+  /**
+   * The path prefix that selects one of several groups.
+   */
   private static final String GROUPS = "/groups/";
 
-  /** Asked for while it stops, {@code /active} answers 404: HAProxy then lets connections end. */
+  /**
+   * With this query, {@code /active} returns 404 while the member is stopping, which makes HAProxy drain its connections.
+   */
   private static final String DRAINING = "draining=404";
 
   private final Set<String> groups;
   private final Function<String, RoleSnapshot> look;
 
   /**
-   * @param look at one of the groups, now
+   * Creates the endpoints.
+   * @param look returns the current state of the member in a group
    */
   public RoleEndpoints(Set<String> groups, Function<String, RoleSnapshot> look) {
     this.groups = groups;
@@ -58,7 +61,9 @@ public final class RoleEndpoints {
         .orElseGet(this::whichGroup);
   }
 
-  /** Those that a page tells something of. */
+  /**
+   * Returns the groups whose state the given page reveals.
+   */
   Set<String> groupsOn(URI page) {
     return named(String.valueOf(page.getPath()))
         .filter(groups::contains)

@@ -5,15 +5,14 @@ import io.baton.agent.Readiness;
 import java.util.List;
 
 /**
- * What there is to say about one group's member at a moment.
- *
- * @param epoch 0: it is not active
- * @param remainingMillis for which the lease is sure to last
- * @param stopping it was active, and its onPassive has not returned
- * @param joined since the agent was started, whether or not it is in touch with the coordinators
- * @param stuck a callback has outlived its interrupt: only a new process helps
- * @param why the readiness is what it is
- * @param present everyone who is active in the group
+ * The state of a member in one group at a point in time.
+ * @param epoch the lease's epoch, or 0 if the member is not active
+ * @param remainingMillis how long the lease is guaranteed to stay valid
+ * @param stopping whether the member was active, and its {@code onPassive} has not returned yet
+ * @param joined whether the member has joined since the agent started, even if it is disconnected now
+ * @param stuck whether a callback is still running after it was interrupted, so that only a restart helps
+ * @param why the reason for the readiness
+ * @param present all active members of the group
  */
 public record RoleSnapshot(
     String group,
@@ -31,7 +30,9 @@ public record RoleSnapshot(
     return epoch != 0;
   }
 
-  /** Whether it could be active, or is. */
+  /**
+   * Returns whether the member is active, or could become active.
+   */
   boolean isReady() {
     return joined && (isActive() || readiness == Readiness.READY);
   }

@@ -1,4 +1,6 @@
-/** The agent's own listeners: HTTP role endpoints and requests between members. */
+/**
+ * The agent's own ports: the HTTP role endpoints, and promise requests between members.
+ */
 @NullMarked
 package io.baton.agent.internal.port;
 

@@ -10,14 +10,7 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One agent's half of the lease protocol (rules 11 to 18): its session, its streams, and its places
- * in groups.
- *
- * <p>Not thread-safe: the caller holds a lock around each call. Each input takes a {@link
- * AgentInstant} made inside that lock, does what it says and then everything else that is due; so a
- * {@link #tick} at any time is harmless, and one at {@link #nextWakeNanos} or soon after is all the
- * core needs to make progress without messages. Long as a map is: whatever an agent may hear or be
- * asked is a short method here.
+ * The agent's side of the lease protocol, as a state machine without I/O, threads or a clock. It manages the session, the stream to the leader, and the member's state in each group. It implements protocol rules 11 to 18, which cover local deadlines, suspensions, stale messages, and the ending, granting and takeover of leases. <p>Not thread-safe: the caller holds a lock around each call. Each input takes an {@link AgentInstant} that was read inside that lock. The core handles the input, and then does everything else that is due. A {@link #tick} is therefore harmless at any time, and a tick at or soon after {@link #nextWakeNanos} is all that the core needs to make progress without messages.
  */
 public final class AgentCore {
   private static final int MOST_NAMED = 5;
@@ -36,7 +29,9 @@ public final class AgentCore {
   private boolean running;
   private AgentInstant now = new AgentInstant(0, 0);
 
-  /** Makes a core that does nothing before {@link #start}. */
+  /**
+   * Creates a core, which does nothing until {@link #start}.
+   */
   public AgentCore(CoreConfig config, RandomGenerator random, CoreEffects effects) {
     core =
         new CoreContext(
@@ -65,7 +60,9 @@ public final class AgentCore {
     evaluate();
   }
 
-  /** Time passed. A group that fails keeps none of the others from its turn. */
+  /**
+   * Performs whatever is due at the given time. A failure in one group does not affect the other groups.
+   */
   public void tick(AgentInstant at) {
     try {
       begin(at);
@@ -74,7 +71,9 @@ public final class AgentCore {
     }
   }
 
-  /** A message arrived on a stream; of no interest unless it is the newest. */
+  /**
+   * Handles a message from a coordinator. It is ignored unless it arrived on the newest stream.
+   */
   public void received(AgentInstant at, long streamNumber, InboundMessage message) {
     begin(at);
     if (link.isNewest(streamNumber)) {
@@ -83,7 +82,9 @@ public final class AgentCore {
     evaluate();
   }
 
-  /** A stream ended, by any side's doing. */
+  /**
+   * Handles the closing of a stream by either side.
+   */
   public void streamClosed(AgentInstant at, long streamNumber, StreamCloseReason end) {
     begin(at);
     if (link.isNewest(streamNumber)) {
@@ -97,7 +98,9 @@ public final class AgentCore {
     evaluate();
   }
 
-  /** The development server was restarted, and has forgotten the session and all it held. */
+  /**
+   * Joins a restarted development server, which has lost the session and everything that it held.
+   */
   private void followDevCluster(String clusterId) {
     core.effects().log("the development server was restarted; joining cluster " + clusterId);
     loseSession();
@@ -111,24 +114,28 @@ public final class AgentCore {
     seats.values().forEach(seat -> seat.sessionGone(now.nanos()));
   }
 
-  /** A coordinator told who leads, on whatever connection. */
+  /**
+   * Handles a leader hint, which may arrive on any connection.
+   */
   public void leaderHint(AgentInstant at, LeaderHint hint) {
     begin(at);
     link.follow(hint, at.nanos());
     evaluate();
   }
 
-  /** Another member asks whether this one will start anything; the answer is binding. */
+  /**
+   * Handles another member's request for a promise not to become active. A promise in the response is binding.
+   */
   public PromiseResponse asked(AgentInstant at, PromiseRequest ask) {
     begin(at);
     GroupMemberState seat = seats.get(ask.group());
     PromiseResponse answer;
     if (seat == null) {
-      answer = PromiseResponse.refused("does not belong to group " + ask.group());
+      answer = PromiseResponse.refused("the peer does not belong to group " + ask.group());
     } else if (!running || closing.over()) {
-      answer = PromiseResponse.refused("not running");
+      answer = PromiseResponse.refused("the peer's agent is not running");
     } else if (!session.clusterId().equals(ask.clusterId())) {
-      answer = PromiseResponse.refused("of another cluster");
+      answer = PromiseResponse.refused("the peer belongs to another cluster");
     } else {
       answer = seat.asked(ask, at.nanos());
     }
@@ -137,9 +144,8 @@ public final class AgentCore {
   }
 
   /**
-   * Another member answered.
-   *
-   * @param millis that it promised; 0: it did not
+   * Handles another member's response to a promise request.
+   * @param millis the duration of the promise, or 0 if the member refused
    */
   public void answered(AgentInstant at, String group, long number, long millis) {
     begin(at);
@@ -147,7 +153,10 @@ public final class AgentCore {
     evaluate();
   }
 
-  /** A callback returned, or threw {@code error}. */
+  /**
+   * Handles the return of a callback.
+   * @param error a description of the callback's exception, or null if it returned normally
+   */
   public void callbackReturned(
       AgentInstant at,
       String group,
@@ -160,21 +169,27 @@ public final class AgentCore {
     evaluate();
   }
 
-  /** onPassive returned, and reports that it had to stop the service by force. */
+  /**
+   * Handles the return of an {@code onPassive} that had to stop the service by force.
+   */
   public void stoppedByForce(AgentInstant at, String group, int slot, long epoch, String reason) {
     begin(at);
     seat(group).stoppedByForce(slot, epoch, reason, at.nanos());
     evaluate();
   }
 
-  /** The service says whether it can take a lease, and why not. */
+  /**
+   * Records whether the service can take a lease, and the reason if it cannot.
+   */
   public void setReadiness(AgentInstant at, String group, Readiness readiness, String detail) {
     begin(at);
     seat(group).readiness(readiness, detail);
     evaluate();
   }
 
-  /** The service says how far it is; told with the next keepalive. */
+  /**
+   * Records the service's position and resync progress, which are sent with the next keepalive.
+   */
   public void setProgress(AgentInstant at, String group, MemberProgress progress) {
     begin(at);
     seat(group).progress(progress);
@@ -182,9 +197,8 @@ public final class AgentCore {
   }
 
   /**
-   * Gives back what is held in a group.
-   *
-   * @param failed whether the service failed, and is to be held back for longer each time
+   * Releases the leases held in a group.
+   * @param failed whether the service failed, in which case the member's candidacy backs off exponentially
    */
   public void resign(AgentInstant at, String group, boolean failed, String detail) {
     begin(at);
@@ -192,14 +206,18 @@ public final class AgentCore {
     evaluate();
   }
 
-  /** As above, but only the lease of that epoch; does nothing if that has ended. */
+  /**
+   * Releases only the lease with the given epoch. Does nothing if that lease has ended.
+   */
   public void resign(AgentInstant at, String group, long epoch, boolean failed, String detail) {
     begin(at);
     seat(group).resign(epoch, failed, detail, at.nanos());
     evaluate();
   }
 
-  /** The service has failed: ends what is held in a group at once, and reports a failure. */
+  /**
+   * Ends the leases held in a group immediately, and reports that the service has failed.
+   */
   public void fail(AgentInstant at, String group, String reason) {
     begin(at);
     seat(group).fail(reason, at.nanos());
@@ -207,9 +225,8 @@ public final class AgentCore {
   }
 
   /**
-   * Asks for a lock of a group.
-   *
-   * @param changed told of each change of the claim; it may not block, nor call the core
+   * Requests one of a group's locks.
+   * @param changed called on each change of the claim; must not block or call the core
    */
   public LockClaim claim(AgentInstant at, String group, LockClaim.Terms terms, Runnable changed) {
     begin(at);
@@ -218,7 +235,9 @@ public final class AgentCore {
     return claim;
   }
 
-  /** Counts the times of a lock anew; false: it is not valid. */
+  /**
+   * Restarts a lock's maximum and minimum hold times. Returns false if the lock is no longer valid.
+   */
   public boolean extend(
       AgentInstant at, String group, LockClaim claim, long atMostNanos, long atLeastNanos) {
     begin(at);
@@ -227,7 +246,9 @@ public final class AgentCore {
     return valid;
   }
 
-  /** Gives a lock back, or waits for it no longer. */
+  /**
+   * Releases a lock, or stops waiting for it.
+   */
   public void release(AgentInstant at, String group, LockClaim claim) {
     begin(at);
     seat(group).claims().release(claim);
@@ -235,8 +256,7 @@ public final class AgentCore {
   }
 
   /**
-   * Ends everything in good order; {@link CoreEffects#closed} follows, after the configured time at
-   * the latest.
+   * Begins a graceful shutdown. {@link CoreEffects#closed} follows no later than the close timeout.
    */
   public void close(AgentInstant at) {
     closing.begin(at.nanos(), longestDemoteNanos());
@@ -248,9 +268,8 @@ public final class AgentCore {
   }
 
   /**
-   * Like {@link #close}, but renews until the work has stopped, however long that takes.
-   *
-   * @param interruptAfterNanos work that still runs after this time is interrupted
+   * Begins a graceful shutdown that keeps renewing until the work has stopped, however long that takes.
+   * @param interruptAfterNanos the time after which running work is interrupted
    */
   public void closeWithoutTimeout(AgentInstant at, long interruptAfterNanos) {
     closing.beginWithoutTimeout(at.nanos(), interruptAfterNanos);
@@ -275,9 +294,11 @@ public final class AgentCore {
     }
   }
 
-  // ------------------------------------------------------------------ looks
+  // ------------------------------------------------------------------ queries
 
-  /** The agent time at which the next {@link #tick} is due; {@code Long.MAX_VALUE}: none. */
+  /**
+   * Returns the agent time at which the next {@link #tick} is due, or {@code Long.MAX_VALUE} if none is.
+   */
   public long nextWakeNanos() {
     if (!running) {
       return NanoTimes.NEVER;
@@ -291,12 +312,16 @@ public final class AgentCore {
     return wake;
   }
 
-  /** How long the close may take; only after {@link #close}. */
+  /**
+   * Returns the close timeout. Valid only after {@link #close}.
+   */
   public long closeTimeoutNanos() {
     return closing.timeout();
   }
 
-  /** The leases and locks that are still in use, human-readable; empty if there are none. */
+  /**
+   * Describes the leases and locks that are still in use. Returns an empty string if there are none.
+   */
   public String unfinished() {
     List<String> all = new ArrayList<>();
     seats.values().forEach(seat -> all.addAll(seat.unfinished()));
@@ -304,7 +329,9 @@ public final class AgentCore {
     return all.size() > MOST_NAMED ? first + " and " + (all.size() - MOST_NAMED) + " more" : first;
   }
 
-  /** Every tenure that has not left its set, in the order of groups and epochs. */
+  /**
+   * Returns every lease that the agent still tracks, ordered by group and epoch.
+   */
   public List<LeaseLifecycle> tenures() {
     List<LeaseLifecycle> all = new ArrayList<>();
     for (GroupMemberState seat : seats.values()) {
@@ -315,22 +342,30 @@ public final class AgentCore {
     return all;
   }
 
-  /** What keeps the member of that group from being active. */
+  /**
+   * Returns what prevents the member from becoming active in the group.
+   */
   public ReadinessBlocker obstacle(String group) {
     return seat(group).obstacle();
   }
 
-  /** Whether the group is joined: there is a membership that has not ended. */
+  /**
+   * Returns whether the agent has a current membership in the group.
+   */
   public boolean isJoined(String group) {
     return seat(group).current() != null;
   }
 
-  /** For how long the member has been disconnected or outside its group; 0 if it is neither. */
+  /**
+   * Returns how long the member has been disconnected or outside its group, or 0 if it is neither.
+   */
   public long outageNanos(AgentInstant at, String group) {
     return seat(group).outage().lengthAt(at.nanos());
   }
 
-  /** Whether no callback is running nor will be for what is held now. */
+  /**
+   * Returns whether no callback is running or pending for any current lease.
+   */
   public boolean isQuiet() {
     for (GroupMemberState seat : seats.values()) {
       if (!seat.quiet()) {
@@ -340,22 +375,30 @@ public final class AgentCore {
     return true;
   }
 
-  /** Whether orders flow: a stream is open and brought its complete set. */
+  /**
+   * Returns whether a stream is open and has delivered its complete set of assignments.
+   */
   public boolean isConnected() {
     return link.synced();
   }
 
-  /** The coordinator the newest stream goes to; empty before the first. */
+  /**
+   * Returns the address of the newest stream's coordinator, or an empty string before the first stream.
+   */
   public String streamAddress() {
     return link.address();
   }
 
-  /** Every coordinator known, configured ones included. */
+  /**
+   * Returns the addresses of all known coordinators, including the configured ones.
+   */
   public Collection<String> coordinators() {
     return link.coordinators();
   }
 
-  /** The session; 0 while there is none. */
+  /**
+   * Returns the session id, or 0 if there is no session.
+   */
   public long session() {
     return session.id();
   }
@@ -363,7 +406,7 @@ public final class AgentCore {
   private GroupMemberState seat(String group) {
     GroupMemberState seat = seats.get(group);
     if (seat == null) {
-      throw new IllegalArgumentException("group " + group + ": the agent does not belong to it");
+      throw new IllegalArgumentException("the agent does not belong to group " + group);
     }
     return seat;
   }
@@ -389,9 +432,11 @@ public final class AgentCore {
     return quickest == null ? NanoTimes.pace(session.defaultTtlMillis(), false) : quickest;
   }
 
-  // ------------------------------------------------------------------ what every input does
+  // ------------------------------------------------------------------ steps of every input
 
-  /** Deadlines come first: no message can revive what time has ended. */
+  /**
+   * Applies deadlines before an input is handled, so that no message can revive an expired lease or lock.
+   */
   private void begin(AgentInstant at) {
     long before = now.nanos();
     now = at;
@@ -412,7 +457,7 @@ public final class AgentCore {
       core.effects()
           .log(
               unmeasured
-                  ? "the machine may have stood still: leases wait to be confirmed"
+                  ? "the machine may have been paused; leases are invalid until a coordinator confirms them"
                   : "the machine was suspended");
     }
   }
@@ -445,12 +490,16 @@ public final class AgentCore {
     }
   }
 
-  /** Something to do for a group, at that time. */
+  /**
+   * An action on the member's state in one group.
+   */
   private interface Step {
     void take(GroupMemberState seat, long now);
   }
 
-  /** One that fails keeps none of the others from its turn. */
+  /**
+   * Runs the action for every group, and only then rethrows a failure.
+   */
   private void forEachSeat(Step step) {
     RuntimeException failure = null;
     Error error = null;
@@ -483,7 +532,9 @@ public final class AgentCore {
     }
   }
 
-  /** What could not be sent counts as said, so everything is said again, as on a new stream. */
+  /**
+   * Sends a group's pending messages. A message that failed to send is already marked as sent, so after a failure everything is resent, as on a new stream.
+   */
   private void speakFor(GroupMemberState seat, long at) {
     try {
       seat.speak(now, joinIds, link::send);
@@ -522,12 +573,14 @@ public final class AgentCore {
 
   // ------------------------------------------------------------------ messages
 
-  /** Messages of the newest stream, at {@link #now}. */
+  /**
+   * Handles the messages of the newest stream, at the time in {@link #now}.
+   */
   private final class Received implements InboundMessage.Handler {
     @Override
     public void welcome(InboundMessage.Welcome message) {
       if (!session.fits(message.clusterId())) {
-        link.closeStrange("another cluster answers: " + message.clusterId(), now.nanos());
+        link.closeStrange("the coordinator belongs to another cluster: " + message.clusterId(), now.nanos());
         return;
       }
       if (session.id() != 0 && session.id() != message.session()) {
@@ -614,7 +667,7 @@ public final class AgentCore {
     @Override
     public void sessionGone(InboundMessage.SessionGone message) {
       if (message.session() == session.id()) {
-        core.effects().log("session " + session.id() + " is gone: " + message.cause());
+        core.effects().log("session " + session.id() + " has ended: " + message.cause());
         gate.note(message.revision());
         loseSession();
         link.startOver(now.nanos());

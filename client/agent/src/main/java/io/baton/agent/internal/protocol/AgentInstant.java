@@ -1,15 +1,15 @@
 package io.baton.agent.internal.protocol;
 
 /**
- * One look at the agent's clock, taken once an input and passed down.
- *
- * @param nanos agent time: monotonic time since some origin plus every suspension noticed; never
- *     negative
- * @param suspensions how many suspensions have been noticed so far (rule 12)
- * @param doubts how many of them were of unknown length, and are not in {@code nanos}
+ * A reading of the agent's clock. It is taken once per input, and passed down.
+ * @param nanos agent time: monotonic time since an arbitrary origin, plus the duration of all measured suspensions; never negative
+ * @param suspensions the number of machine suspensions detected so far (protocol rule 12)
+ * @param doubts how many of those suspensions had an unknown length, and so are not included in {@code nanos}
  */
 public record AgentInstant(long nanos, int suspensions, int doubts) {
-  /** One without doubts. */
+  /**
+   * Creates a reading without suspensions of unknown length.
+   */
   public AgentInstant(long nanos, int suspensions) {
     this(nanos, suspensions, 0);
   }

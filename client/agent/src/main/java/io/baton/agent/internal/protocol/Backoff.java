@@ -3,8 +3,7 @@ package io.baton.agent.internal.protocol;
 import java.util.random.RandomGenerator;
 
 /**
- * Growing delays with full jitter: each is drawn between the shortest and a limit that doubles up
- * to the longest. Not thread-safe.
+ * Exponential backoff with full jitter. Each delay is random between the minimum and a limit that doubles up to the maximum. Not thread-safe.
  */
 public final class Backoff {
   private final RandomGenerator random;

@@ -9,12 +9,12 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The calls of one group's listener: one at a time, in pairs, endings before beginnings. A call is
- * for one tenure, or for all that wait for the same call. Tenures with a frozen deadline stop
- * before those that are released gracefully, and never in the same call.
+ * Schedules the calls to one group's listener: one at a time, in pairs, and stops before starts. A call covers one lease or, in batch mode, all leases that wait for the same call. Leases with a frozen deadline are stopped before those that are released gracefully, and never in the same call.
  */
 final class CallbackQueue {
-  /** The order of the tenures of a call, which may be thousands. */
+  /**
+   * The order of a call's leases. It allows a binary search, because there may be thousands.
+   */
   private static final Comparator<LeaseLifecycle> BY_EPOCH =
       Comparator.comparingLong(LeaseLifecycle::epoch);
 
@@ -33,7 +33,9 @@ final class CallbackQueue {
     return running.isEmpty();
   }
 
-  /** The running call was interrupted because a lease that ended waits for it. */
+  /**
+   * Records that the running call was interrupted because an ended lease is waiting for it.
+   */
   void interrupted(String reason) {
     interrupted = true;
     if (which == CallbackType.ON_PASSIVE) {
@@ -41,29 +43,36 @@ final class CallbackQueue {
     }
   }
 
-  /** Whether the running call is for that tenure. */
+  /**
+   * Returns whether the running call covers the lease.
+   */
   boolean isRunning(LeaseLifecycle tenure) {
     return Collections.binarySearch(running, tenure, BY_EPOCH) >= 0;
   }
 
-  /** Whether onActive is running for that tenure. */
+  /**
+   * Returns whether {@code onActive} is running for the lease.
+   */
   boolean isStarting(LeaseLifecycle tenure) {
     return which == CallbackType.ON_ACTIVE && isRunning(tenure);
   }
 
-  /** Whether the running call is the onPassive of a graceful release, which may take long. */
+  /**
+   * Returns whether the running call is the {@code onPassive} of a graceful release, which may take a long time.
+   */
   boolean isReleasing() {
     return which == CallbackType.ON_PASSIVE && !idle() && running.get(0).isReleaseRequested();
   }
 
-  /** Whether that befell the call that is running, or the last one that was. */
+  /**
+   * Returns whether the running call, or the last one if none is running, was interrupted.
+   */
   boolean wasInterrupted() {
     return interrupted;
   }
 
   /**
-   * Starts the next call if none is running. Only members of {@code current} are started, from
-   * {@code startFrom} on.
+   * Starts the next call if none is running. Only leases of the current membership are activated, and not before {@code startFrom}.
    */
   void next(
       List<GroupMembership> past, @Nullable GroupMembership current, long now, long startFrom) {
@@ -115,7 +124,7 @@ final class CallbackQueue {
   }
 
   /**
-   * What failed calls nobody, and nobody's return is to be waited for: the next look tries again.
+   * Dispatches a call. If dispatching fails, the listener was not called and no return will arrive, so the queue becomes idle and the next evaluation retries.
    */
   private void call(Runnable effect) {
     try {
@@ -132,7 +141,9 @@ final class CallbackQueue {
     interrupted = false;
   }
 
-  /** The tenures that the next call of this kind is for. */
+  /**
+   * Returns the leases that the next call covers, given their phase and whether they are still renewed.
+   */
   private List<LeaseLifecycle> waiting(GroupMembership from, Phase phase, boolean renewed) {
     List<LeaseLifecycle> waiting = new ArrayList<>();
     for (LeaseLifecycle tenure : from.tenures()) {
@@ -147,8 +158,7 @@ final class CallbackQueue {
   }
 
   /**
-   * Whose call has returned, and is running no more; none if that call was not running. A call goes
-   * by its first tenure.
+   * Marks the running call as finished, and returns its leases. A call is identified by its first lease. Returns an empty list if the given call is not the running one.
    */
   List<LeaseLifecycle> returned(int slot, long epoch, CallbackType callback) {
     if (idle() || which != callback) {

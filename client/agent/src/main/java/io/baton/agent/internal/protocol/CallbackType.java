@@ -1,6 +1,8 @@
 package io.baton.agent.internal.protocol;
 
-/** The two calls a listener gets. */
+/**
+ * The two callbacks of a listener.
+ */
 public enum CallbackType {
   ON_ACTIVE,
   ON_PASSIVE

@@ -3,14 +3,15 @@ package io.baton.agent.internal.protocol;
 import io.baton.agent.Readiness;
 
 /**
- * For how long a member is no candidate by its own choice: from 1 s to 30 s after promotions that
- * failed, 1 s after it resigned. Then it contends again, for ever.
+ * Tracks how long a member withdraws its own candidacy: 1 s to 30 s after a failure, doubling each time, and 1 s after it resigns. The member always becomes a candidate again afterwards.
  */
 final class CandidacyBackoff {
   private static final long SHORTEST = NanoTimes.SECOND;
   private static final long LONGEST = 30 * NanoTimes.SECOND;
 
-  /** A tenure that lasted that long shows that the failures before it are over. */
+  /**
+   * A lease that was active for this long resets the backoff.
+   */
   private static final long PROVEN = 60 * NanoTimes.SECOND;
 
   private long until = NanoTimes.NEVER_YET;
@@ -18,7 +19,9 @@ final class CandidacyBackoff {
   private long delay = SHORTEST;
   private Readiness shown = Readiness.SYNCING;
 
-  /** Several tenures that fail at a time are one failure. */
+  /**
+   * Records a failure. Leases that fail at the same instant count as one failure.
+   */
   void failed(long now, long activeFor) {
     if (now == failedAt) {
       return;
@@ -32,7 +35,9 @@ final class CandidacyBackoff {
     shown = Readiness.UNHEALTHY;
   }
 
-  /** A failure whose delay still runs goes on to be shown. */
+  /**
+   * Records a resignation. If the backoff of a failure is still running, the member continues to report UNHEALTHY.
+   */
   void resigned(long now) {
     if (now >= until) {
       shown = Readiness.SYNCING;
@@ -40,7 +45,9 @@ final class CandidacyBackoff {
     until = Math.max(until, now + SHORTEST);
   }
 
-  /** What to report instead of READY. */
+  /**
+   * Returns the readiness to report, which replaces READY during the backoff.
+   */
   Readiness apply(Readiness own, long now) {
     return own == Readiness.READY && now < until ? shown : own;
   }

@@ -1,11 +1,19 @@
 package io.baton.agent.internal.protocol;
 
-/** What an active does when its deadline has passed and no coordinator has taken the lease back. */
+/**
+ * Determines what an active member does if its lease's deadline has passed, but no coordinator has revoked the lease.
+ */
 public enum CoordinatorLossPolicy {
-  /** It stops. */
+  /**
+   * The member stops.
+   */
   STOP,
-  /** It works on, unconfirmed: its resource refuses it once another has written. */
+  /**
+   * The member keeps working under the unconfirmed lease. Its fenced resource rejects it once a successor has written.
+   */
   HOLD_IF_FENCED,
-  /** It works on for as long as everybody whom it may rely on promises to start nothing. */
+  /**
+   * The member keeps working for as long as all peers on its list promise not to become active.
+   */
   HOLD_IF_PEERS_AGREE
 }

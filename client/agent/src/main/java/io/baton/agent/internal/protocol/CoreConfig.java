@@ -5,17 +5,14 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * What an {@link AgentCore} is told at its making.
- *
- * @param agentId one per agent object
- * @param endpoints API addresses of coordinators, host:port, at least one
- * @param members the groups to belong to, each once
- * @param marginNanos how much earlier than the coordinator's deadline the agent stops; 0: max(250
- *     ms, TTL / 10)
- * @param haltWhenStuck whether the last step against a callback that overruns its lease is to halt
- *     the process
- * @param closeNanos how long a close may take, or {@link #DEFAULT_CLOSE}
- * @param comesBack whether its process is usually started again after a close
+ * The configuration of an {@link AgentCore}.
+ * @param agentId an id that is unique to the agent instance
+ * @param endpoints the coordinators' API addresses as host:port; at least one
+ * @param members the member's configuration for each group; no group may appear twice
+ * @param marginNanos how much earlier than the coordinator's deadline the agent stops, or 0 for max(250 ms, TTL / 10)
+ * @param haltWhenStuck whether to halt the process as the last resort against a callback that overruns its lease
+ * @param closeNanos the close timeout, or {@link #DEFAULT_CLOSE}
+ * @param comesBack whether the process is expected to restart after the agent is closed
  */
 public record CoreConfig(
     String agentId,
@@ -25,13 +22,19 @@ public record CoreConfig(
     boolean haltWhenStuck,
     long closeNanos,
     boolean comesBack) {
-  /** The least margin: a thread's lateness under load reaches tens of milliseconds. */
+  /**
+   * The minimum margin. Thread scheduling delays reach tens of milliseconds under load.
+   */
   public static final long LEAST_MARGIN_NANOS = 50 * NanoTimes.MILLI;
 
-  /** A close timeout of max(15 s, the longest demote deadline + 5 s). */
+  /**
+   * Selects a close timeout of max(15 s, the longest demote deadline + 5 s).
+   */
   public static final long DEFAULT_CLOSE = -1;
 
-  /** Of an agent that goes for good when it is closed. */
+  /**
+   * Creates the configuration of an agent that is not expected to restart.
+   */
   public CoreConfig(
       String agentId,
       List<String> endpoints,
@@ -46,7 +49,7 @@ public record CoreConfig(
     endpoints = List.copyOf(endpoints);
     members = List.copyOf(members);
     if (endpoints.isEmpty()) {
-      throw new IllegalArgumentException("endpoints: at least one is needed");
+      throw new IllegalArgumentException("endpoints: at least one is required");
     }
     if (marginNanos != 0 && marginNanos < LEAST_MARGIN_NANOS) {
       throw new IllegalArgumentException("margin: must be at least 50 ms");
@@ -54,7 +57,7 @@ public record CoreConfig(
     Set<String> groups = new HashSet<>();
     for (MemberConfig member : members) {
       if (!groups.add(member.group())) {
-        throw new IllegalArgumentException("group " + member.group() + ": is named twice");
+        throw new IllegalArgumentException("group " + member.group() + " is configured twice");
       }
     }
   }

@@ -2,7 +2,9 @@ package io.baton.agent.internal.protocol;
 
 import java.util.random.RandomGenerator;
 
-/** What every part of one core shares. */
+/**
+ * The collaborators and settings that all parts of an {@link AgentCore} share.
+ */
 record CoreContext(
     CoreEffects effects,
     LeaseDurations leaseLength,

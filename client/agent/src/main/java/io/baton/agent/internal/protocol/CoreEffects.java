@@ -6,8 +6,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What an {@link AgentCore} wants done. Called while the core's caller holds its lock: nothing here
- * may block or call the core back before it returns.
+ * The side effects that an {@link AgentCore} requests. The methods are called while the core's caller holds its lock, so they must not block, and must not call back into the core before they return.
  */
 public interface CoreEffects {
   /**
@@ -15,107 +14,128 @@ public interface CoreEffects {
    */
   void openStream(long number, String address, OutboundMessage.Open open);
 
-  /** Sends a message on a stream, in order; dropped if the stream has ended. */
+  /**
+   * Sends a message on a stream, in order. The message is dropped if the stream has been closed.
+   */
   void send(long number, OutboundMessage message);
 
-  /** Ends a stream; what still arrives on it is of no interest. */
+  /**
+   * Closes a stream. Any messages that still arrive on it are ignored.
+   */
   void closeStream(long number);
 
   /**
-   * Ends a stream that fell silent: the next one to that coordinator needs a connection of its own,
-   * since the present one may lead nowhere without saying so.
+   * Closes a stream that has stopped responding. The next stream to that coordinator must use a new connection, because the current one may be silently broken.
    */
   default void giveUpStream(long number) {
     closeStream(number);
   }
 
   /**
-   * Calls onActive for all of these, at least one; its return comes back as {@link
-   * AgentCore#callbackReturned}, under the name of the first. One call a group runs at a time.
+   * Calls {@code onActive} for the given leases, of which there is at least one. The result must be passed to {@link AgentCore#callbackReturned}, identified by the first lease. Only one call per group runs at a time.
    */
   void runOnActive(List<LeaseLifecycle> tenures);
 
-  /** Calls onPassive for all of these, in the same way. */
+  /**
+   * Calls {@code onPassive} for the given leases. The result is reported as for {@link #runOnActive}.
+   */
   void runOnPassive(List<LeaseLifecycle> tenures, Cause cause);
 
-  /** Interrupts whatever callback of the tenure's group is running. */
+  /**
+   * Interrupts the callback that is running in the lease's group, if there is one.
+   */
   void interrupt(LeaseLifecycle tenure);
 
-  /** Interrupts the tasks that run under the tenure, and no callback. */
+  /**
+   * Interrupts the tasks that run under the lease, but no callback.
+   */
   default void interruptTasks(LeaseLifecycle tenure) {}
 
   /**
-   * Whether {@code runIfActive} tasks are running under a tenure that is being released. The return
-   * of the last one must be followed by an {@link AgentCore#tick}.
+   * Returns whether {@code runIfActive} tasks are running under a lease that is being released. The return of the last task must be followed by an {@link AgentCore#tick}.
    */
   default boolean hasTasksInFlight(LeaseLifecycle tenure) {
     return false;
   }
 
-  /** {@link LeaseLifecycle#isReleaseRequested} changed, while the lease is still valid. */
+  /**
+   * Called when {@link LeaseLifecycle#isReleaseRequested} has changed while the lease is still valid.
+   */
   default void admissionChanged(LeaseLifecycle tenure) {}
 
   /**
-   * Runs the user's emergency hook: a callback outlived its interrupt, and the lease is about to
-   * move.
+   * Runs the user's emergency hook, because a callback is still running after its interrupt and the lease is about to move.
    */
   void emergency(LeaseLifecycle tenure);
 
-  /** Halts the process: the last way to keep one holder. */
+  /**
+   * Halts the process, as the last resort to prevent two holders.
+   */
   void halt(LeaseLifecycle tenure);
 
   /**
-   * Asks another member; its answer comes back as {@link AgentCore#answered}, under that number, if
-   * at all.
+   * Sends a promise request to another member. A response, if one arrives, must be passed to {@link AgentCore#answered} with the same number.
    */
   void ask(long number, Peer peer, PromiseRequest ask);
 
   /**
-   * The member failed at a lease, which keeps it from others for a while.
-   *
-   * @return what the cluster is told of it until a start succeeds; empty: nothing
+   * Called when the member has failed under a lease, which makes it back off from further leases.
+   * @return the reason to report to the cluster until an activation succeeds, or an empty string for none
    */
   default String failed(LeaseLifecycle tenure, String what) {
     return "";
   }
 
-  /** A keepalive was acknowledged, that long after it was sent. */
+  /**
+   * Called when a keepalive is acknowledged, with the time since it was sent.
+   */
   default void renewed(long tookNanos) {}
 
-  /** A tenure moved to its present phase. */
+  /**
+   * Called when a lease has entered its current phase.
+   */
   void moved(LeaseLifecycle tenure);
 
-  /** The group is joined: its predecessors need no proof of death any more. */
+  /**
+   * Called when the group has been joined. The proof that the member's predecessors are dead is no longer needed for it.
+   */
   void joined(String group);
 
-  /** The membership of a group has ended; another join follows. */
+  /**
+   * Called when the membership of a group has ended. Another join follows.
+   */
   default void left(String group) {}
 
   /**
-   * What the group has its members look at has changed. Where it is anything, the member counts as
-   * SYNCING until the service's word comes again.
+   * Called when the health checks in the group's spec have changed. If there are new ones, the member counts as SYNCING until its readiness is set again.
    */
   default void checksChanged(String group, List<GroupCheck> checks) {}
 
-  /** Who is active in a group changed, or how many slots it has. */
+  /**
+   * Called when a group's active members, or its number of slots, have changed.
+   */
   void viewChanged(String group, int slots, List<ActiveMember> active);
 
   /**
-   * What keeps the agent (null group) or one of its memberships from working; null text: nothing
-   * any more.
+   * Reports what prevents the agent, or one of its memberships, from working.
+   * @param group the affected group, or null for the whole agent
+   * @param text the problem, or null if it has been resolved
    */
   void problem(@Nullable String group, @Nullable String text);
 
-  /** One line for the log: a change of state and its cause. */
+  /**
+   * Logs a state change and its cause.
+   */
   void log(String line);
 
   /**
-   * The close timeout has passed, and the agent stops renewing; {@link #closed} follows.
-   *
-   * @param unfinished the leases and locks that are still in use, human-readable
+   * Called when the close timeout has passed and the agent stops renewing. {@link #closed} follows.
+   * @param unfinished a description of the leases and locks that are still in use
    */
   default void gaveUp(String unfinished) {}
 
-  /** The agent has ended; no further stream is opened. */
+  /**
+   * Called when the agent has shut down. No further stream is opened.
+   */
   void closed();
 }

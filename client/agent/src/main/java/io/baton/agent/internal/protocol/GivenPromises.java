@@ -1,12 +1,12 @@
 package io.baton.agent.internal.protocol;
 
 /**
- * What this process has promised to actives of its group: to start nothing for a while. It keeps
- * its word by a clock of its own, from when it answered; the active counts from when it asked,
- * which is earlier.
+ * Tracks this process's promises to the group's active members not to start any lease for a while. The process measures a promise on its own clock, from the time of its response. The active member measures from the time of its request, which is earlier.
  */
 final class GivenPromises {
-  /** Shorter than any failover that is worth having, and four questions long. */
+  /**
+   * The duration of a promise. It is shorter than any realistic failover, and spans four request intervals.
+   */
   static final long MILLIS = 2_000;
 
   private final LeaseDurations length;
@@ -18,7 +18,9 @@ final class GivenPromises {
     this.length = length;
   }
 
-  /** The process begins: earlier ones are dead, and what they have promised runs out. */
+  /**
+   * Records the start of the process. Its predecessors are dead, so their promises expire within one promise duration.
+   */
   void begin(long now) {
     predecessorsUntil = now + length.longest(MILLIS);
   }
@@ -28,19 +30,22 @@ final class GivenPromises {
     return PromiseResponse.of(MILLIS);
   }
 
-  /** Whether promises of earlier processes of this member count as well. */
+  /**
+   * Sets whether the promises of this member's earlier processes must be honored too.
+   */
   void afterPredecessors(boolean count) {
     afterPredecessors = count;
   }
 
-  /** From when something may be started. */
+  /**
+   * Returns the earliest time at which a lease may be started.
+   */
   long over() {
     return afterPredecessors ? Math.max(until, predecessorsUntil) : until;
   }
 
   /**
-   * The clock was set forward, since the machine was suspended, or since that is how it looked:
-   * what had not run out before begins anew.
+   * Restarts the promises that had not expired before the clock jumped forward. The jump may have been a real suspension of the machine, or may only have looked like one.
    */
   void suspended(long before, long now) {
     until = before < until ? now + length.longest(MILLIS) : until;

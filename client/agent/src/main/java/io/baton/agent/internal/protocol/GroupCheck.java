@@ -3,11 +3,9 @@ package io.baton.agent.internal.protocol;
 import java.util.List;
 
 /**
- * What the group's spec has its members look at. The core only hands it on.
- *
- * @param target of HTTP the URL; of TCP host:port; of GRPC host:port and the service, which may be
- *     empty; of DISK the path; of COMMAND the command and its arguments
- * @param minFreeBytes of DISK
+ * A health check as defined in the group's spec. The core only passes it on.
+ * @param target the URL for HTTP; host:port for TCP; host:port and the service name, which may be empty, for GRPC; the path for DISK; the command and its arguments for COMMAND
+ * @param minFreeBytes the required free space, for DISK
  */
 public record GroupCheck(
     String name,
@@ -22,14 +20,18 @@ public record GroupCheck(
     target = List.copyOf(target);
   }
 
-  /** What is looked at, and how. */
+  /**
+   * The type of a check.
+   */
   public enum Kind {
     HTTP,
     TCP,
     GRPC,
     DISK,
     COMMAND,
-    /** Of a later version. */
+    /**
+     * A type that was added in a later version.
+     */
     UNKNOWN
   }
 }

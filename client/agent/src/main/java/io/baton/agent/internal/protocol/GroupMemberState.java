@@ -12,9 +12,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The agent's place in one group. It is longer than most classes, since all that may happen to a
- * member is in it, one short method each: what the cluster, the other members, the service and the
- * clock say, and what is to be said then.
+ * The agent's state in one group: its memberships, leases, locks, callbacks and promises. It handles the inputs from the cluster, from other members, from the service and from the clock, and decides which messages to send.
  */
 final class GroupMemberState {
   private final MemberConfig config;
@@ -43,12 +41,14 @@ final class GroupMemberState {
     this.claims = new LockClaims(config.group());
   }
 
-  /** The process begins. */
+  /**
+   * Records the start of the process.
+   */
   void begin(long now) {
     promises.begin(now);
   }
 
-  // ------------------------------------------------------------------ what the cluster says
+  // ------------------------------------------------------------------ inputs from the cluster
 
   void completeSet(List<Assignment> present, long now) {
     for (GroupMembership membership : memberships.all()) {
@@ -80,7 +80,7 @@ final class GroupMemberState {
   }
 
   /**
-   * An assignment may come before the answer to its join: it is kept until the membership is known.
+   * Handles an assignment. One that arrives before the response to its join is kept until the membership is known.
    */
   void assignment(Assignment assignment) {
     promises.afterPredecessors(assignment.peers().afterPromises());
@@ -104,7 +104,7 @@ final class GroupMemberState {
   }
 
   /**
-   * A membership that ended before the agent knew of it still has leases that wait for a Stopped.
+   * Tracks a membership that ended before the agent learned of it, because the cluster still waits for its leases to be reported as stopped.
    */
   private void recall(Assignment assignment) {
     GroupMembership membership =
@@ -171,9 +171,11 @@ final class GroupMemberState {
     joining.again(now);
   }
 
-  // ------------------------------------------------------------------ what other members say
+  // ------------------------------------------------------------------ inputs from peers
 
-  /** An active of the group asks for the promise to start nothing for a while. */
+  /**
+   * Handles an active member's request for a promise not to start any lease for a while.
+   */
   PromiseResponse asked(PromiseRequest ask, long now) {
     String refusal = refusal(ask);
     return refusal == null ? promises.give(now) : PromiseResponse.refused(refusal);
@@ -181,18 +183,20 @@ final class GroupMemberState {
 
   private @Nullable String refusal(PromiseRequest ask) {
     if (!ask.peer().equals(config.member()) || !ask.incarnation().equals(config.incarnation())) {
-      return "this is another process";
+      return "the request is for another member or incarnation";
     }
     if (closing) {
       return "closing";
     }
     if (!quiet()) {
-      return "active, or about to be, or not quite passive yet";
+      return "the peer is active, starting or still stopping";
     }
-    return burnt.highest() > ask.epoch() ? "there was a later epoch: " + burnt.highest() : null;
+    return burnt.highest() > ask.epoch() ? "the peer has been granted a later epoch: " + burnt.highest() : null;
   }
 
-  /** Asks the others for theirs, where the lease is about to need them. */
+  /**
+   * Requests promises from the peers if the lease is about to depend on them.
+   */
   void ask(AgentInstant now, String clusterId) {
     GroupMembership current = memberships.current();
     if (current != null) {
@@ -208,7 +212,8 @@ final class GroupMemberState {
   }
 
   /**
-   * @param unmeasured whether nobody knows for how long
+   * Handles a suspension of the machine.
+   * @param unmeasured whether the length of the suspension is unknown
    */
   void suspended(long before, long now, boolean unmeasured) {
     promises.suspended(before, now);
@@ -219,7 +224,7 @@ final class GroupMemberState {
     }
   }
 
-  // ------------------------------------------------------------------ what the service says
+  // ------------------------------------------------------------------ inputs from the service
 
   void readiness(Readiness next, String why) {
     GroupMembership current = memberships.current();
@@ -232,7 +237,9 @@ final class GroupMemberState {
     own.progress(next);
   }
 
-  /** Ends what is active. A failure holds the member back for longer. */
+  /**
+   * Releases all started leases. After a failure the member backs off for longer.
+   */
   void resign(boolean failed, String detail, long now) {
     GroupMembership membership = memberships.current();
     if (membership != null) {
@@ -242,7 +249,9 @@ final class GroupMemberState {
     }
   }
 
-  /** A late word about an epoch that has ended says nothing about the one that is active now. */
+  /**
+   * Releases only the lease with the given epoch, so that a late call for an ended lease does not affect the current one.
+   */
   void resign(long epoch, boolean failed, String detail, long now) {
     for (GroupMembership membership : memberships.all()) {
       for (LeaseLifecycle tenure : membership.tenures()) {
@@ -266,7 +275,9 @@ final class GroupMemberState {
     membership.giveUp(tenure, Cause.RESIGNED, detail, now, false);
   }
 
-  /** The service has failed: ends what is active at once, as a failure. */
+  /**
+   * Ends all started leases immediately, and records a failure of the service.
+   */
   void fail(String reason, long now) {
     for (GroupMembership membership : memberships.all()) {
       for (LeaseLifecycle tenure : membership.tenures()) {
@@ -284,7 +295,9 @@ final class GroupMemberState {
     }
   }
 
-  /** onPassive has stopped the service, but by force. */
+  /**
+   * Handles the return of an {@code onPassive} that stopped the service by force.
+   */
   void stoppedByForce(int slot, long epoch, String reason, long now) {
     for (LeaseLifecycle tenure : callbacks.returned(slot, epoch, CallbackType.ON_PASSIVE)) {
       tenure.forcedByService(reason);
@@ -303,7 +316,7 @@ final class GroupMemberState {
         tenure.forced("onPassive failed: " + error);
       }
       if (tenure.isReleaseRequested() && tenure.cause() == Cause.RESIGNED) {
-        own.resigned(now); // counted from the end of the stop, or the lease could come right back
+        own.resigned(now); // back off from now, or the lease could come right back
       }
       holder.stopped(tenure);
       if (error != null) {
@@ -322,7 +335,9 @@ final class GroupMemberState {
     }
   }
 
-  /** A call that was interrupted for the sake of another lease says nothing about the member. */
+  /**
+   * Handles a failed {@code onActive}. A call that was interrupted so that another lease could stop does not count as a failure of the member.
+   */
   private void notStarted(GroupMembership holder, LeaseLifecycle tenure, String error, long now) {
     if (callbacks.wasInterrupted()) {
       own.resigned(now);
@@ -340,8 +355,7 @@ final class GroupMemberState {
 
   /**
    * Releases every lease, and takes no new grants or locks. Idempotent.
-   *
-   * @param interruptAt when work that has not stopped is interrupted
+   * @param interruptAt the time at which work that has not stopped is interrupted
    * @param alwaysGraceful whether to keep renewing even in a cluster below feature level 3
    */
   void close(long now, long interruptAt, boolean alwaysGraceful) {
@@ -355,12 +369,16 @@ final class GroupMemberState {
     }
   }
 
-  /** The agent is closed and renews nothing any more: freezes the deadlines that are left. */
+  /**
+   * Freezes the remaining deadlines, because the agent is closed and no longer renews.
+   */
   void closed(long now) {
     memberships.all().forEach(membership -> membership.endAll(Cause.CLOSING, now));
   }
 
-  /** The leases and locks that are still in use, human-readable. */
+  /**
+   * Describes each lease and lock that is still in use.
+   */
   List<String> unfinished() {
     List<String> all = new ArrayList<>();
     for (GroupMembership membership : memberships.all()) {
@@ -374,12 +392,14 @@ final class GroupMemberState {
     return all;
   }
 
-  /** Whether no callback is running nor will be. */
+  /**
+   * Returns whether no callback is running or pending.
+   */
   boolean quiet() {
     return callbacks.idle() && memberships.stopped();
   }
 
-  // ------------------------------------------------------------------ level-triggered
+  // ------------------------------------------------------------------ reconciliation
 
   void expire(long now) {
     claims.expire(now);
@@ -399,8 +419,7 @@ final class GroupMemberState {
   }
 
   /**
-   * Rule 15: promotions that take too long are given up, callbacks that overrun an ended lease are
-   * escalated.
+   * Abandons promotions that take too long, and escalates against callbacks that overrun an ended lease (protocol rule 15).
    */
   private void overdue(GroupMembership membership, long now) {
     for (LeaseLifecycle tenure : membership.tenures()) {
@@ -422,7 +441,9 @@ final class GroupMemberState {
     }
   }
 
-  /** A grant that only waited for another lease's graceful stop is returned, and is no failure. */
+  /**
+   * Ends a lease that missed its promote deadline. If it was only waiting for another lease's graceful stop, it is released without counting as a failure.
+   */
   private void promotionTimedOut(GroupMembership membership, LeaseLifecycle tenure, long now) {
     if (tenure.phase() == Phase.WAITING && callbacks.isReleasing()) {
       own.resigned(now);
@@ -437,14 +458,18 @@ final class GroupMemberState {
     membership.end(tenure, Cause.PROMOTION_TIMEOUT, "", now);
   }
 
-  /** A release does not lift the promote deadline of an onActive that is still running. */
+  /**
+   * Returns whether the promote deadline applies. A release does not lift it for an {@code onActive} that is still running.
+   */
   private boolean isPromotion(LeaseLifecycle tenure) {
     return tenure.phase() == Phase.WAITING
         || tenure.phase() == Phase.STARTING
         || callbacks.isStarting(tenure);
   }
 
-  /** A membership that ended becomes a past one, and the seat joins again. */
+  /**
+   * Moves an ended membership to the past ones, and schedules a new join.
+   */
   private void retire(long now) {
     if (memberships.retire()) {
       joining.again(now);
@@ -467,16 +492,20 @@ final class GroupMemberState {
     }
   }
 
-  // ------------------------------------------------------------------ what to send
+  // ------------------------------------------------------------------ outgoing messages
 
-  /** A new stream: an unanswered join is asked again, and every report is repeated. */
+  /**
+   * Prepares for a new stream, on which a pending join and all reports are sent again.
+   */
   void newStream(long now) {
     joining.forget(now);
     own.newStream();
     memberships.all().forEach(GroupMembership::reportAgain);
   }
 
-  /** What a keepalive has to say that was not said on this stream under this membership. */
+  /**
+   * Returns the progress for the next keepalive, unless it was already sent on this stream under this membership.
+   */
   Optional<MemberProgress> takeProgress() {
     return memberships.current() == null ? Optional.empty() : own.takeProgress();
   }
@@ -501,7 +530,9 @@ final class GroupMemberState {
     }
   }
 
-  /** A join says that what relied on others has stopped, so it waits for that. */
+  /**
+   * Returns whether a join may be sent. A join implies that all work that relied on peers' promises has stopped, so it must wait for that.
+   */
   private boolean mayJoin() {
     return memberships.current() == null && !closing && !memberships.mayStillRely();
   }
@@ -517,7 +548,7 @@ final class GroupMemberState {
     }
   }
 
-  // ------------------------------------------------------------------ looks
+  // ------------------------------------------------------------------ queries
 
   LockClaims claims() {
     return claims;
@@ -531,7 +562,9 @@ final class GroupMemberState {
     return config;
   }
 
-  /** What keeps the member from being active; of one that is closing, nothing. */
+  /**
+   * Returns what prevents the member from becoming active. A member that is closing reports nothing.
+   */
   ReadinessBlocker obstacle() {
     return closing ? ReadinessBlocker.NONE : own.obstacle();
   }
@@ -540,17 +573,23 @@ final class GroupMemberState {
     return memberships.current();
   }
 
-  /** Past ones first. */
+  /**
+   * Returns all memberships, past ones first.
+   */
   List<GroupMembership> memberships() {
     return memberships.all();
   }
 
-  /** Whether it holds anything that a late reconnection would cost. */
+  /**
+   * Returns whether the member holds a lease that a late reconnection would cost it.
+   */
   boolean holds() {
     return memberships.holds();
   }
 
-  /** When something is due without a message; what is to be said only where it could be sent. */
+  /**
+   * Returns the next time at which something is due without a message. Outgoing messages count only if they can be sent.
+   */
   long nextWake(long now, boolean canTell) {
     long wake = Math.min(own.nextWake(now), claims.nextWake());
     GroupMembership current = memberships.current();

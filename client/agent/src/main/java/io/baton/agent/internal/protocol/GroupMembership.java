@@ -14,12 +14,12 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One stay in a group, from a join to its end, with a deadline of its own (rule 11) and the tenures
- * held under it. Long, since the deadline, the tenures and what was reported of them change
- * together.
+ * One membership in a group, from a join until it ends. It owns the leases that were granted under it, their shared local deadline (protocol rule 11), and the reports about them.
  */
 final class GroupMembership {
-  /** A service that stops at once is worth one report, not two, and so one round. */
+  /**
+   * How long the report of a release is delayed. A service that stops within this time needs one report and one round instead of two.
+   */
   static final long TOGETHER = 10 * NanoTimes.MILLI;
 
   private final String group;
@@ -57,7 +57,9 @@ final class GroupMembership {
     return joinRevision;
   }
 
-  /** How often it wants to be renewed. */
+  /**
+   * Returns the keepalive interval and connect timeout that this membership needs.
+   */
   SessionTiming pace(boolean usesLocks) {
     if (keepaliveMillis != 0) {
       return new SessionTiming(
@@ -70,12 +72,16 @@ final class GroupMembership {
     return deadline;
   }
 
-  /** For how long what is in doubt waits to be confirmed. */
+  /**
+   * Returns the safety margin, which is also how long a lease waits for confirmation after a suspension of unknown length.
+   */
   long margin() {
     return core.leaseLength().margin(ttlMillis);
   }
 
-  /** Why the configured margin cannot work with the group's TTL; empty if it can. */
+  /**
+   * Returns why the configured margin cannot work with the group's TTL, or an empty string if it can.
+   */
   String marginProblem() {
     return core.leaseLength().marginProblem(ttlMillis, pace(true).keepAlive());
   }
@@ -88,26 +94,31 @@ final class GroupMembership {
     return tenures.values();
   }
 
-  /** Whether no acknowledgement covers it any more. */
+  /**
+   * Returns whether the membership has ended, so that acknowledgements no longer cover it.
+   */
   boolean ended() {
     return ended;
   }
 
-  /** Whether nothing is left of it: it has ended and all it held has left its set. */
+  /**
+   * Returns whether the membership has ended and has no leases left to track.
+   */
   boolean over() {
     return ended && tenures.isEmpty();
   }
 
   // ------------------------------------------------------------------ the deadline
 
-  /** When the deadline has something to end, or to say. */
+  /**
+   * Returns when the lease's deadline next needs handling.
+   */
   long nextDeadline(LeaseLifecycle tenure) {
     return unconfirmed ? NanoTimes.NEVER : tenure.until();
   }
 
   /**
-   * Rule 11: counted from the sending of what was acknowledged, by the TTL the acknowledgement
-   * grants; only ever raised.
+   * Extends the deadline by the granted TTL, counted from the time at which the acknowledged message was sent (protocol rule 11). A renewal never moves the deadline back.
    */
   void renew(long sentAt, long grantedTtlMillis) {
     if (ended) {
@@ -123,8 +134,7 @@ final class GroupMembership {
   }
 
   /**
-   * Time has passed, and nobody knows how much: nothing is valid before it is confirmed anew, and
-   * what is not within the margin ends.
+   * Handles a suspension of unknown length. No lease is valid until it is confirmed again, and a lease ends if that does not happen within the margin.
    */
   void doubt(long now) {
     deadline = Math.min(deadline, now);
@@ -137,7 +147,7 @@ final class GroupMembership {
   // ------------------------------------------------------------------ peers
 
   /**
-   * Half of the TTL without a word is time to ask the others, so that they have answered in time.
+   * Returns when to start requesting promises: half a TTL before the deadline, so that the responses arrive in time.
    */
   private long reliesFrom() {
     return deadline - ttlMillis * NanoTimes.MILLI / 2;
@@ -152,7 +162,9 @@ final class GroupMembership {
     return null;
   }
 
-  /** When the next questions to the others are due. */
+  /**
+   * Returns when the next promise requests are due.
+   */
   long nextAsk() {
     return whatPeersMayCarry() == null
         ? NanoTimes.NEVER
@@ -180,7 +192,9 @@ final class GroupMembership {
     }
   }
 
-  /** What every peer has promised carries that lease as a confirmation would, and no other one. */
+  /**
+   * Records a peer's response. Once all peers have promised, their promises extend the one lease that they are for, as a renewal would.
+   */
   void answered(long number, long millis, AgentInstant now) {
     agreement.answered(number, millis, now);
     LeaseLifecycle carried = whatPeersMayCarry();
@@ -199,15 +213,16 @@ final class GroupMembership {
     reportDue |= agreement.acknowledge(countedOn);
   }
 
-  /** Whether what it had by its peers' word may still be at work. */
+  /**
+   * Returns whether work that relied on peers' promises may still be running.
+   */
   boolean mayStillRely() {
     return agreement.everRelied()
         && tenures.values().stream().anyMatch(tenure -> tenure.phase() != Phase.STOPPED);
   }
 
   /**
-   * Rule 15: ends what the deadline has overtaken, where the group's spec does not let it work on;
-   * runs before every other thing the core does.
+   * Ends the leases whose deadline has passed, unless the group's policy lets them continue (protocol rule 15). This runs before anything else that the core does.
    */
   void expire(long now) {
     if (now < deadline) {
@@ -228,16 +243,16 @@ final class GroupMembership {
     if (now < tenure.until()) {
       if (!relying) {
         relying = true;
-        core.effects().log(tenure + ": no coordinator confirms it, its peers let it work on");
+        core.effects().log(tenure + ": no coordinator has confirmed the lease; continuing on the peers' promises");
       }
     } else if (!outlastsDeadline) {
       end(tenure, Cause.DEADLINE, "", now);
     } else if (!unconfirmed) {
-      core.effects().log(tenure + ": works on, no coordinator has confirmed it in time");
+      core.effects().log(tenure + ": no coordinator has confirmed the lease in time; continuing under hold-if-fenced");
     }
   }
 
-  // ------------------------------------------------------------------ orders
+  // ------------------------------------------------------------------ assignments
 
   void follow(Assignment assignment) {
     orders = assignment;
@@ -259,7 +274,9 @@ final class GroupMembership {
     return new LeaseTerms(ttlMillis * NanoTimes.MILLI, demoteNanos, outlastsDeadline);
   }
 
-  /** Rule 13: absent from a complete set, or the session is gone. Nobody is left to be told. */
+  /**
+   * Ends the membership because it is missing from a complete set (protocol rule 13), or because the session is gone. The cluster expects no more reports about it.
+   */
   void lose(long now) {
     ended = true;
     lost = true;
@@ -275,9 +292,7 @@ final class GroupMembership {
   }
 
   /**
-   * Level-triggered: brings the tenures in line with the present orders. They may name what was
-   * held under an earlier membership of the same group and has still to stop: that is taken over
-   * from the past, or it would count as stopped while its callbacks run.
+   * Reconciles the leases with the latest assignment. Level-triggered. <p>The assignment may list a lease that was held under an earlier membership in the same group, and has yet to stop. Such a lease is adopted from the past membership, or it would be reported as stopped while its callbacks are still running.
    */
   void reconcile(long now, long startFrom, boolean closing, List<GroupMembership> past) {
     acknowledgePeers();
@@ -303,7 +318,9 @@ final class GroupMembership {
     }
   }
 
-  /** The revocation of a lease that is being released means that its time is up. */
+  /**
+   * Ends a revoked lease. If the lease was being released, the revocation means that its time is up, so its work is interrupted.
+   */
   private void revoke(LeaseLifecycle tenure, Cause cause, boolean requested, long now) {
     if (requested || tenure.isReleaseRequested()) {
       tenure.interrupt("the lease was revoked before the work had stopped");
@@ -311,7 +328,9 @@ final class GroupMembership {
     end(tenure, cause, "", now);
   }
 
-  /** Begins or withdraws a requested release. A tenure that is stopping is never revived. */
+  /**
+   * Begins or withdraws a requested release. A lease that is stopping is never revived.
+   */
   private void followRequest(LeaseLifecycle tenure, @Nullable Cause request, long now) {
     LeaseRelease release = tenure.release();
     if (release == null && request != null) {
@@ -356,7 +375,7 @@ final class GroupMembership {
     } else if (closing) {
       end(tenure, Cause.CLOSING, "", now);
     } else if (ended || burnt.isBurnt(order.slot(), order.epoch())) {
-      end(tenure, Cause.LOST, "not startable any more", now);
+      end(tenure, Cause.LOST, "the lease can no longer be started", now);
     } else if (order.release() != null) {
       end(tenure, order.release(), "", now);
     }
@@ -383,7 +402,7 @@ final class GroupMembership {
     return false;
   }
 
-  // ------------------------------------------------------------------ the life of a tenure
+  // ------------------------------------------------------------------ lease transitions
 
   void start(LeaseLifecycle tenure, long now) {
     burnt.burn(tenure.slot(), tenure.epoch());
@@ -397,11 +416,8 @@ final class GroupMembership {
   }
 
   /**
-   * Gives a lease up on the agent's own initiative: gracefully if the cluster supports that, and
-   * otherwise at once. Does nothing to what has ended before.
-   *
-   * @param alwaysGraceful whether to release gracefully even if the cluster does not support that.
-   *     The cluster then learns of the release only when the work has stopped
+   * Releases a lease on the agent's own initiative: gracefully if the cluster supports that, and immediately otherwise. Does nothing if the lease has already ended.
+   * @param alwaysGraceful whether to release gracefully even if the cluster does not support that. The cluster then learns of the release only when the work has stopped
    */
   void giveUp(LeaseLifecycle tenure, Cause cause, String detail, long now, boolean alwaysGraceful) {
     LeaseRelease present = tenure.release();
@@ -426,15 +442,16 @@ final class GroupMembership {
     }
   }
 
-  /** The second step of a release: the lease becomes invalid, and onPassive may begin. */
+  /**
+   * Performs the second step of a release: the lease becomes invalid, and {@code onPassive} may begin.
+   */
   void stopGracefully(LeaseLifecycle tenure) {
     tenure.stopGracefully();
     moved(tenure);
   }
 
   /**
-   * Rules 14 and 16: invalid from here on, its deadline frozen; does nothing to what was frozen
-   * before.
+   * Invalidates a lease and freezes its deadline. The end is reported until the cluster takes the lease back (protocol rule 14), and the lease moves once it has stopped or expired (protocol rule 16). Does nothing if the deadline is already frozen.
    */
   void end(LeaseLifecycle tenure, Cause cause, String detail, long now) {
     if (tenure.phase() == Phase.WAITING) {
@@ -467,7 +484,9 @@ final class GroupMembership {
     }
   }
 
-  /** What worked on past its deadline keeps nobody waiting, and has its time to stop. */
+  /**
+   * Returns the deadline for stopping. A lease that continued past its deadline under {@code hold-if-fenced} does not delay a successor, so it gets the full demote deadline.
+   */
   private long frozenDeadline(LeaseLifecycle tenure, Cause cause, long now, long demoteBy) {
     if (outlastsDeadline && now >= deadline) {
       return demoteBy;
@@ -498,8 +517,7 @@ final class GroupMembership {
   }
 
   /**
-   * Rule 14: what has ended is said with every keepalive until the lease has left its set; and that
-   * all has stopped for as long as somebody may be at work by its peers' word.
+   * Schedules the reports that are repeated with every keepalive. An ended lease is reported until the cluster removes it from the assignment (protocol rule 14). The stopped epoch is reported for as long as some member may still be working on its peers' promises.
    */
   void repeatEndings() {
     reportDue |= orders != null && orders.peers().afterPromises();
@@ -508,12 +526,16 @@ final class GroupMembership {
     }
   }
 
-  /** When a report that is due may go. */
+  /**
+   * Returns when the pending report may be sent, or {@link NanoTimes#NEVER} if none is pending.
+   */
   long nextReport() {
     return reportDue && !lost ? reportFrom : NanoTimes.NEVER;
   }
 
-  /** The report, if one is due, in as many parts as it takes; due no more. */
+  /**
+   * Returns the report, split into parts if necessary, and marks it as sent. Returns an empty list if no report is due.
+   */
   List<OutboundMessage.Report> takeReport(
       long now, Readiness readiness, String detail, long stoppedEpoch, boolean returns) {
     if (now < nextReport()) {

@@ -5,14 +5,18 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** A member's stays in its group: the present one, and past ones of which something goes on. */
+/**
+ * The memberships of a member in one group: the current one, and past ones that still have leases to stop or report.
+ */
 final class GroupMemberships {
   private final List<GroupMembership> past = new ArrayList<>();
   private @Nullable GroupMembership current;
 
   // ------------------------------------------------------------------ changes
 
-  /** The present one is lost, if there is one. */
+  /**
+   * Makes the given membership the current one, and marks its predecessor, if any, as lost.
+   */
   void begin(GroupMembership next, long now) {
     GroupMembership before = current;
     if (before != null) {
@@ -22,12 +26,16 @@ final class GroupMemberships {
     current = next;
   }
 
-  /** One that ended before the agent knew of it. */
+  /**
+   * Adds a membership that ended before the agent learned of it.
+   */
   void recall(GroupMembership ended) {
     past.add(ended);
   }
 
-  /** Forgets what is over; returns whether the present one has ended. */
+  /**
+   * Moves the current membership to the past ones if it has ended, and drops finished ones. Returns whether the current membership had ended.
+   */
   boolean retire() {
     GroupMembership present = current;
     boolean ended = present != null && present.ended();
@@ -49,7 +57,7 @@ final class GroupMemberships {
     }
   }
 
-  // ------------------------------------------------------------------ looks
+  // ------------------------------------------------------------------ queries
 
   @Nullable GroupMembership current() {
     return current;
@@ -59,7 +67,9 @@ final class GroupMemberships {
     return past;
   }
 
-  /** Past ones first. A copy only where there are any. */
+  /**
+   * Returns all memberships, past ones first. The list is copied only if there are past ones.
+   */
   List<GroupMembership> all() {
     GroupMembership present = current;
     if (past.isEmpty()) {
@@ -90,7 +100,9 @@ final class GroupMemberships {
     return null;
   }
 
-  /** Whether all that was active has stopped. */
+  /**
+   * Returns whether every lease has stopped.
+   */
   boolean stopped() {
     for (GroupMembership membership : all()) {
       for (LeaseLifecycle tenure : membership.tenures()) {
@@ -102,7 +114,9 @@ final class GroupMemberships {
     return true;
   }
 
-  /** Whether there is anything that a late reconnection would cost. */
+  /**
+   * Returns whether the current membership has a lease that a late reconnection would cost.
+   */
   boolean holds() {
     GroupMembership present = current;
     if (present != null) {
@@ -115,7 +129,9 @@ final class GroupMemberships {
     return false;
   }
 
-  /** Whether something of a past one may still rely on other members. */
+  /**
+   * Returns whether work of a past membership may still rely on peers' promises.
+   */
   boolean mayStillRely() {
     return past.stream().anyMatch(GroupMembership::mayStillRely);
   }

@@ -5,15 +5,18 @@ import io.baton.agent.Cause;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** What a coordinator says on the session's stream. */
+/**
+ * A message from a coordinator on the session stream.
+ */
 public sealed interface InboundMessage {
-  /** Hands this message to its case of {@code handler}. */
+  /**
+   * Dispatches this message to the matching method of the handler.
+   */
   void accept(Handler handler);
 
   /**
-   * The stream is accepted.
-   *
-   * @param devCluster whether the cluster ends with its {@code baton server --dev} process
+   * Confirms that the coordinator has accepted the stream.
+   * @param devCluster whether the cluster lives only as long as its {@code baton server --dev} process
    */
   record Welcome(
       String clusterId,
@@ -23,7 +26,9 @@ public sealed interface InboundMessage {
       LeaderHint leader,
       boolean devCluster)
       implements InboundMessage {
-    /** The welcome of a real cluster. */
+    /**
+     * Creates a welcome from a cluster that is not a development cluster.
+     */
     public Welcome(
         String clusterId,
         long session,
@@ -40,14 +45,15 @@ public sealed interface InboundMessage {
   }
 
   /**
-   * Every membership of the session with its orders; what is absent is lost.
-   *
-   * @param claims null: the coordinator knows no locks
+   * Lists the assignments of all of the session's memberships. A membership that is not listed is lost.
+   * @param claims the session's lock claims, or null if the coordinator does not support locks
    */
   record CompleteSet(
       long session, long revision, List<Assignment> assignments, @Nullable List<ClaimState> claims)
       implements InboundMessage {
-    /** Of a session without claims. */
+    /**
+     * Creates the complete set of a session without claims.
+     */
     public CompleteSet(long session, long revision, List<Assignment> assignments) {
       this(session, revision, assignments, List.of());
     }
@@ -63,14 +69,13 @@ public sealed interface InboundMessage {
   }
 
   /**
-   * The complete present orders of one membership.
-   *
-   * @param keepaliveMillis how often the group asks for a renewal; 0: it does not say
-   * @param peers on whom the holder may rely
-   * @param ended null while the membership lives; otherwise {@code orders} holds what has still to
-   *     stop
-   * @param checks what the group has its members look at
-   * @param acceptsReleasing whether the cluster understands graceful releases (feature level 3)
+   * The complete current state of one membership, as assigned by the cluster.
+   * @param keepaliveMillis the group's keepalive interval, or 0 if the group does not set one
+   * @param peers the peers on whose promises the holder may rely
+   * @param orders the membership's leases. If the membership has ended, these are the leases that have yet to stop
+   * @param ended why the membership has ended, or null if it has not
+   * @param checks the health checks in the group's spec
+   * @param acceptsReleasing whether the cluster supports graceful releases (feature level 3)
    */
   record Assignment(
       long session,
@@ -100,32 +105,35 @@ public sealed interface InboundMessage {
   }
 
   /**
-   * On whom an active may rely while no coordinator confirms it.
-   *
-   * @param acknowledged the coordinators know that the active asks these
+   * The peers on whose promises an active member may rely while no coordinator confirms its lease.
+   * @param acknowledged the list that the coordinators know the active member to be using
    * @param offered the newest list
-   * @param afterPromises it is somebody else who may: what is granted is started when what earlier
-   *     processes of this member may have promised has run out
+   * @param afterPromises whether another member may be relying on promises. If so, a granted lease must not start until any promises of this member's earlier processes have expired
    */
   record Peers(PeerList acknowledged, PeerList offered, boolean afterPromises) {
-    /** On nobody. */
+    /**
+     * No peers.
+     */
     public static final Peers NONE = new Peers(PeerList.NONE, PeerList.NONE, false);
   }
 
   /**
-   * One lease.
-   *
-   * @param revoked null: hold it; otherwise stop, and say so
+   * One lease in an assignment.
+   * @param revoked if not null, the holder must stop for this cause, and report that it has stopped
    * @param release if not null, the holder is requested to finish its work and then to stop
    */
   record Order(int slot, long epoch, @Nullable Cause revoked, @Nullable Cause release) {
-    /** An order without a release request. */
+    /**
+     * Creates an entry without a release request.
+     */
     public Order(int slot, long epoch, @Nullable Cause revoked) {
       this(slot, epoch, revoked, null);
     }
   }
 
-  /** The renewal that was packed under {@code number} is applied. */
+  /**
+   * Confirms that the renewal for the keepalive with the given {@code number} has been applied.
+   */
   record Ack(long session, long revision, long number, List<Coverage> covered)
       implements InboundMessage {
     public Ack {
@@ -139,19 +147,21 @@ public sealed interface InboundMessage {
   }
 
   /**
-   * A membership that an acknowledgement covers, and the TTL it grants from the sending of what it
-   * acknowledges.
-   *
-   * @param drained whether an operator keeps the member from being active
+   * A membership that an acknowledgement covers. Its TTL counts from the time at which the acknowledged message was sent.
+   * @param drained whether an operator has drained the member
    */
   record Coverage(String group, long joinRevision, long ttlMillis, boolean drained) {
-    /** Of a member that is not drained. */
+    /**
+     * Creates the coverage of a member that is not drained.
+     */
     public Coverage(String group, long joinRevision, long ttlMillis) {
       this(group, joinRevision, ttlMillis, false);
     }
   }
 
-  /** The answer to a join: exactly one of {@code joined} and {@code refused} is set. */
+  /**
+   * The response to a join. Exactly one of {@code joined} and {@code refused} is set.
+   */
   record JoinAnswer(
       long session,
       long revision,
@@ -166,23 +176,30 @@ public sealed interface InboundMessage {
     }
   }
 
-  /** Why a join was refused; each is tried again, at its own pace. */
+  /**
+   * The rejection of a join. Every rejected join is retried, with a backoff that depends on the reason.
+   */
   record JoinRefused(Reason reason, String message) {
-    /** What the pace depends on. */
+    /**
+     * The kind of rejection, which selects the backoff.
+     */
     public enum Reason {
       NOT_FOUND,
       ALREADY_EXISTS,
-      /** The request itself is wrong. */
+      /**
+       * The request itself is invalid.
+       */
       INVALID,
-      /** Overloaded, read-only, outcome unknown: soon over. */
+      /**
+       * A temporary condition: the cluster is overloaded or read-only, or the outcome is unknown.
+       */
       TRANSIENT
     }
   }
 
   /**
-   * Who is active in a group of the session.
-   *
-   * @param slots how many the group has; 0: the coordinator does not say
+   * Lists the active members of one of the session's groups.
+   * @param slots the group's number of slots, or 0 if the coordinator does not report it
    */
   record GroupView(long session, long revision, String group, int slots, List<ActiveMember> active)
       implements InboundMessage {
@@ -197,10 +214,9 @@ public sealed interface InboundMessage {
   }
 
   /**
-   * Where a claim stands.
-   *
-   * @param epoch 0 unless it is held
-   * @param refused why it does not exist, if it was just asked for
+   * The state of a lock claim.
+   * @param epoch the lock's epoch, or 0 unless the claim is held
+   * @param refused why the claim does not exist, if this is the response to a rejected request
    */
   record ClaimState(
       long session,
@@ -216,7 +232,9 @@ public sealed interface InboundMessage {
     }
   }
 
-  /** The session does not exist any more; the last message of the stream. */
+  /**
+   * Reports that the session no longer exists. This is the last message on the stream.
+   */
   record SessionGone(long session, long revision, String cause) implements InboundMessage {
     @Override
     public void accept(Handler handler) {
@@ -224,7 +242,9 @@ public sealed interface InboundMessage {
     }
   }
 
-  /** Another coordinator leads. */
+  /**
+   * Reports that another coordinator is the leader.
+   */
   record Leader(LeaderHint hint) implements InboundMessage {
     @Override
     public void accept(Handler handler) {
@@ -232,7 +252,9 @@ public sealed interface InboundMessage {
     }
   }
 
-  /** One case a message. */
+  /**
+   * A visitor with one method per message type.
+   */
   interface Handler {
     void welcome(Welcome message);
 

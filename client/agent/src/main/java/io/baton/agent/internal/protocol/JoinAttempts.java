@@ -5,11 +5,12 @@ import io.baton.agent.internal.protocol.InboundMessage.JoinRefused;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The way into a group: one join at a time, asked again for ever, at a pace that depends on why the
- * last one failed.
+ * Sends the join requests for one group, one at a time. It retries forever, with a backoff that depends on why the last attempt failed.
  */
 final class JoinAttempts {
-  /** A join may be held for a while (rule 18); after that it is taken for lost. */
+  /**
+   * The time after which a join is considered lost. A coordinator may delay a join while it waits for the member's predecessor to go silent (protocol rule 18).
+   */
   private static final long PATIENCE = 10 * NanoTimes.SECOND;
 
   private final MemberConfig config;
@@ -43,7 +44,9 @@ final class JoinAttempts {
     return new OutboundMessage.Join(id, config, readiness, stoppedEpoch);
   }
 
-  /** The join that is answered, in flight no more; null if the answer is to another. */
+  /**
+   * Completes and returns the join in flight, or returns null if the response is for another join.
+   */
   @Nullable Sent answered(long joinId) {
     Sent join = sent;
     if (join == null || join.id() != joinId) {
@@ -78,13 +81,17 @@ final class JoinAttempts {
     };
   }
 
-  /** The membership is over: join again, soon. */
+  /**
+   * Schedules a new join after a short backoff, because the membership has ended.
+   */
   void again(long now) {
     sent = null;
     nextAt = now + returning.next();
   }
 
-  /** The stream the join went out on is over. */
+  /**
+   * Abandons the join in flight, because its stream was closed. The join is resent immediately.
+   */
   void forget(long now) {
     if (sent != null) {
       sent = null;

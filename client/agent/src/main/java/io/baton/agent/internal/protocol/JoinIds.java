@@ -1,6 +1,8 @@
 package io.baton.agent.internal.protocol;
 
-/** Numbers joins, over all groups of an agent. */
+/**
+ * Generates join ids that are unique across all groups of an agent.
+ */
 final class JoinIds {
   private long last;
 

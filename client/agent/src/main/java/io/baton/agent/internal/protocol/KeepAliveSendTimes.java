@@ -3,8 +3,7 @@ package io.baton.agent.internal.protocol;
 import java.util.Arrays;
 
 /**
- * When each recent keepalive was sent (rule 11): the acknowledgement echoes the number, the
- * deadline counts from here.
+ * Records when each recent keepalive was sent. An acknowledgement echoes the keepalive's number, and the lease deadline counts from the send time (protocol rule 11).
  */
 final class KeepAliveSendTimes {
   private static final int KEPT = 64;
@@ -19,15 +18,16 @@ final class KeepAliveSendTimes {
   }
 
   /**
-   * When that keepalive was sent, or {@link NanoTimes#NEVER_YET} if it is too old or confirms
-   * nothing any more.
+   * Returns when the keepalive was sent, or {@link NanoTimes#NEVER_YET} if it is too old or was invalidated.
    */
   long of(long number) {
     int index = (int) Math.floorMod(number, (long) KEPT);
     return number > 0 && numbers[index] == number ? sentAt[index] : NanoTimes.NEVER_YET;
   }
 
-  /** Rule 12: keepalives sent before a suspension was noticed confirm nothing. */
+  /**
+   * Invalidates all entries, because a keepalive that was sent before a suspension was detected must not confirm a lease (protocol rule 12).
+   */
   void forgetAll() {
     Arrays.fill(numbers, 0);
   }

@@ -3,12 +3,11 @@ package io.baton.agent.internal.protocol;
 import java.util.List;
 
 /**
- * Who leads, in somebody's opinion; of one cluster, the highest term wins.
- *
- * @param clusterId whose leader it is; empty if that is not known
- * @param address host:port of the leader's API; empty while no leader is known
- * @param revision of the state that {@code coordinators} is taken from
- * @param coordinators API addresses of every coordinator; may be empty
+ * A coordinator's view of which coordinator is the leader. Within a cluster, the hint with the highest term wins.
+ * @param clusterId the leader's cluster, or an empty string if it is unknown
+ * @param address the host:port of the leader's API, or an empty string if no leader is known
+ * @param revision the revision of the state that {@code coordinators} was taken from
+ * @param coordinators the API addresses of all coordinators; may be empty
  */
 public record LeaderHint(
     String clusterId, long term, String address, long revision, List<String> coordinators) {
@@ -16,7 +15,9 @@ public record LeaderHint(
     coordinators = List.copyOf(coordinators);
   }
 
-  /** A hint that does not say for which cluster. */
+  /**
+   * Creates a hint without a cluster id.
+   */
   public LeaderHint(long term, String address, List<String> coordinators) {
     this("", term, address, 0, coordinators);
   }

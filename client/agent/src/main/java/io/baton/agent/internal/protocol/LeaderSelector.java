@@ -6,11 +6,12 @@ import java.util.List;
 import java.util.Set;
 import java.util.random.RandomGenerator;
 
-/** Where to connect: the leader with the highest term, or the coordinators in turn (rule 13). */
+/**
+ * Chooses the coordinator to connect to: the leader with the highest term (protocol rule 13), or otherwise each coordinator in turn.
+ */
 final class LeaderSelector {
   /**
-   * Attempts in which a coordinator that fell silent has no turn: to find out that it still is
-   * silent takes two keepalive intervals, which a lease may not have.
+   * The number of attempts during which an unresponsive coordinator is skipped. Detecting that it is still unresponsive takes two keepalive intervals, which could cost a lease.
    */
   private static final int LEFT_OUT = 10;
 
@@ -30,7 +31,9 @@ final class LeaderSelector {
     this.turn = random.nextInt(configured.size());
   }
 
-  /** Takes a hint; true if it names a leader worth going to that was not known before. */
+  /**
+   * Applies a hint, and returns whether it names a new leader to connect to.
+   */
   boolean learn(LeaderHint hint) {
     learnList(hint);
     boolean newer = hint.term() > term || (hint.term() == term && leader.isEmpty());
@@ -41,12 +44,14 @@ final class LeaderSelector {
     leader = hint.address();
     usable = !leader.isEmpty();
     if (leader.equals(silent)) {
-      leftOut = 0; // it was elected since, so it is heard of again
+      leftOut = 0; // it has been elected since, so it is responsive again
     }
     return usable;
   }
 
-  /** The newest list counts, whoever leads: coordinators are replaced under one leader. */
+  /**
+   * Adopts the newest list of coordinators regardless of the term, because the list can change under one leader.
+   */
   private void learnList(LeaderHint hint) {
     if (!hint.coordinators().isEmpty() && hint.revision() >= listRevision) {
       listRevision = hint.revision();
@@ -57,7 +62,9 @@ final class LeaderSelector {
     }
   }
 
-  /** Whoever welcomes leads, whatever others said of higher terms. */
+  /**
+   * Adopts the hint in a welcome. Only the leader sends a welcome, so it overrides hints with higher terms.
+   */
   void adopt(LeaderHint hint) {
     term = hint.term();
     leader = "";
@@ -65,7 +72,9 @@ final class LeaderSelector {
     boolean unused = learn(hint);
   }
 
-  /** A stranger answered: what was heard so far may be of its cluster. */
+  /**
+   * Discards everything learned, because a coordinator of another cluster responded and earlier hints may have come from that cluster.
+   */
   void forget() {
     term = 0;
     leader = "";
@@ -76,8 +85,7 @@ final class LeaderSelector {
   }
 
   /**
-   * A stream to that address ended: unless a hint of a higher term names it again, it has to wait
-   * for its turn.
+   * Records that a stream to the address was closed. The address is no longer preferred, unless a hint with a higher term names it again.
    */
   void failed(String address) {
     if (address.equals(leader)) {
@@ -85,20 +93,26 @@ final class LeaderSelector {
     }
   }
 
-  /** As {@link #failed}; it did not even say so. */
+  /**
+   * Records that the coordinator has stopped responding. It counts as {@linkplain #failed failed}, and is also skipped for a while.
+   */
   void silent(String address) {
     failed(address);
     silent = address;
     leftOut = LEFT_OUT;
   }
 
-  /** The newest leader said that it leads, if not yet for us: nobody else will before it does. */
+  /**
+   * Records that a coordinator has been elected, but does not serve requests yet. It stays preferred, because no other coordinator will serve sooner.
+   */
   void electedOnly(LeaderHint hint) {
     learn(hint);
     usable = usable || hint.address().equals(leader);
   }
 
-  /** Whether {@link #next} would be the leader, by the newest hint. */
+  /**
+   * Returns whether {@link #next} would return the leader according to the newest hint.
+   */
   boolean knowsLeader() {
     return usable;
   }
@@ -115,7 +129,9 @@ final class LeaderSelector {
     return endpoints.get(turn);
   }
 
-  /** Every coordinator known, configured ones included. */
+  /**
+   * Returns the addresses of all known coordinators, including the configured ones.
+   */
   List<String> endpoints() {
     return endpoints;
   }

@@ -1,13 +1,17 @@
 package io.baton.agent.internal.protocol;
 
-/** How long a lease lasts on this side (rule 11): the TTL less the drift bound and the margin. */
+/**
+ * Computes how long a lease lasts on the agent's side: the TTL minus the clock drift bound and the margin (protocol rule 11).
+ */
 final class LeaseDurations {
   private static final long LEAST_DEFAULT_MARGIN = 250 * NanoTimes.MILLI;
 
   private final long configuredMargin;
   private int driftPermille = 10;
 
-  /** A margin of 0 means max(250 ms, TTL / 10). */
+  /**
+   * Creates an instance. A margin of 0 selects max(250 ms, TTL / 10).
+   */
   LeaseDurations(long configuredMarginNanos) {
     this.configuredMargin = configuredMarginNanos;
   }
@@ -21,13 +25,17 @@ final class LeaseDurations {
     return sentAt + ttl - ttl / 1000 * driftPermille - margin(ttlMillis);
   }
 
-  /** How long so many milliseconds of another machine's clock may take here. */
+  /**
+   * Returns the longest time, in local nanoseconds, that the given milliseconds on another machine's clock can take.
+   */
   long longest(long millis) {
     long nanos = millis * NanoTimes.MILLI;
     return nanos + nanos / 1000 * driftPermille;
   }
 
-  /** Why the configured margin lets a lease expire between two renewals; empty if it does not. */
+  /**
+   * Returns a description of the problem if the configured margin lets a lease expire between two renewals, and an empty string otherwise.
+   */
   String marginProblem(long ttlMillis, long keepAliveNanos) {
     long slack = deadline(0, ttlMillis) - keepAliveNanos;
     if (configuredMargin == 0 || slack > 0) {

@@ -10,28 +10,27 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One period of being active for a slot, from the grant to the return of the last callback.
+ * The state machine of one lease on the agent's side, from the grant until the last callback has returned.
  *
  * <pre>
- * from       to         why
- * (grant)    WAITING    ordered, not called yet
+ * from       to         trigger
+ * (grant)    WAITING    the lease is granted; onActive has not been called yet
  * WAITING    STARTING   onActive is being called; from here on {@link #isValidAt} may be true
- * WAITING    STOPPED    ended before it was called
+ * WAITING    STOPPED    the lease ended before onActive was called
  * STARTING   ACTIVE     onActive returned
- * STARTING   STOPPING   ended; onPassive follows when onActive has returned
- * ACTIVE     STOPPING   ended; onPassive follows
+ * STARTING   STOPPING   the lease ended; onPassive follows when onActive has returned
+ * ACTIVE     STOPPING   the lease ended; onPassive follows
  * STOPPING   STOPPED    onPassive returned
  * </pre>
  *
- * A graceful release keeps the tenure in its phase until the tasks in flight have returned, and
- * keeps its deadline renewed while it is STOPPING. Every other end freezes the deadline.
+ * <p>A graceful release keeps the lease in its phase until the tasks in flight have returned, and keeps renewing its deadline while it is STOPPING. Every other way of ending freezes the deadline.
  *
- * <p>Any thread may call the methods whose names end in {@code At}, and {@link #hasEnded}, {@link
- * #isReleaseRequested} and {@link #demoteNanos}. Everything else belongs to the core and is guarded
- * by its caller's lock.
+ * <p>Any thread may call the methods whose names end in {@code At}, as well as {@link #hasEnded}, {@link #isReleaseRequested} and {@link #demoteNanos}. Everything else belongs to the core, and is guarded by the lock of the core's caller.
  */
 public final class LeaseLifecycle {
-  /** Where a tenure is in its life. */
+  /**
+   * The phases of a lease.
+   */
   public enum Phase {
     WAITING,
     STARTING,
@@ -88,7 +87,9 @@ public final class LeaseLifecycle {
     return slot;
   }
 
-  /** The fencing token. */
+  /**
+   * Returns the fencing token.
+   */
   public long epoch() {
     return epoch;
   }
@@ -97,45 +98,53 @@ public final class LeaseLifecycle {
     return phase;
   }
 
-  /** Why it ended; null while it has not. */
+  /**
+   * Returns why the lease ended, or null if it has not ended.
+   */
   public @Nullable Cause cause() {
     return cause;
   }
 
-  /** Why it ended; it has. */
+  /**
+   * Returns why the lease ended. The lease must have ended.
+   */
   Cause causeOfEnd() {
     return Objects.requireNonNull(cause);
   }
 
   /**
-   * Whether the lease covers that instant of agent time. It compares with the deadline on each call
-   * and remembers nothing (rule 11).
+   * Returns whether the lease is valid at the given agent time. Every call compares that time with the deadline, and nothing is cached (protocol rule 11).
    */
   public boolean isValidAt(long agentNanos) {
     return agentNanos < validUntil;
   }
 
   /**
-   * Whether it has begun and not ended: it is valid, or its group's spec lets it work on past the
-   * deadline until a coordinator takes the lease back.
+   * Returns whether the lease is valid, or has passed its deadline under {@code hold-if-fenced} and has not ended yet.
    */
   public boolean isHeldAt(long agentNanos) {
     long until = validUntil;
     return agentNanos < until || (terms.outlastsDeadline() && until != NanoTimes.NEVER_YET);
   }
 
-  /** Whether it is over for good, once it has begun. Any thread may ask. */
+  /**
+   * Returns whether the lease has ended permanently. Meaningful only after the lease was started. Thread-safe.
+   */
   public boolean hasEnded() {
     return validUntil == NanoTimes.NEVER_YET;
   }
 
-  /** Agent time left at that instant, in nanoseconds; 0 if the lease is not valid. */
+  /**
+   * Returns the nanoseconds of validity that remain at the given agent time, or 0 if the lease is not valid.
+   */
   public long remainingAt(long agentNanos) {
     long until = validUntil;
     return agentNanos < until ? until - agentNanos : 0;
   }
 
-  /** Nanoseconds for which its work may still run if the agent hears nothing more. */
+  /**
+   * Returns the nanoseconds for which the lease's work may still run if the agent receives nothing more.
+   */
   public long remainingToStopAt(long agentNanos) {
     long until = stopBy;
     long left = agentNanos < until ? until - agentNanos : 0;
@@ -143,37 +152,51 @@ public final class LeaseLifecycle {
     return renewed && present.outlastsDeadline() ? Math.max(left, present.ttlNanos()) : left;
   }
 
-  /** Whether it is being released gracefully, or was. It then admits no new work. */
+  /**
+   * Returns whether the lease is being, or was, released gracefully. If so, it admits no new work.
+   */
   public boolean isReleaseRequested() {
     return release != null;
   }
 
-  /** The group's current demote deadline. */
+  /**
+   * Returns the group's current demote deadline.
+   */
   public long demoteNanos() {
     return terms.demoteNanos();
   }
 
-  /** Whether onActive was called for it. */
+  /**
+   * Returns whether {@code onActive} was called for the lease.
+   */
   public boolean hasBegun() {
     return begun;
   }
 
-  /** Why its stop was not clean; null if it was, so far. */
+  /**
+   * Returns why the stop was forced, or null if it has not been forced so far.
+   */
   public @Nullable String forcedBy() {
     return forcedBy;
   }
 
-  /** Whether renewals still extend its deadline: it counts, or it is stopping gracefully. */
+  /**
+   * Returns whether renewals still extend the deadline, which they do while the lease is starting, active, or stopping gracefully.
+   */
   public boolean isRenewed() {
     return renewed;
   }
 
-  /** When it ends by itself, unless it is raised; only while it is renewed. */
+  /**
+   * Returns when the lease expires unless it is extended. Meaningful only while the lease is renewed.
+   */
   long until() {
     return Math.max(stopBy, askedUntil);
   }
 
-  /** Whether it is not valid, and ends by itself unless somebody says soon that it is. */
+  /**
+   * Returns whether the lease is invalid after a suspension of unknown length, and expires unless it is confirmed soon.
+   */
   boolean isInDoubt(long now) {
     return now >= stopBy && now < askedUntil;
   }
@@ -182,7 +205,9 @@ public final class LeaseLifecycle {
     return detail;
   }
 
-  /** Why the agent ended it without a graceful release; null if it did not. */
+  /**
+   * Returns why the agent ended the lease without a graceful release, or null if it did not.
+   */
   @Nullable Cause lapse() {
     return lapse;
   }
@@ -191,7 +216,9 @@ public final class LeaseLifecycle {
     return release;
   }
 
-  /** Whether it is still stopping for a release request that has been withdrawn. */
+  /**
+   * Returns whether the lease is still stopping for a release request that has been withdrawn.
+   */
   boolean isDemoting() {
     return withdrawn && renewed;
   }
@@ -200,7 +227,9 @@ public final class LeaseLifecycle {
     return interruptDue;
   }
 
-  /** Whether it became ACTIVE, whatever its phase is now. */
+  /**
+   * Returns whether the lease ever reached ACTIVE.
+   */
   boolean wasActive() {
     return wasActive;
   }
@@ -217,12 +246,16 @@ public final class LeaseLifecycle {
     return escalation;
   }
 
-  /** Whether it has not ended: it waits to be called, or it counts as active. */
+  /**
+   * Returns whether the lease has not ended: it is WAITING, STARTING or ACTIVE.
+   */
   boolean lives() {
     return phase == Phase.WAITING || counts();
   }
 
-  /** Whether it has been called and has not ended. */
+  /**
+   * Returns whether the lease is STARTING or ACTIVE.
+   */
   boolean counts() {
     return phase == Phase.STARTING || phase == Phase.ACTIVE;
   }
@@ -250,7 +283,9 @@ public final class LeaseLifecycle {
     }
   }
 
-  /** Not valid from now on, before it is raised; it ends no later than it would have. */
+  /**
+   * Invalidates the lease until it is extended again. It expires no later than it otherwise would have.
+   */
   void doubt(long now, long patienceNanos) {
     if (renewed) {
       askedUntil = Math.min(until(), now + patienceNanos);
@@ -265,19 +300,25 @@ public final class LeaseLifecycle {
     activeSince = now;
   }
 
-  /** Begins a graceful release, or withdraws it if null. Only while the tenure counts. */
+  /**
+   * Begins a graceful release, or withdraws it if the argument is null. The lease must be STARTING or ACTIVE.
+   */
   void releaseFor(@Nullable LeaseRelease next) {
     release = next;
   }
 
-  /** Records whether the request that it is stopping for is withdrawn; true if that is news. */
+  /**
+   * Records whether the release request that the lease is stopping for has been withdrawn, and returns whether that changed.
+   */
   boolean withdrawn(boolean is) {
     boolean news = is != withdrawn;
     withdrawn = is;
     return news;
   }
 
-  /** Invalid from here on, but renewals still extend the time that its work has to stop. */
+  /**
+   * Invalidates the lease. Renewals still extend the time that its work has to stop.
+   */
   void stopGracefully() {
     LeaseRelease why = Objects.requireNonNull(release);
     move(Phase.STOPPING);
@@ -286,8 +327,7 @@ public final class LeaseLifecycle {
   }
 
   /**
-   * Ends what is renewed: invalid from here on, with the deadline frozen in the escalation (rule
-   * 16). A tenure that was already stopping gracefully keeps its cause.
+   * Invalidates a lease that is still renewed, and freezes its deadline in the escalation. The cluster may move the lease after that deadline (protocol rule 16). A lease that was already stopping gracefully keeps its cause.
    */
   void end(Cause why, String text, OverrunEscalation from, long frozenStopBy) {
     if (phase != Phase.STOPPING) {
@@ -303,7 +343,9 @@ public final class LeaseLifecycle {
     escalation = from;
   }
 
-  /** Ends what was never called. */
+  /**
+   * Ends a lease for which {@code onActive} was never called.
+   */
   void cancel(Cause why, String text) {
     move(Phase.STOPPED);
     cause = why;
@@ -311,7 +353,9 @@ public final class LeaseLifecycle {
     detail = text;
   }
 
-  /** Has its work interrupted, which makes the stop forced. Does nothing unless it is renewed. */
+  /**
+   * Requests an interrupt of the lease's work, which makes the stop forced. Does nothing unless the lease is still renewed.
+   */
   void interrupt(String reason) {
     if (renewed) {
       interruptDue = true;
@@ -330,7 +374,9 @@ public final class LeaseLifecycle {
     }
   }
 
-  /** Marks the stop as forced, with the service's own reason, which says more than the agent's. */
+  /**
+   * Marks the stop as forced. The service's reason goes first, because it is more specific than the agent's.
+   */
   void forcedByService(String reason) {
     forcedBy = forcedBy == null ? reason : reason + " (" + forcedBy + ")";
   }
@@ -345,7 +391,7 @@ public final class LeaseLifecycle {
   private void move(Phase to) {
     Set<Phase> allowed = MOVES.get(phase);
     if (allowed == null || !allowed.contains(to)) {
-      throw new IllegalStateException(this + " cannot become " + to);
+      throw new IllegalStateException(this + ": illegal transition to " + to);
     }
     phase = to;
   }

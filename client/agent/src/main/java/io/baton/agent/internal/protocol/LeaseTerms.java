@@ -1,8 +1,7 @@
 package io.baton.agent.internal.protocol;
 
 /**
- * The group's current settings, as far as a running service may ask for them.
- *
+ * The current group settings that a lease exposes to the running service.
  * @param outlastsDeadline whether the group's policy is {@code hold-if-fenced}
  */
 record LeaseTerms(long ttlNanos, long demoteNanos, boolean outlastsDeadline) {}

@@ -3,23 +3,25 @@ package io.baton.agent.internal.protocol;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One wish for a lock, until the cluster has forgotten it.
+ * The state machine of one request for a lock, from its creation until the cluster has removed it.
  *
  * <pre>
- * from       to         why
- * (asked)    OPEN       it waits to be sent, for its answer, or in the lock's queue
- * OPEN       HELD       granted, and its membership is confirmed
- * OPEN       OVER       refused, dropped, or given up before it was sent
- * OPEN       RELEASING  given up, or granted to a membership that has ended
- * HELD       RELEASING  released, or held for as long as it may be
- * HELD       OVER       the cluster has ended it
- * RELEASING  OVER       the cluster has taken it back
+ * from       to         trigger
+ * (created)  OPEN       the claim waits to be sent, for a response, or in the lock's queue
+ * OPEN       HELD       the claim is granted, and its membership is confirmed
+ * OPEN       OVER       the claim is rejected, dropped, or withdrawn before it was sent
+ * OPEN       RELEASING  the claim is withdrawn, or granted to a membership that has ended
+ * HELD       RELEASING  the lock is released, or has reached its maximum hold time
+ * HELD       OVER       the cluster has ended the claim
+ * RELEASING  OVER       the cluster has confirmed the release
  * </pre>
  *
- * Its public methods may be called by any thread; the rest belongs to the core.
+ * <p>Any thread may call the public methods. The others belong to the core.
  */
 public final class LockClaim {
-  /** Where a claim is in its life. */
+  /**
+   * The phases of a claim.
+   */
   public enum Phase {
     OPEN,
     HELD,
@@ -28,18 +30,16 @@ public final class LockClaim {
   }
 
   /**
-   * What is wanted.
-   *
-   * @param atMostNanos {@code Long.MAX_VALUE}: no limit
-   * @param waits whether it joins the queue of a lock that is taken
+   * The parameters of a lock request.
+   * @param atMostNanos the maximum hold time, or {@code Long.MAX_VALUE} for no limit
+   * @param waits whether to join the queue if the lock is taken
    */
   public record Terms(
       String name, int permits, long atMostNanos, long atLeastNanos, boolean waits) {}
 
   /**
-   * Why it came to nothing.
-   *
-   * @param taken the lock is not to be had, by the cluster's word; otherwise that is not known
+   * The reason why a claim was not granted.
+   * @param taken whether the cluster reported that the lock is unavailable. If false, the lock's state is unknown
    */
   public record Refusal(boolean taken, String why) {}
 
@@ -56,9 +56,8 @@ public final class LockClaim {
   private long joinRevision;
 
   /**
-   * One that is open.
-   *
-   * @param changed told of each change, under the core's lock
+   * Creates an open claim.
+   * @param changed called on each change, under the core's lock
    */
   LockClaim(long number, Terms terms, Runnable changed) {
     this.number = number;
@@ -74,27 +73,37 @@ public final class LockClaim {
     return phase;
   }
 
-  /** Whether the cluster has said that it waits behind others. */
+  /**
+   * Returns whether the cluster has reported that the claim is waiting behind others.
+   */
   public boolean isQueued() {
     return queued;
   }
 
-  /** 0 until it is granted. */
+  /**
+   * Returns the lock's epoch, or 0 until the claim is granted.
+   */
   public long epoch() {
     return epoch;
   }
 
-  /** Whether it was ever held. */
+  /**
+   * Returns whether the claim was ever held.
+   */
   public boolean wasHeld() {
     return cover != null;
   }
 
-  /** Null unless the cluster has refused it. */
+  /**
+   * Returns why the claim was rejected, or null if it was not.
+   */
   public @Nullable Refusal refusal() {
     return refusal;
   }
 
-  /** Whether the lock covers that instant of agent time; it remembers nothing (rule 11). */
+  /**
+   * Returns whether the lock is valid at the given agent time. Every call compares that time with the deadline, and nothing is cached (protocol rule 11).
+   */
   public boolean isValidAt(long now) {
     LockValidityWindow under = cover;
     return under != null && now < endsAt && under.coversAt(now);
@@ -104,7 +113,9 @@ public final class LockClaim {
     return number;
   }
 
-  /** The membership under which it was sent; 0: it never was. */
+  /**
+   * Returns the join revision of the membership under which the claim was sent, or 0 if it was never sent.
+   */
   long joinRevision() {
     return joinRevision;
   }

@@ -15,20 +15,18 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The locks that the agent holds and asks for in one group. There may be thousands, so only a new
- * stream or the end of a session looks at all of them.
- *
- * <p>A lock that is not valid any more is still not released before the service says so, or its
- * longest time has passed: the service may be at work under it.
+ * Tracks the locks that the agent holds or has requested in one group. There may be thousands, so all of them are scanned only on a new stream or at the end of a session. <p>A lock that has become invalid is not released until the service releases it or its maximum hold time has passed, because the service may still be working under it.
  */
 final class LockClaims {
-  /** Below what a coordinator takes from one stream, so that no keepalive waits behind claims. */
+  /**
+   * The limit of requests in flight. It is below a coordinator's limit per stream, so that keepalives never wait behind claims.
+   */
   private static final int MOST_UNANSWERED = 48;
 
   private static final LockClaim.Refusal CLOSED =
       new LockClaim.Refusal(false, "the agent is closed");
   private static final LockClaim.Refusal UNKNOWN =
-      new LockClaim.Refusal(false, "the leading coordinator is too old to know locks");
+      new LockClaim.Refusal(false, "the leader runs a version that does not support locks");
   private static final LockClaim.Terms NOBODYS = new LockClaim.Terms("", 1, 0, 0, false);
 
   private final String group;
@@ -48,7 +46,7 @@ final class LockClaims {
     this.group = group;
   }
 
-  // ------------------------------------------------------------------ what the service says
+  // ------------------------------------------------------------------ inputs from the service
 
   LockClaim ask(LockClaim.Terms terms, Runnable changed) {
     LockClaim claim = new LockClaim(++lastNumber, terms, changed);
@@ -71,7 +69,9 @@ final class LockClaims {
     return true;
   }
 
-  /** Gives it back, or up. */
+  /**
+   * Releases a held claim, or withdraws an open one.
+   */
   void release(LockClaim claim) {
     if (claim.phase() == Phase.OPEN && claim.joinRevision() == 0) {
       forget(claim, null);
@@ -96,7 +96,9 @@ final class LockClaims {
     claim.over(why);
   }
 
-  /** Nothing is granted any more; what is held stays so until it is released. */
+  /**
+   * Withdraws the open claims and rejects new ones. Held locks stay held until they are released.
+   */
   void close() {
     if (!closing) {
       closing = true;
@@ -104,18 +106,19 @@ final class LockClaims {
     }
   }
 
-  /** Nobody is told anything any more. */
+  /**
+   * Ends all claims without notifying the cluster, because the agent has shut down.
+   */
   void closed() {
     endCover();
     all().forEach(claim -> forget(claim, CLOSED));
   }
 
-  // ------------------------------------------------------------------ what the cluster says
+  // ------------------------------------------------------------------ inputs from the cluster
 
   /**
-   * Rule 13: what is absent is lost. What was not answered is said again.
-   *
-   * @param listed null: the coordinator knows no locks
+   * Reconciles the claims with a complete set. A granted claim that is not listed is lost (protocol rule 13), and requests without a response are sent again.
+   * @param listed the session's claims, or null if the coordinator does not support locks
    */
   void completeSet(@Nullable List<InboundMessage.ClaimState> listed) {
     coordinatorKnowsLocks = listed != null;
@@ -159,7 +162,8 @@ final class LockClaims {
         unconfirmed.add(claim);
       }
     } else if (unsent.contains(claim)) {
-      // It was given up meanwhile, and its release needs the room.
+      // The claim was withdrawn meanwhile. Free its in-flight slot, so that its release can be
+      // sent.
       unanswered.remove(claim);
     }
   }
@@ -173,7 +177,9 @@ final class LockClaims {
 
   // ------------------------------------------------------------------ time
 
-  /** Runs before every other thing the core does: no message revives what time has ended. */
+  /**
+   * Applies deadlines. This runs before anything else that the core does, so that no message revives an expired lock.
+   */
   void expire(long now) {
     if (cover != null && cover.hasRunOut(now)) {
       endCover();
@@ -196,7 +202,9 @@ final class LockClaims {
     }
   }
 
-  /** Level-triggered: locks live by the deadline of the present membership, and by no other. */
+  /**
+   * Ties the locks to the deadline of the current membership, and of no other. Level-triggered.
+   */
   void follow(@Nullable GroupMembership current, long now) {
     long joinRevision = current == null ? 0 : current.joinRevision();
     if (cover != null && cover.joinRevision() != joinRevision) {
@@ -221,7 +229,7 @@ final class LockClaims {
     }
   }
 
-  // ------------------------------------------------------------------ what to send
+  // ------------------------------------------------------------------ outgoing messages
 
   void speak(@Nullable GroupMembership current, long now, Consumer<OutboundMessage> out) {
     if (!coordinatorKnowsLocks && !unsent.isEmpty()) {
@@ -242,24 +250,32 @@ final class LockClaims {
     }
   }
 
-  // ------------------------------------------------------------------ looks
+  // ------------------------------------------------------------------ queries
 
-  /** Whether the service has asked for a lock: it renews as often as holders do from then on. */
+  /**
+   * Returns whether the service has ever requested a lock. From then on the agent renews as often as a lease holder.
+   */
   boolean inUse() {
     return lastNumber > 0;
   }
 
-  /** Whether the service has still to release one. */
+  /**
+   * Returns whether the service holds a lock that it has yet to release.
+   */
   boolean holds() {
     return !heldByEnd.isEmpty();
   }
 
-  /** The names of the locks that the service has still to release. */
+  /**
+   * Returns the names of the locks that the service has yet to release.
+   */
   List<String> heldNames() {
     return heldByEnd.stream().map(claim -> claim.terms().name()).toList();
   }
 
-  /** Whether the cluster has been told all that there is to tell. */
+  /**
+   * Returns whether every pending request has been sent.
+   */
   boolean isSaid() {
     return unsent.isEmpty();
   }

@@ -1,9 +1,7 @@
 package io.baton.agent.internal.protocol;
 
 /**
- * A time in which a membership was confirmed without a gap. All locks that are granted in it share
- * it, so that a renewal costs the same however many there are. {@link #coversAt} may be asked by
- * any thread; the rest belongs to the core.
+ * A period during which a membership was confirmed without a gap. All locks that are granted during the period share this object, so the cost of a renewal does not depend on their number. Any thread may call {@link #coversAt}. The other methods belong to the core.
  */
 final class LockValidityWindow {
   private final long joinRevision;
@@ -23,7 +21,9 @@ final class LockValidityWindow {
     return now < validUntil;
   }
 
-  /** Whether no confirmation can come in time any more (rule 11). */
+  /**
+   * Returns whether the local deadline (protocol rule 11) has passed, so that any confirmation would come too late.
+   */
   boolean hasRunOut(long now) {
     return now >= Math.max(validUntil, askedUntil);
   }
@@ -35,13 +35,17 @@ final class LockValidityWindow {
     }
   }
 
-  /** Rule 12: it covers nothing before it is raised, and runs out no later than it would have. */
+  /**
+   * Invalidates the window after a suspension of unknown length, until it is extended again (protocol rule 12). It expires no later than it otherwise would have.
+   */
   void doubt(long now, long patienceNanos) {
     askedUntil = Math.min(Math.max(validUntil, askedUntil), now + patienceNanos);
     validUntil = Math.min(validUntil, now);
   }
 
-  /** For good: nobody raises it afterwards. */
+  /**
+   * Invalidates the window permanently. The caller must not extend it afterwards.
+   */
   void end() {
     validUntil = NanoTimes.NEVER_YET;
   }

@@ -7,17 +7,14 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * One group the agent belongs to, and as whom.
- *
- * @param incarnation UUID of this start of the member's process
- * @param directory identity of the locked state directory; empty: it proves nothing
- * @param deadIncarnations those that lived in exactly this directory, and are dead because this
- *     process holds its lock
- * @param address advertised to clients of the service; may be empty
- * @param readiness the first one
- * @param together one callback for all that begins, and one for all that ends for one cause; not
- *     one after the other
- * @param resyncs after its membership ended it is SYNCING until the service says otherwise
+ * The identity and settings of the agent's member in one group.
+ * @param incarnation the UUID of this start of the member's process
+ * @param directory the identity of the locked state directory, or an empty string if it proves nothing
+ * @param deadIncarnations the earlier incarnations that used this same directory. They are dead, because this process holds its lock
+ * @param address the address advertised to clients of the service; may be empty
+ * @param readiness the initial readiness
+ * @param together whether one callback covers all leases that start, or all that end for the same cause, instead of one lease at a time
+ * @param resyncs whether the member is SYNCING after its membership has ended, until its readiness is set again
  */
 public record MemberConfig(
     String group,

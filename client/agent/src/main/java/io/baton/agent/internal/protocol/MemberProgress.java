@@ -1,13 +1,13 @@
 package io.baton.agent.internal.protocol;
 
 /**
- * How far a member is.
- *
- * @param position how much of the service's data it has, in the service's own count: who has more
- *     is preferred; 0: not said
- * @param resyncPermille how much of what it has to catch up is done; -1: it catches up nothing
+ * A member's data position and resync progress.
+ * @param position how much of the service's data the member has, in the service's own unit, or 0 if it is not reported. A higher position is preferred
+ * @param resyncPermille the completed part of the resync in thousandths, or -1 if there is no resync
  */
 public record MemberProgress(long position, int resyncPermille) {
-  /** Nothing is said. */
+  /**
+   * No position and no resync progress.
+   */
   public static final MemberProgress NONE = new MemberProgress(0, -1);
 }

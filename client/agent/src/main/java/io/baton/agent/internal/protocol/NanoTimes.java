@@ -1,11 +1,17 @@
 package io.baton.agent.internal.protocol;
 
-/** Points and lengths of agent time, in nanoseconds. */
+/**
+ * Constants and helpers for instants and durations of agent time, in nanoseconds.
+ */
 final class NanoTimes {
-  /** Before every reading: a deadline that confirms nothing. */
+  /**
+   * An instant before every clock reading. As a deadline, it has always passed.
+   */
   static final long NEVER_YET = Long.MIN_VALUE;
 
-  /** After every reading: nothing to wake up for. */
+  /**
+   * An instant after every clock reading. As a wake-up time, it means that nothing is due.
+   */
   static final long NEVER = Long.MAX_VALUE;
 
   static final long MILLI = 1_000_000L;
@@ -13,20 +19,23 @@ final class NanoTimes {
 
   private NanoTimes() {}
 
-  /** Where nobody says otherwise. */
+  /**
+   * Returns the default timing for a TTL, which applies if the group sets no keepalive interval.
+   */
   static SessionTiming pace(long ttlMillis, boolean holdsLeases) {
     long keepAlive = keepAlive(ttlMillis);
     return new SessionTiming(holdsLeases ? keepAlive : idleKeepAlive(ttlMillis), 2 * keepAlive);
   }
 
-  /** How often leases of this TTL are renewed. */
+  /**
+   * Returns the keepalive interval for leases with the given TTL.
+   */
   private static long keepAlive(long ttlMillis) {
     return Math.min(ttlMillis * MILLI / 5, 2 * SECOND);
   }
 
   /**
-   * How often a member renews that holds no lease: it has none to lose. A leader wonders about whom
-   * it has not heard for half a TTL, so a slow round must fit in between.
+   * Returns the longer keepalive interval for a member that has no lease to lose. The leader suspects a member that has been silent for half a TTL, so the interval leaves room for a slow round before that.
    */
   private static long idleKeepAlive(long ttlMillis) {
     long ttl = ttlMillis * MILLI;

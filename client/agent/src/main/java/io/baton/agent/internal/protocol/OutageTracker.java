@@ -7,7 +7,9 @@ package io.baton.agent.internal.protocol;
 final class OutageTracker {
   private long since = NanoTimes.NEVER;
 
-  /** Does nothing if an outage has already begun. */
+  /**
+   * Records the start of an outage. Does nothing if one has already begun.
+   */
   void begin(long at) {
     since = Math.min(since, at);
   }
@@ -16,7 +18,9 @@ final class OutageTracker {
     since = NanoTimes.NEVER;
   }
 
-  /** Returns 0 if there is no outage. */
+  /**
+   * Returns the length of the current outage, or 0 if there is none.
+   */
   long lengthAt(long now) {
     return now > since ? now - since : 0;
   }

@@ -7,16 +7,19 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** What an agent says on its stream. */
+/**
+ * A message from the agent on the session stream.
+ */
 public sealed interface OutboundMessage {
-  /** Hands this message to its case of {@code handler}. */
+  /**
+   * Dispatches this message to the matching method of the handler.
+   */
   <R> R accept(Handler<R> handler);
 
   /**
-   * The first message of every stream, never a later one.
-   *
-   * @param session 0: open a new one
-   * @param clusterId empty until a Welcome told it
+   * Opens or resumes a session. This is the first message on every stream, and is never sent later.
+   * @param session the session to resume, or 0 to open a new one
+   * @param clusterId the cluster's id, or an empty string before the first Welcome
    */
   record Open(String agentId, long streamNumber, long session, String clusterId, long seenRevision)
       implements OutboundMessage {
@@ -27,9 +30,8 @@ public sealed interface OutboundMessage {
   }
 
   /**
-   * Renews the session. Numbers never restart within an agent.
-   *
-   * @param progress by group: what is new since the last keepalive of this stream
+   * Renews the session. The numbers never restart within an agent.
+   * @param progress the progress that has changed since the last keepalive on this stream, by group
    */
   record KeepAlive(long number, Map<String, MemberProgress> progress) implements OutboundMessage {
     public KeepAlive {
@@ -43,9 +45,8 @@ public sealed interface OutboundMessage {
   }
 
   /**
-   * Asks for a membership; {@code joinId} is echoed by the answer.
-   *
-   * @param stoppedEpoch all that this process had up to that epoch has stopped; 0: not said
+   * Requests a membership. The response echoes {@code joinId}.
+   * @param stoppedEpoch all leases of this process up to this epoch have stopped; 0 if not reported
    */
   record Join(long joinId, MemberConfig member, Readiness readiness, long stoppedEpoch)
       implements OutboundMessage {
@@ -64,15 +65,13 @@ public sealed interface OutboundMessage {
   }
 
   /**
-   * What the agent says of one membership: level-triggered, whole each time, in several messages
-   * where it is long.
-   *
-   * @param detail why it is not READY, for people; may be empty
-   * @param peersRevision the list of peers that it asks; 0: none
-   * @param stoppedEpoch all that this process had up to that epoch has stopped; 0: not said
-   * @param returns it is closing, and comes back
-   * @param releasing leases that the agent releases gracefully on its own initiative
-   * @param demoting leases that are still stopping for a request that was withdrawn
+   * Reports the state of one membership. Reports are level-triggered: each one carries the full state, split into several messages if it is large.
+   * @param detail a human-readable reason why the member is not READY; may be empty
+   * @param peersRevision the revision of the peer list that the member uses, or 0 if there is none
+   * @param stoppedEpoch all leases of this process up to this epoch have stopped; 0 if not reported
+   * @param returns whether the agent is closing and is expected to restart
+   * @param releasing the leases that the agent releases gracefully on its own initiative
+   * @param demoting the leases that are still stopping for a request that was withdrawn
    * @param forced the entries of {@code stopped} whose work did not finish by itself
    */
   record Report(
@@ -105,13 +104,19 @@ public sealed interface OutboundMessage {
     }
   }
 
-  /** One grant. */
+  /**
+   * Identifies a lease.
+   */
   record SlotEpoch(int slot, long epoch) {}
 
-  /** A grant whose work was interrupted, or failed to stop cleanly. */
+  /**
+   * A lease whose work was interrupted, or failed to stop cleanly.
+   */
   record ForcedStop(int slot, long epoch, String detail) {}
 
-  /** A grant that the agent ended by itself. */
+  /**
+   * A lease that the agent ended on its own initiative.
+   */
   record Lapse(int slot, long epoch, Cause cause, String detail) {
     private static final Set<Cause> CAUSES =
         EnumSet.of(
@@ -123,16 +128,17 @@ public sealed interface OutboundMessage {
             Cause.LOST,
             Cause.FAILED);
 
-    /** Whether an agent ends grants by itself for this cause, and has to say so (rule 14). */
+    /**
+     * Returns whether this is a cause for which the agent itself ends a lease, and so must report the end (protocol rule 14).
+     */
     static boolean hasCause(Cause cause) {
       return CAUSES.contains(cause);
     }
   }
 
   /**
-   * Asks for a lock.
-   *
-   * @param restMillis for so long nobody gets it if the session ends while it is held
+   * Requests a lock.
+   * @param restMillis the minimum hold time, during which no other claim is granted if the session ends while the lock is held
    */
   record Acquire(
       String group,
@@ -149,7 +155,9 @@ public sealed interface OutboundMessage {
     }
   }
 
-  /** Gives a lock back, or waits for it no longer. */
+  /**
+   * Releases a lock, or stops waiting for it.
+   */
   record Release(String group, long number, long restMillis) implements OutboundMessage {
     @Override
     public <R> R accept(Handler<R> handler) {
@@ -157,7 +165,9 @@ public sealed interface OutboundMessage {
     }
   }
 
-  /** Ends the session in good order. */
+  /**
+   * Closes the session gracefully.
+   */
   record CloseSession() implements OutboundMessage {
     @Override
     public <R> R accept(Handler<R> handler) {
@@ -165,7 +175,9 @@ public sealed interface OutboundMessage {
     }
   }
 
-  /** One case a message. */
+  /**
+   * A visitor with one method per message type.
+   */
   interface Handler<R> {
     R open(Open message);
 

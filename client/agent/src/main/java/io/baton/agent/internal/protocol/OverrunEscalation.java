@@ -1,10 +1,7 @@
 package io.baton.agent.internal.protocol;
 
 /**
- * What is done against callbacks that overrun (rule 15): an interrupt when the demote deadline
- * passes; after the lease's frozen deadline an interrupt, the emergency hook and, where configured,
- * a halt, at 0.4, 0.6 and 0.8 of the margin. The leader may grant again only after the whole
- * margin. A step that comes late leaves the next a fifth of the margin all the same.
+ * Escalates against callbacks that overrun an ended lease (protocol rule 15). <p>The callback is interrupted when the demote deadline passes. After the lease's frozen deadline there are three more steps, at 0.4, 0.6 and 0.8 of the margin: an interrupt, the emergency hook and, if configured, a halt of the process. The leader may grant the slot again only after the whole margin. If a step runs late, the next one still waits for a fifth of the margin.
  */
 final class OverrunEscalation {
   static final String OVERRAN = "the work was interrupted because it did not stop in time";
@@ -21,9 +18,8 @@ final class OverrunEscalation {
   private int step = INTERRUPT;
 
   /**
-   * Counts from the lease's frozen deadline, or from the end where it was noticed later.
-   *
-   * @param demoteBy when onPassive is overdue, whatever the lease has left
+   * Creates an escalation that counts from the lease's frozen deadline, or from the end of the lease if that was detected later.
+   * @param demoteBy when {@code onPassive} is overdue, regardless of the lease's remaining time
    */
   OverrunEscalation(long frozenDeadline, long endedAt, long marginNanos, long demoteBy) {
     this.margin = marginNanos;
@@ -32,7 +28,9 @@ final class OverrunEscalation {
     this.nextAt = Math.max(frozenDeadline, endedAt) + margin / 5 * 2;
   }
 
-  /** Takes the steps that are due; true if the group's callback was interrupted. */
+  /**
+   * Takes the steps that are due, and returns whether the group's callback was interrupted.
+   */
   boolean run(LeaseLifecycle tenure, long now, CoreEffects effects, boolean haltWhenStuck) {
     boolean interrupted = false;
     if (now >= demoteBy) {
@@ -41,7 +39,7 @@ final class OverrunEscalation {
       interrupted = true;
     }
     if (step != OVER && now >= nextAt) {
-      int due = step++; // first: a step that fails must not keep the next from its turn
+      int due = step++; // advance first, so that a failing step does not block the next one
       nextAt = step == OVER ? NanoTimes.NEVER : Math.max(nextAt, now) + margin / 5;
       take(due, tenure, effects, haltWhenStuck);
       interrupted |= due == INTERRUPT;
@@ -64,11 +62,13 @@ final class OverrunEscalation {
           effects.halt(tenure);
         }
       }
-      default -> throw new IllegalStateException("no step " + step);
+      default -> throw new IllegalStateException("unknown escalation step " + step);
     }
   }
 
-  /** The middle between the end of the lease and its frozen deadline. */
+  /**
+   * Returns the midpoint between the end of the lease and its frozen deadline.
+   */
   long halfway() {
     return halfway;
   }

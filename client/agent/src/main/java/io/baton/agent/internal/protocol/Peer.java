@@ -1,8 +1,7 @@
 package io.baton.agent.internal.protocol;
 
 /**
- * One start of another member's process.
- *
- * @param address where it answers other members, host:port
+ * One incarnation of another member.
+ * @param address the host:port of that member's peer port
  */
 public record Peer(String member, String incarnation, String address) {}

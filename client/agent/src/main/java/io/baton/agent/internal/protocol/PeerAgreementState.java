@@ -8,13 +8,12 @@ import java.util.TreeMap;
 import java.util.function.LongSupplier;
 
 /**
- * On whom an active relies while no coordinator confirms its lease: it works on for as long as each
- * of them has promised to start nothing. The coordinators grant nobody who is not on the list that
- * it acknowledged; since it can't know which of those that it was told of that is, it asks
- * everybody on the one that it knows to be acknowledged and on all that came later.
+ * Tracks the peers on which an active member relies while no coordinator confirms its lease. The member keeps working for as long as each of them has promised not to start a lease. <p>The coordinators grant the slot only to members on the peer list that the active member has acknowledged. The active member cannot know which of its acknowledgements the coordinators have applied. It therefore requests promises from all peers on the last list that it knows to be acknowledged, and on all later lists.
  */
 final class PeerAgreementState {
-  /** So that three questions may be lost. */
+  /**
+   * The interval between requests. A promise lasts long enough for three requests to be lost.
+   */
   private static final long EVERY = NanoTimes.SECOND / 2;
 
   private final LeaseDurations length;
@@ -28,7 +27,9 @@ final class PeerAgreementState {
 
   private record SentQuestion(Peer peer, long at, int suspensions) {}
 
-  /** How a question goes out, under a number. */
+  /**
+   * Sends a numbered promise request to a peer.
+   */
   interface Out {
     void ask(long number, Peer peer);
   }
@@ -37,7 +38,9 @@ final class PeerAgreementState {
     this.length = length;
   }
 
-  /** Takes in the lists as they stand. */
+  /**
+   * Applies the peer lists of the latest assignment.
+   */
   void follow(InboundMessage.Peers peers) {
     acknowledged = peers.acknowledged();
     everRelied |= mayRely();
@@ -51,7 +54,9 @@ final class PeerAgreementState {
     }
   }
 
-  /** It was of another lease: what was promised for that one carries no other. */
+  /**
+   * Discards the state of a previous lease, because promises for one lease must not extend another.
+   */
   private void forget() {
     later.clear();
     promised.clear();
@@ -64,12 +69,8 @@ final class PeerAgreementState {
   }
 
   /**
-   * Whether there is a list to acknowledge. From then on anybody on it may be granted, or anybody
-   * at all where it is empty; so whatever the active counts on by then, all of them must have
-   * promised.
-   *
-   * @param countedOn until when the active works on by its peers' word; {@link
-   *     NanoTimes#NEVER_YET}: it does not
+   * Acknowledges the newest list if that is safe, and returns whether there is a new acknowledgement to send. After the acknowledgement, the slot may be granted to any member on that list, or to any member at all if the list is empty. All of those members must therefore have promised for as long as the active member already relies on promises.
+   * @param countedOn the time until which promises extend the lease, or {@link NanoTimes#NEVER_YET} if they do not
    */
   boolean acknowledge(long countedOn) {
     if (said == newest().revision() || (countedOn != NanoTimes.NEVER_YET && countedOn > until())) {
@@ -79,30 +80,37 @@ final class PeerAgreementState {
     return true;
   }
 
-  /** The newest list that is acknowledged; 0: none. */
+  /**
+   * Returns the revision of the newest list that this member has acknowledged, or 0 if there is none.
+   */
   long said() {
     return said;
   }
 
   /**
-   * Nobody's promise counts before the coordinators are known to keep to a list, nor once there is
-   * an empty one: with that they keep to none.
+   * Returns whether promises can extend the lease. They cannot until the coordinators are known to enforce a list. They also cannot once the newest list is empty, because an empty list restricts no grant.
    */
   boolean mayRely() {
     return !acknowledged.peers().isEmpty() && !newest().peers().isEmpty();
   }
 
-  /** Whether it ever relied on others, or could have. */
+  /**
+   * Returns whether the member has ever been able to rely on promises.
+   */
   boolean everRelied() {
     return everRelied;
   }
 
-  /** When the next questions are due. */
+  /**
+   * Returns when the next promise requests are due.
+   */
   long nextAsk() {
     return mayRely() ? askAt : NanoTimes.NEVER;
   }
 
-  /** Asks everybody if it is time; what was not answered until then is taken for lost. */
+  /**
+   * Sends a request to every peer if requests are due. Pending requests that are older than a promise's duration are considered lost.
+   */
   void ask(AgentInstant now, LongSupplier numbers, Out out) {
     if (now.nanos() < askAt) {
       return;
@@ -124,7 +132,9 @@ final class PeerAgreementState {
     return all;
   }
 
-  /** A promise counts from the sending of its question, and not across a suspension. */
+  /**
+   * Records a response. A promise counts from the time at which its request was sent, and is ignored if the machine was suspended in between.
+   */
   void answered(long number, long millis, AgentInstant now) {
     SentQuestion sent = asked.remove(number);
     if (sent != null && millis > 0 && sent.suspensions() == now.suspensions()) {
@@ -133,13 +143,17 @@ final class PeerAgreementState {
     }
   }
 
-  /** Nobody knows how much is left of what was promised: all are asked again, at once. */
+  /**
+   * Discards all promises, because their remaining time is unknown, and requests new ones immediately.
+   */
   void doubt() {
     promised.clear();
     askAt = NanoTimes.NEVER_YET;
   }
 
-  /** Until when everybody has promised to start nothing; in the past where somebody has not. */
+  /**
+   * Returns the time until which all peers have promised. The result is in the past if a peer has not promised.
+   */
   long until() {
     if (!mayRely()) {
       return NanoTimes.NEVER_YET;

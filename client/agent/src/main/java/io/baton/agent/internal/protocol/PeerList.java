@@ -3,12 +3,13 @@ package io.baton.agent.internal.protocol;
 import java.util.List;
 
 /**
- * On whom an active may rely.
- *
- * @param revision at which it was offered; 0: none was
+ * The peers on whose promises an active member may rely.
+ * @param revision the revision at which the list was offered, or 0 if none was offered
  */
 public record PeerList(long revision, List<Peer> peers) {
-  /** Nobody. */
+  /**
+   * The empty list, which was never offered.
+   */
   public static final PeerList NONE = new PeerList(0, List.of());
 
   public PeerList {

@@ -1,11 +1,9 @@
 package io.baton.agent.internal.protocol;
 
 /**
- * The answer to an {@link PromiseRequest}.
- *
- * @param millis for so long, from the sending of the question, the asker may count on it; 0: there
- *     is no promise
- * @param refusal why there is none, for people; empty where there is one
+ * The response to a {@link PromiseRequest}.
+ * @param millis how long the requester may rely on the promise, counted from when it sent the request, or 0 if the peer refused
+ * @param refusal a human-readable reason for the refusal, or an empty string if the peer promised
  */
 public record PromiseResponse(long millis, String refusal) {
   static PromiseResponse of(long millis) {

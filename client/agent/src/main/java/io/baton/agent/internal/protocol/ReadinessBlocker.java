@@ -1,12 +1,13 @@
 package io.baton.agent.internal.protocol;
 
 /**
- * What keeps a member from being active, in the words that the cluster has for it, too.
- *
- * @param text empty: nothing is known
- * @param sudden whether it is no part of a normal start
+ * The reason why a member cannot become active, in the same words that the cluster shows.
+ * @param text the reason, or an empty string if none is known
+ * @param sudden whether the condition is not part of a normal startup
  */
 public record ReadinessBlocker(String text, boolean sudden) {
-  /** It is active, or would be if it were its turn. */
+  /**
+   * The member is active, or nothing prevents it from becoming active.
+   */
   public static final ReadinessBlocker NONE = new ReadinessBlocker("", false);
 }

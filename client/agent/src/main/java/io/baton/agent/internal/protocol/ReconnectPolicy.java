@@ -3,28 +3,34 @@ package io.baton.agent.internal.protocol;
 import java.util.random.RandomGenerator;
 
 /**
- * When to open the next stream after one that ended: quickly for as long as a change of leader
- * takes, then with a growing full jitter, but never so slowly that it would cost a lease or a
- * session.
+ * Computes the delay before a new stream is opened. Retries are quick for about as long as a leader change takes. After that they back off exponentially with full jitter, but never so far that the delay would cost a lease or a session.
  */
 final class ReconnectPolicy {
   private static final int QUICK = 10;
   private static final int MENTIONED = 4;
 
-  /** While coordinators answer: a change of leader, or their start, may take as many attempts. */
+  /**
+   * The reporting threshold while coordinators do respond. A leader change or a cluster start may take this many attempts.
+   */
   private static final int MENTIONED_IF_ANSWERED = 20;
 
   private static final long SHORTEST = 50 * NanoTimes.MILLI;
   private static final long QUICK_LIMIT = 100 * NanoTimes.MILLI;
   private static final long LONGEST = 5 * NanoTimes.SECOND;
 
-  /** So long after the last overload the next one is the first again. */
+  /**
+   * The time without an overload after which the overload backoff resets.
+   */
   private static final long CALM = 60 * NanoTimes.SECOND;
 
-  /** What is lost if the next attempt comes too late; the more there is, the sooner it comes. */
+  /**
+   * The most valuable thing that a late reconnection would cost. It caps the delay.
+   */
   enum Stake {
     LEASE(250 * NanoTimes.MILLI),
-    /** A session that a new leader gives only a short grace (rule 9). */
+    /**
+     * A session, for which a new leader allows only a short grace period (protocol rule 9).
+     */
     SESSION(500 * NanoTimes.MILLI),
     NOTHING(LONGEST);
 
@@ -46,7 +52,9 @@ final class ReconnectPolicy {
     this.random = random;
   }
 
-  /** The delay before the next attempt; none after a stream that had worked. */
+  /**
+   * Returns the delay before the next attempt, which is 0 after a stream that had worked.
+   */
   long next(Stake stake) {
     int attempt = failures++;
     if (attempt == 0) {
@@ -60,8 +68,7 @@ final class ReconnectPolicy {
   }
 
   /**
-   * After a stream that was too much for its coordinator. That it had worked until then is no
-   * reason to hurry: the next one may bring as much again.
+   * Returns the delay after a coordinator closed a stream because of overload. The delay grows even if the stream had worked until then, because the next stream may cause the same load.
    */
   long overloaded(long now, Stake stake) {
     boolean calm = overloadedAt == NanoTimes.NEVER_YET || now - overloadedAt > CALM;
@@ -72,7 +79,9 @@ final class ReconnectPolicy {
     return between(limit / 2, limit);
   }
 
-  /** After a refusal that only people can cure. */
+  /**
+   * Returns the delay after a rejection that needs an operator's intervention.
+   */
   long refused() {
     failures++;
     broken = true;
@@ -80,23 +89,22 @@ final class ReconnectPolicy {
   }
 
   /**
-   * A new leader was named: it may not be ready yet, so it is worth some quick attempts again,
-   * however long there was none.
+   * Allows a few quick attempts again, however long the outage was, because a new leader has been announced and may not be ready yet.
    */
   void hopeful() {
     failures = Math.min(failures, MENTIONED);
   }
 
-  /** A little jitter, for what many agents do at once. */
+  /**
+   * Returns a short random delay, for reconnections that many agents make at the same time.
+   */
   long soon() {
     return between(0, QUICK_LIMIT);
   }
 
   /**
-   * Whether it has failed for long enough to be told, and was not yet; it is told to be over only
-   * then.
-   *
-   * @param answered whether the last attempt ended at a coordinator that does not lead
+   * Returns true, once per outage, when enough attempts have failed to report a problem. The recovery is reported only if the problem was.
+   * @param answered whether the last attempt reached a coordinator that is not the leader
    */
   boolean worthMentioning(boolean answered) {
     if (mentioned || failures < (answered ? MENTIONED_IF_ANSWERED : MENTIONED)) {
@@ -107,7 +115,9 @@ final class ReconnectPolicy {
     return true;
   }
 
-  /** A stream worked; true if a trouble is over. */
+  /**
+   * Records that a stream works, and returns whether that resolves a reported problem.
+   */
   boolean worked() {
     boolean over = broken;
     failures = 0;

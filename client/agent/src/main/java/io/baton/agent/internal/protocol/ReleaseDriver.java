@@ -4,9 +4,7 @@ import io.baton.agent.Cause;
 import java.util.List;
 
 /**
- * Advances the graceful releases of one group: lets onPassive begin once the tasks in flight have
- * returned, and interrupts work that has run out of time. The coordinator times a release that it
- * requested; the agent times its own, by the demote deadline or by the close timeout.
+ * Advances the graceful releases of one group. It lets {@code onPassive} begin once the tasks in flight have returned, and interrupts work that has run out of time. The coordinator enforces the timeout of a release that it requested. The agent enforces the timeout of its own releases, which is the demote deadline or the close timeout.
  */
 final class ReleaseDriver {
   private static final String RESIGN_TIMED_OUT = "the work did not stop within demote-deadline";
@@ -24,7 +22,9 @@ final class ReleaseDriver {
     this.callbacks = callbacks;
   }
 
-  /** The agent is closing: its releases are interrupted at that time instead. Idempotent. */
+  /**
+   * Records that the agent is closing, so that its releases are interrupted at the given time instead of at the demote deadline. Idempotent.
+   */
   void close(long interruptAt) {
     if (!closing) {
       closing = true;
@@ -32,7 +32,9 @@ final class ReleaseDriver {
     }
   }
 
-  /** Level-triggered: takes every step that is due. */
+  /**
+   * Takes every step that is due. Level-triggered.
+   */
   void evaluate(List<GroupMembership> memberships, long now) {
     if (now >= closeInterruptAt) {
       memberships.forEach(each -> each.tenures().forEach(t -> t.interrupt(CLOSE_TIMED_OUT)));
@@ -63,7 +65,9 @@ final class ReleaseDriver {
     }
   }
 
-  /** An onPassive that has not begun is spared: it has to clean up after the interrupted tasks. */
+  /**
+   * Delivers a pending interrupt. An {@code onPassive} that has not begun is not interrupted, because it has to clean up after the interrupted tasks.
+   */
   private void deliverInterrupt(LeaseLifecycle tenure) {
     if (tenure.isInterruptDue()) {
       if (callbacks.isRunning(tenure)) {
@@ -83,8 +87,7 @@ final class ReleaseDriver {
   }
 
   /**
-   * Callbacks run one at a time, so a lease that is no longer renewed may be waiting for the slow
-   * onPassive of one that is. That call is interrupted while half of the time is still left.
+   * Returns when to interrupt the running call for this lease's sake. Callbacks run one at a time, so a lease that is no longer renewed may be waiting for the slow {@code onPassive} of one that is. That call is interrupted while half of the waiting lease's time is still left.
    */
   private long unblockAt(LeaseLifecycle tenure) {
     OverrunEscalation escalation = tenure.escalation();
@@ -94,7 +97,9 @@ final class ReleaseDriver {
     return callbacks.isRunning(tenure) ? NanoTimes.NEVER : escalation.halfway();
   }
 
-  /** When the next step for that tenure is due. */
+  /**
+   * Returns when the next step for the lease is due.
+   */
   long nextWake(LeaseLifecycle tenure) {
     return Math.min(closeInterruptAt, Math.min(resignBy(tenure), unblockAt(tenure)));
   }

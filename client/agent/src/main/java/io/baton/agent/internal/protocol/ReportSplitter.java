@@ -10,9 +10,7 @@ import java.util.Collection;
 import java.util.List;
 
 /**
- * What there is to say of many tenures, in parts of which each is small enough for a coordinator,
- * which ends a stream that brings more than 256 KB at once. What is said of one tenure is in one
- * part. Parts do no harm, since nothing follows from what a report leaves out.
+ * Splits the report about many leases into parts, because a coordinator closes a stream that carries a message of more than 256 KB. All entries for one lease go into the same part. Splitting is safe, because the coordinator infers nothing from what a report omits.
  */
 final class ReportSplitter {
   static final int MAX_TENURES = 1_000;
@@ -25,7 +23,9 @@ final class ReportSplitter {
   private final List<Part> done = new ArrayList<>();
   private Part filling = new Part();
 
-  /** One report's lists. */
+  /**
+   * The lists of one report message.
+   */
   static final class Part {
     final List<SlotEpoch> started = new ArrayList<>();
     final List<Lapse> lapsed = new ArrayList<>();
@@ -36,7 +36,9 @@ final class ReportSplitter {
     private int tenures;
     private int bytes;
 
-    /** For a cluster below feature level 3: reports a release as a lapse once it has finished. */
+    /**
+     * Reports each release as a lapse once it has finished, for a cluster below feature level 3.
+     */
     void replaceReleasesWithLapses() {
       for (Lapse release : releasing) {
         if (stopped.contains(new SlotEpoch(release.slot(), release.epoch()))) {
@@ -49,7 +51,9 @@ final class ReportSplitter {
 
   private ReportSplitter() {}
 
-  /** At least one part, even if there is nothing to say. */
+  /**
+   * Splits the leases into parts. Returns at least one part, even if there are no leases.
+   */
   static List<Part> of(Collection<LeaseLifecycle> tenures) {
     ReportSplitter parts = new ReportSplitter();
     tenures.forEach(parts::add);

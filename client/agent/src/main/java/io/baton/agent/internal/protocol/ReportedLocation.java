@@ -1,14 +1,15 @@
 package io.baton.agent.internal.protocol;
 
 /**
- * Where a member runs.
- *
- * @param host members of one host are drained together; empty: not said
- * @param zone empty: not said
- * @param weight its share of a sharded group, beside the others' weights; at least 1
- * @param peerAddress where it answers other members; empty: nowhere
+ * The location and placement settings that a member reports when it joins.
+ * @param host the member's host, or an empty string if it is not reported. Members on one host are drained together
+ * @param zone the member's zone, or an empty string if it is not reported
+ * @param weight the member's share of a sharded group, relative to the other members' weights; at least 1
+ * @param peerAddress the address of the member's peer port, or an empty string if it has none
  */
 public record ReportedLocation(String host, String zone, int weight, String peerAddress) {
-  /** Nothing is said. */
+  /**
+   * No host, zone or peer address, and the default weight.
+   */
   public static final ReportedLocation UNKNOWN = new ReportedLocation("", "", 1, "");
 }

@@ -6,8 +6,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * What a member says of itself: whether it can be active, why not, and how far its data are. That
- * is the service's word, unless the member has failed or resigned of late.
+ * Computes what a member reports about itself: its readiness, the reason for it, and its progress. The readiness is the service's own, unless the member has recently failed or resigned.
  */
 final class ReportedState {
   private final CandidacyBackoff holdBack = new CandidacyBackoff();
@@ -26,9 +25,11 @@ final class ReportedState {
     this.shown = readiness;
   }
 
-  // ------------------------------------------------------------------ what happens
+  // ------------------------------------------------------------------ inputs
 
-  /** The service's word; returns whether its reason is another one. */
+  /**
+   * Sets the service's readiness, and returns whether the reason has changed.
+   */
   boolean readiness(Readiness next, String why) {
     boolean news = !why.equals(detail);
     readiness = next;
@@ -41,8 +42,7 @@ final class ReportedState {
   }
 
   /**
-   * What the group's spec has the member look at; returns whether that is new. It is not ready
-   * before new checks have passed.
+   * Sets the health checks of the group's spec, and returns whether they have changed. The member is not ready until new checks have passed.
    */
   boolean checks(List<GroupCheck> next) {
     if (next.equals(checks)) {
@@ -52,12 +52,14 @@ final class ReportedState {
     checks = next;
     if (!passed && readiness == Readiness.READY) {
       readiness = Readiness.SYNCING;
-      detail = "its checks have not passed yet";
+      detail = "health checks have not passed yet";
     }
     return true;
   }
 
-  /** Its data may be out of date. */
+  /**
+   * Changes READY to SYNCING, because the member's data may be outdated.
+   */
   void outdated() {
     if (readiness == Readiness.READY) {
       readiness = Readiness.SYNCING;
@@ -66,16 +68,17 @@ final class ReportedState {
   }
 
   /**
-   * It is held back for a while, for longer each time.
-   *
-   * @param activeFor how long it had been active
+   * Records a failure, after which the member's candidacy backs off exponentially.
+   * @param activeFor how long the member had been active
    */
   void failed(String what, long now, long activeFor) {
     failure = what;
     holdBack.failed(now, activeFor);
   }
 
-  /** A setting keeps the member from holding a lease; an empty text clears that. */
+  /**
+   * Sets the configuration error that prevents the member from holding a lease. An empty string clears it.
+   */
   void misconfigured(String text) {
     misconfiguration = text;
   }
@@ -96,19 +99,22 @@ final class ReportedState {
     told = MemberProgress.NONE;
   }
 
-  /** An operator keeps it from being active, or does so no more. */
+  /**
+   * Records whether an operator has drained the member.
+   */
   void drained(boolean now) {
     drained = now;
   }
 
-  /** Nothing was said on it yet. */
+  /**
+   * Marks the progress as unsent, because a new stream has been opened.
+   */
   void newStream() {
     told = MemberProgress.NONE;
   }
 
   /**
-   * Decides what the cluster is to be told; returns whether that is new. Who failed to start one
-   * slot is no candidate for a while, and keeps the others.
+   * Computes the readiness to report, and returns whether it has changed. A member that failed to start one slot is not a candidate for a while, but keeps its other slots.
    */
   boolean show(long now, boolean closing, boolean holds) {
     Readiness next = holdBack.apply(readiness, now);
@@ -123,7 +129,9 @@ final class ReportedState {
     return news;
   }
 
-  /** What a keepalive has to say that was not said yet. */
+  /**
+   * Returns the progress for the next keepalive, unless it was already sent.
+   */
   Optional<MemberProgress> takeProgress() {
     if (progress.equals(told)) {
       return Optional.empty();
@@ -132,13 +140,15 @@ final class ReportedState {
     return Optional.of(progress);
   }
 
-  // ------------------------------------------------------------------ looks
+  // ------------------------------------------------------------------ queries
 
   Readiness shown() {
     return shown;
   }
 
-  /** Why it is as it is shown; where the service has no word for that, what it failed at last. */
+  /**
+   * Returns the reason for the reported readiness. If the service gave none, returns the member's last failure.
+   */
   String why() {
     if (!misconfiguration.isEmpty()) {
       return misconfiguration;
@@ -146,7 +156,9 @@ final class ReportedState {
     return shown == readiness && !detail.isEmpty() ? detail : failure;
   }
 
-  /** Whether there is more to say than a join has said. */
+  /**
+   * Returns whether there is more to report than the readiness that was sent with the join.
+   */
   boolean exceeds(Readiness joined) {
     return joined != shown || !detail.isEmpty() || !checks.isEmpty();
   }

@@ -1,8 +1,7 @@
 package io.baton.agent.internal.protocol;
 
 /**
- * Rule 13: the highest revision seen in anything the cluster sent; orders and sets below it are
- * history.
+ * Tracks the highest revision in any message from the cluster. Assignments and complete sets below that revision are stale, and must be ignored (protocol rule 13).
  */
 final class RevisionGate {
   private long highest;
@@ -19,7 +18,9 @@ final class RevisionGate {
     highest = Math.max(highest, revision);
   }
 
-  /** Whether orders of that revision may be followed; notes it if so. */
+  /**
+   * Returns whether an assignment with this revision may be applied, and records the revision if so.
+   */
   boolean admits(long revision) {
     if (revision < highest) {
       return false;

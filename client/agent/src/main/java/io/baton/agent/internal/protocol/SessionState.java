@@ -1,6 +1,8 @@
 package io.baton.agent.internal.protocol;
 
-/** What the agent knows of its session and its cluster. */
+/**
+ * Holds the identity of the agent's session and cluster.
+ */
 final class SessionState {
   private final String agentId;
   private final RevisionGate revisions;
@@ -18,7 +20,9 @@ final class SessionState {
     return new OutboundMessage.Open(agentId, streamNumber, id, clusterId, revisions.highest());
   }
 
-  /** Takes the session a Welcome names. */
+  /**
+   * Adopts the session and cluster of a Welcome.
+   */
   void welcome(InboundMessage.Welcome welcome) {
     clusterId = welcome.clusterId();
     devCluster = welcome.devCluster();
@@ -26,26 +30,31 @@ final class SessionState {
     defaultTtlMillis = welcome.defaultTtlMillis();
   }
 
-  /** Whether it may be the session of that cluster. */
+  /**
+   * Returns whether the agent is bound to the given cluster, or not yet bound to any.
+   */
   boolean fits(String cluster) {
     return clusterId.isEmpty() || clusterId.equals(cluster);
   }
 
-  /** Whether it tells of a cluster that can't be the session's. */
+  /**
+   * Returns whether the hint comes from a different cluster than the session's.
+   */
   boolean isForeign(LeaderHint hint) {
     return !hint.clusterId().isEmpty() && !fits(hint.clusterId());
   }
 
   /**
-   * Whether the agent may move to another cluster: only from one development cluster to another.
-   *
-   * @param devClusterId empty if the other cluster is not a development cluster
+   * Returns whether the agent may move to another cluster, which is allowed only between development clusters.
+   * @param devClusterId the other cluster's id, or an empty string if it is not a development cluster
    */
   boolean mayFollow(String devClusterId) {
     return devCluster && !devClusterId.isEmpty() && !devClusterId.equals(clusterId);
   }
 
-  /** Binds the agent to that cluster, whose revisions are unrelated to those seen so far. */
+  /**
+   * Binds the agent to another cluster, whose revisions are unrelated to those seen so far.
+   */
   void follow(String devClusterId) {
     clusterId = devClusterId;
     revisions.reset();
@@ -55,12 +64,16 @@ final class SessionState {
     id = 0;
   }
 
-  /** Empty until a Welcome told it. */
+  /**
+   * Returns the cluster's id, or an empty string before the first Welcome.
+   */
   String clusterId() {
     return clusterId;
   }
 
-  /** 0: there is none. */
+  /**
+   * Returns the session id, or 0 if there is no session.
+   */
   long id() {
     return id;
   }

@@ -1,14 +1,14 @@
 package io.baton.agent.internal.protocol;
 
 /**
- * How quickly a session has to go about it, in nanoseconds.
- *
- * @param keepAlive between two renewals
- * @param opening that a coordinator has for its welcome; no longer where nothing is held, though
- *     renewals are rarer: the next coordinator may be the one that leads
+ * A session's keepalive interval and connect timeout, in nanoseconds.
+ * @param keepAlive the interval between two renewals
+ * @param opening how long a coordinator has to send its Welcome. Unlike the keepalive interval, this is not longer for a member without leases, because the next coordinator to try may be the leader
  */
 record SessionTiming(long keepAlive, long opening) {
-  /** Of two memberships the quicker counts. */
+  /**
+   * Combines the timings of two memberships by taking the shorter of each value.
+   */
   SessionTiming and(SessionTiming other) {
     return new SessionTiming(
         Math.min(keepAlive, other.keepAlive), Math.min(opening, other.opening));

@@ -1,9 +1,7 @@
 package io.baton.agent.internal.protocol;
 
 /**
- * The timing of an agent's shutdown. Leases and locks are renewed until the work has stopped; the
- * agent then leaves its groups and closes the session. If no coordinator answers, the shutdown ends
- * soon after the work has stopped. A blocking close also ends at the close timeout.
+ * Tracks the deadlines of an agent's shutdown. Leases and locks are renewed until the work has stopped. The agent then leaves its groups and closes the session. If no coordinator responds, the shutdown ends soon after the work has stopped. A blocking close also ends at the close timeout.
  */
 final class ShutdownTiming {
   private static final long UNHEARD = 2 * NanoTimes.SECOND;
@@ -11,7 +9,9 @@ final class ShutdownTiming {
   private static final long LEAST_DEFAULT_TIMEOUT = 15 * NanoTimes.SECOND;
   private static final long AFTER_DEMOTE_DEADLINE = 5 * NanoTimes.SECOND;
 
-  /** How long before the timeout work is interrupted at most, so that it can still stop in time. */
+  /**
+   * The most by which the interrupt precedes the timeout, so that interrupted work can still stop in time.
+   */
   private static final long AFTER_INTERRUPT = 2 * NanoTimes.SECOND;
 
   private long timeout;
@@ -22,14 +22,15 @@ final class ShutdownTiming {
   private long deadline = NanoTimes.NEVER;
   private boolean wasQuiet;
 
-  /** Takes the close timeout, or {@link CoreConfig#DEFAULT_CLOSE}. */
+  /**
+   * Creates an instance with the given close timeout, which may be {@link CoreConfig#DEFAULT_CLOSE}.
+   */
   ShutdownTiming(long timeoutNanos) {
     this.timeout = timeoutNanos;
   }
 
   /**
-   * Does nothing if it has begun before.
-   *
+   * Begins a shutdown with the close timeout. Does nothing if a shutdown has begun before.
    * @param demoteNanos the longest demote deadline of the agent's groups
    */
   void begin(long now, long demoteNanos) {
@@ -52,17 +53,23 @@ final class ShutdownTiming {
     }
   }
 
-  /** Whether the shutdown waits for the work however long that takes. */
+  /**
+   * Returns whether the shutdown waits for the work however long that takes.
+   */
   boolean neverGivesUp() {
     return timeout == NanoTimes.NEVER;
   }
 
-  /** The close timeout in force; only after {@link #begin}. */
+  /**
+   * Returns the effective close timeout. Valid only after {@link #begin}.
+   */
   long timeout() {
     return timeout;
   }
 
-  /** When work that has not stopped is interrupted. */
+  /**
+   * Returns when work that has not stopped is interrupted.
+   */
   long interruptAt() {
     return interruptAt;
   }
@@ -75,7 +82,9 @@ final class ShutdownTiming {
     return over;
   }
 
-  /** Ends the agent where it is time for that; returns whether it has ended. */
+  /**
+   * Finishes the shutdown if that is due, and returns whether it has finished.
+   */
   boolean endIfDue(long now, boolean quiet, boolean hasSession) {
     if (quiet && !wasQuiet) {
       wasQuiet = true;
@@ -85,12 +94,16 @@ final class ShutdownTiming {
     return over;
   }
 
-  /** The goodbye is repeated with each keepalive until the session is gone. */
+  /**
+   * Makes the request to close the session due again. It is repeated with each keepalive until the session is gone.
+   */
   void sayAgain() {
     sayIt = true;
   }
 
-  /** Returns whether the goodbye is due; it is not due again before {@link #sayAgain}. */
+  /**
+   * Returns whether the request to close the session is due. It is not due again until {@link #sayAgain}.
+   */
   boolean takeGoodbye() {
     boolean due = sayIt;
     sayIt = false;

@@ -1,31 +1,41 @@
 package io.baton.agent.internal.protocol;
 
-/** Why a stream ended. */
+/**
+ * The reason why a session stream was closed.
+ */
 public sealed interface StreamCloseReason {
-  /** Not tried: another coordinator leads, or none is known to (an empty address). */
+  /**
+   * The coordinator did not process the request, because it is not serving as the leader. The hint's address is empty if no leader is known.
+   */
   record NotLeader(LeaderHint hint) implements StreamCloseReason {
-    /** Whether it leads, but does not serve yet. */
+    /**
+     * Returns whether the coordinator is the leader itself, but does not serve requests yet.
+     */
     boolean namesItself(String address) {
       return hint.address().equals(address);
     }
   }
 
   /**
-   * The coordinator will refuse every further attempt like this one: another cluster, no common
-   * protocol.
-   *
-   * @param devClusterId the id of the other cluster if it is a development cluster, or empty
+   * The coordinator will reject every retry, for example because it belongs to another cluster or has no protocol version in common with the agent.
+   * @param devClusterId the id of the other cluster if it is a development cluster, or an empty string
    */
   record Refused(String message, String devClusterId) implements StreamCloseReason {
-    /** A refusal by a real cluster. */
+    /**
+     * Creates a rejection by a cluster that is not a development cluster.
+     */
     public Refused(String message) {
       this(message, "");
     }
   }
 
-  /** The coordinator had too much to take, or does not let this agent in: haste helps nobody. */
+  /**
+   * The coordinator is overloaded, or denies access to this agent. A quick retry would not help.
+   */
   record Overloaded(String message) implements StreamCloseReason {}
 
-  /** The connection failed, or the stream ended for a reason that a new one may cure. */
+  /**
+   * The connection failed, or the stream was closed for another reason that a retry may resolve.
+   */
   record Broken(String message) implements StreamCloseReason {}
 }

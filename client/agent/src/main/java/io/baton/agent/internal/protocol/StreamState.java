@@ -5,14 +5,15 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The agent's stream: one counts, the newest (rule 13).
+ * The state machine of the agent's session stream. Only the newest stream is used, and older ones are ignored (protocol rule 13).
  *
  * <pre>
- * from      to        why
- * CLOSED    OPENING   it is time for a new stream
- * OPENING   WELCOMED  Welcome
- * WELCOMED  SYNCED    the complete set
- * any       CLOSED    it ended, two keepalive intervals passed without an acknowledgement, or another leads
+ * from      to        trigger
+ * CLOSED    OPENING   the reconnect delay has passed
+ * OPENING   WELCOMED  a Welcome arrived
+ * WELCOMED  SYNCED    the complete set arrived
+ * any       CLOSED    the stream was closed, two keepalive intervals passed without an
+ *                     acknowledgement, or another coordinator became the leader
  * </pre>
  */
 final class StreamState {
@@ -23,10 +24,14 @@ final class StreamState {
     SYNCED
   }
 
-  /** The least time a stream gets before it is given up while it is being opened. */
+  /**
+   * The minimum time that a stream may take to open before it is abandoned.
+   */
   private static final long OPENING_PATIENCE = 500 * NanoTimes.MILLI;
 
-  /** A wake-up that comes later than this shows that the process did not run. */
+  /**
+   * A wake-up that is later than this shows that the process was paused.
+   */
   private static final long LATE = 100 * NanoTimes.MILLI;
 
   private final CoreContext core;
@@ -61,7 +66,9 @@ final class StreamState {
     return phase == Phase.SYNCED;
   }
 
-  /** When a stream was last known to work, or when the first one was opened. */
+  /**
+   * Returns when a stream was last known to work, or when the first one was opened.
+   */
   long workedAt() {
     return workedAt;
   }
@@ -74,9 +81,11 @@ final class StreamState {
     return address;
   }
 
-  // ------------------------------------------------------------------ the stream's life
+  // ------------------------------------------------------------------ stream lifecycle
 
-  /** Opens a stream that is due; gives up one that is silent. */
+  /**
+   * Abandons the stream if it has timed out, and opens a new one if that is due.
+   */
   void evaluate(long now, SessionTiming pace, ReconnectPolicy.Stake stake) {
     forgiveOwnSleep(now);
     if (synced() || streamNumber == 0) {
@@ -93,8 +102,7 @@ final class StreamState {
   }
 
   /**
-   * Time in which this process should have run and did not is no silence of the coordinator's. Only
-   * lateness counts: to forgive every long wait would be to wait for ever.
+   * Discounts the time during which this process was paused, so that it does not count towards the coordinator's timeout. Only the lateness of the wake-up is discounted. If every long wait were, the timeout would never expire.
    */
   private void forgiveOwnSleep(long now) {
     long late = now - wakeAt;
@@ -122,7 +130,9 @@ final class StreamState {
     }
   }
 
-  /** Whoever welcomes leads, by whatever address it was reached. */
+  /**
+   * Handles a Welcome. Its sender is the leader, whichever address was used to reach it.
+   */
   void welcomed(LeaderHint leader, long now) {
     leaders.adopt(leader);
     refusals = 0;
@@ -135,7 +145,9 @@ final class StreamState {
     phase = Phase.SYNCED;
   }
 
-  /** The newest stream ended by itself. */
+  /**
+   * Handles the closing of the newest stream by the coordinator or the network.
+   */
   void ended(StreamCloseReason end, long now, ReconnectPolicy.Stake stake) {
     noteWorking(now);
     if (end instanceof StreamCloseReason.Refused refusal) {
@@ -146,7 +158,7 @@ final class StreamState {
     refusals = 0;
     leaders.failed(address);
     if (end instanceof StreamCloseReason.NotLeader stranger && session.isForeign(stranger.hint())) {
-      retry(now, stake, address + " is of another cluster: " + stranger.hint().clusterId());
+      retry(now, stake, address + " belongs to another cluster: " + stranger.hint().clusterId());
     } else if (end instanceof StreamCloseReason.NotLeader elected && elected.namesItself(address)) {
       leaders.electedOnly(elected.hint());
       openAt = now + retries.next(stake);
@@ -168,8 +180,7 @@ final class StreamState {
   }
 
   private String unreachable(String lastError) {
-    return "no coordinator answers at %s; check that the coordinators are running and reachable, and that the endpoints are their API addresses. Last error from %s: %s"
-        .formatted(String.join(", ", leaders.endpoints()), address, lastError);
+    return "no coordinator responds at %s; check that the coordinators are running and reachable, and that the endpoints are their API addresses. Last error from %s: %s".formatted(String.join(", ", leaders.endpoints()), address, lastError);
   }
 
   private void overloaded(long now, ReconnectPolicy.Stake stake, String why) {
@@ -177,13 +188,17 @@ final class StreamState {
     mention(why, false);
   }
 
-  /** Another cluster welcomes: no more use than a refusal. */
+  /**
+   * Closes a stream that another cluster has accepted, and treats that as a rejection.
+   */
   void closeStrange(String why, long now) {
     core.effects().closeStream(streamNumber);
     refused(why, now);
   }
 
-  /** The others are asked at once; only when all have refused it is left to people to help. */
+  /**
+   * Handles a rejection. The other coordinators are tried promptly. The long delay, which leaves time for an operator to intervene, applies only once all have rejected the agent.
+   */
   private void refused(String why, long now) {
     phase = Phase.CLOSED;
     leaders.forget();
@@ -212,11 +227,8 @@ final class StreamState {
 
   private String notLeading(String leader) {
     return leader.isEmpty()
-        ? "coordinator "
-            + address
-            + " knows of no leader; check that a majority of the coordinators is running"
-        : "coordinator %s names %s as the leader, which does not answer; check that it is reachable at that address"
-            .formatted(address, leader);
+        ? "coordinator " + address + " reports no leader; check that a majority of the coordinators is running"
+        : "coordinator %s reports %s as the leader, which does not respond; check that it is reachable at that address".formatted(address, leader);
   }
 
   private void mention(String why, boolean answered) {
@@ -225,7 +237,9 @@ final class StreamState {
     }
   }
 
-  /** Follows a leader of a higher term at once; rule 13: of this cluster. */
+  /**
+   * Switches immediately to a leader with a higher term. Hints from another cluster are ignored (protocol rule 13).
+   */
   void follow(LeaderHint hint, long now) {
     if (session.isForeign(hint) || !leaders.learn(hint)) {
       return;
@@ -241,7 +255,9 @@ final class StreamState {
     }
   }
 
-  /** Starts over with a new session; the coordinator has ended the stream. */
+  /**
+   * Reconnects to open a new session, after the coordinator has ended the old one.
+   */
   void startOver(long now) {
     noteWorking(now);
     core.effects().closeStream(streamNumber);
@@ -249,13 +265,17 @@ final class StreamState {
     openAt = now + retries.soon();
   }
 
-  /** Starts over with a new cluster; what was learned about the old one no longer applies. */
+  /**
+   * Reconnects to a new cluster, and discards what was learned about the old one.
+   */
   void changeCluster(long now) {
     leaders.forget();
     startOver(now);
   }
 
-  /** Ends the stream for good. */
+  /**
+   * Closes the stream permanently.
+   */
   void shutDown() {
     if (phase != Phase.CLOSED) {
       core.effects().closeStream(streamNumber);
@@ -275,14 +295,15 @@ final class StreamState {
   }
 
   /**
-   * By the interval as it is now: a membership with a short TTL can't wait for the end of a long
-   * one.
+   * Returns when the next keepalive is due. It uses the current interval, because a new membership with a short TTL cannot wait for a long interval to end.
    */
   private long keepAliveAt(SessionTiming pace) {
     return keepAliveOwed ? NanoTimes.NEVER_YET : keepAliveSentAt + pace.keepAlive();
   }
 
-  /** The time of sending is the reading taken before the message is handed over (rule 11). */
+  /**
+   * Sends a keepalive. Its send time is the clock reading from before the message is handed over, so that the deadline is never too late (protocol rule 11).
+   */
   void keepAlive(long now, Map<String, MemberProgress> progress) {
     keepAliveNumber++;
     sendTimes.sent(keepAliveNumber, now);
@@ -291,19 +312,25 @@ final class StreamState {
     core.effects().send(streamNumber, new KeepAlive(keepAliveNumber, progress));
   }
 
-  /** Rule 12: what was sent before the notice confirms nothing; a keepalive goes out at once. */
+  /**
+   * Handles a suspension of the machine. Keepalives that were sent before it was detected no longer confirm anything (protocol rule 12), so a new one is sent immediately.
+   */
   void suspended(long now) {
     sendTimes.forgetAll();
     keepAliveOwed = true;
     heardAt = now;
   }
 
-  /** Who gives orders is there, and has to be: only a round brings new ones. */
+  /**
+   * Records an assignment as a sign of life. Only a committed round produces a new assignment, so the leader must be working.
+   */
   void ordered(long now) {
     heardAt = now;
   }
 
-  /** When the acknowledged keepalive was sent, or {@link NanoTimes#NEVER_YET}. */
+  /**
+   * Handles an acknowledgement, and returns when its keepalive was sent, or {@link NanoTimes#NEVER_YET} if that is unknown.
+   */
   long acknowledged(long number, long now) {
     heardAt = now;
     if (retries.worked()) {

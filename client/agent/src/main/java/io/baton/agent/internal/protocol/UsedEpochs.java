@@ -3,8 +3,7 @@ package io.baton.agent.internal.protocol;
 import java.util.TreeMap;
 
 /**
- * Rule 13: never active twice under one epoch. The highest epoch each slot of a group has used up,
- * over all memberships.
+ * Records the highest epoch that each slot of a group has used, across all memberships, so that the member is never activated twice under one epoch (protocol rule 13).
  */
 final class UsedEpochs {
   private final TreeMap<Integer, Long> highest = new TreeMap<>();
@@ -13,7 +12,9 @@ final class UsedEpochs {
     return epoch <= highest.getOrDefault(slot, 0L);
   }
 
-  /** Of all slots; 0: none is used up. */
+  /**
+   * Returns the highest used epoch of all slots, or 0 if none has been used.
+   */
   long highest() {
     return highest.values().stream().mapToLong(Long::longValue).max().orElse(0);
   }

@@ -1,7 +1,5 @@
 /**
- * The agent's half of the lease protocol, without time, I/O, threads or randomness of its own:
- * messages and readings of the clock go in, {@link io.baton.agent.internal.protocol.CoreEffects}
- * come out.
+ * The agent's side of the lease protocol, without a clock, I/O, threads or randomness of its own. Its inputs are messages and clock readings, and its outputs are {@link io.baton.agent.internal.protocol.CoreEffects}.
  */
 @NullMarked
 package io.baton.agent.internal.protocol;

@@ -7,11 +7,12 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The leases of one group whose onActive has returned and that are not being released, and those
- * who wait for one. Guarded by itself.
+ * Holds one group's leases whose {@code onActive} has returned and that are not being released, and lets threads wait for such a lease. Thread-safe.
  */
 final class ActiveLeases {
-  /** Until the core, which has to end or confirm a lease past its deadline, has come to it. */
+  /**
+   * The polling interval while a lease is past its deadline, and the core has yet to end or confirm it.
+   */
   private static final long RECHECK_MILLIS = 5;
 
   private final List<HeldLease> leases = new ArrayList<>();
@@ -26,23 +27,31 @@ final class ActiveLeases {
     leases.remove(lease);
   }
 
-  /** Sends home whoever waits, now and later. */
+  /**
+   * Wakes all waiting threads, and makes later waits return immediately.
+   */
   synchronized void close() {
     closed = true;
     notifyAll();
   }
 
-  /** One under which the service may work now. */
+  /**
+   * Returns a lease under which the service may currently work.
+   */
   synchronized Optional<HeldLease> held() {
     return leases.stream().filter(HeldLease::isHeld).findFirst();
   }
 
-  /** Waits for one that is held; empty if none came in time, or none will. */
+  /**
+   * Waits for a held lease. Returns empty if the timeout expires or the agent is closed.
+   */
   synchronized Optional<HeldLease> await(long timeoutNanos) throws InterruptedException {
     return Optional.ofNullable(awaitAfter(0, timeoutNanos));
   }
 
-  /** Waits for as long as it takes for one of a later epoch; null: none will come. */
+  /**
+   * Waits indefinitely for a held lease with a later epoch. Returns null if the agent is closed.
+   */
   synchronized @Nullable HeldLease awaitAfter(long epoch) throws InterruptedException {
     return awaitAfter(epoch, Long.MAX_VALUE);
   }

@@ -7,9 +7,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Who is active in a group, as far as the agent has heard. Unchanging. */
+/**
+ * The agent's latest view of a group's active members. Immutable.
+ */
 final class ActiveMembersView {
-  /** Before the first word. */
+  /**
+   * The view before the first update from the cluster.
+   */
   static final ActiveMembersView UNKNOWN = new ActiveMembersView(0, List.of());
 
   private final int slots;
@@ -17,7 +21,8 @@ final class ActiveMembersView {
   private final Map<Integer, ActiveMember> bySlot = new HashMap<>();
 
   /**
-   * @param slots 0: not known
+   * Creates a view.
+   * @param slots the group's number of slots, or 0 if it is unknown
    */
   ActiveMembersView(int slots, List<ActiveMember> active) {
     this.slots = slots;
@@ -29,7 +34,9 @@ final class ActiveMembersView {
     return active;
   }
 
-  /** Who serves a key; empty while nobody does, or nothing is known. */
+  /**
+   * Returns the member that serves a key, or empty if no member does or the number of slots is unknown.
+   */
   Optional<ActiveMember> ownerOf(String key) {
     return slots == 0
         ? Optional.empty()

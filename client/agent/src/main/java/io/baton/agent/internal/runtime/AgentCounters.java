@@ -10,9 +10,13 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** What an agent has counted and timed, whether or not anybody asks. Thread-safe. */
+/**
+ * An agent's counters and timers, which are updated whether or not metrics are exported. Thread-safe.
+ */
 final class AgentCounters {
-  /** Few: a process may have thousands of agents. */
+  /**
+   * The number of samples to keep. It is small, because a process may have thousands of agents.
+   */
   private static final int RENEWALS_KEPT = 64;
 
   private static final int CALLS_KEPT = 16;
@@ -27,12 +31,14 @@ final class AgentCounters {
   OfGroup of(String group) {
     OfGroup found = groups.get(group);
     if (found == null) {
-      throw new IllegalArgumentException("group " + group + ": the agent does not belong to it");
+      throw new IllegalArgumentException("the agent does not belong to group " + group);
     }
     return found;
   }
 
-  /** Of one group. Nothing here takes memory or throws. */
+  /**
+   * The counters of one group. Updating them neither allocates nor throws.
+   */
   static final class OfGroup {
     final AtomicLong promotions = new AtomicLong();
     final AtomicLong cleanStops = new AtomicLong();

@@ -47,16 +47,17 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Drives one core behind one lock, its own monitor, which is held for microseconds, since
- * everything the core wants done is handed to other threads, or done when the lock is free again.
- * Every input sets the watchdog's alarm to the core's next wake-up. Long, since every input of the
- * core enters here, each through a short method.
+ * Drives an {@link AgentCore} under a single lock, which is this object's monitor. Any thread may submit an input. The lock is held only for microseconds, because the core's effects are handed to other threads or deferred until the lock is released. After every input, the watchdog's alarm is set to the core's next wake-up time.
  */
 public final class AgentEngine {
-  /** Whatever the core makes of the time: no loop of wake-ups goes without a pause. */
+  /**
+   * The minimum time between two wake-ups, so that the core cannot cause a busy loop.
+   */
   private static final long SHORTEST_SLEEP_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
 
-  /** After a failure of this process, such as too few threads. */
+  /**
+   * The delay before a retry after a local failure, such as a shortage of threads.
+   */
   private static final long SHORTEST_RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
 
   private static final int WHOLE_PERMILLE = 1_000;
@@ -139,7 +140,9 @@ public final class AgentEngine {
     return core.isConnected() && !local ? Optional.of(core.streamAddress()) : Optional.empty();
   }
 
-  /** What balancers want to know of a group's member. */
+  /**
+   * Returns the member's current state in the group, for the role endpoints and the metrics.
+   */
   synchronized RoleSnapshot look(String group) {
     GroupRuntime seat = seats.get(group);
     Optional<HeldLease> lease = seat.active().held();
@@ -158,20 +161,21 @@ public final class AgentEngine {
         seat.picture().active());
   }
 
-  /** Has something run after each input, under the lock. Set before {@link #start}. */
+  /**
+   * Sets an action that runs under the lock after each input. Must be called before {@link #start}.
+   */
   void afterInput(Runnable look) {
     afterInput = look;
   }
 
   void start() {
     drive(AgentCore::start);
-    seats.names().forEach(group -> fitness(group, fitness -> fitness)); // the reason, too
+    seats.names().forEach(group -> fitness(group, fitness -> fitness)); // passes the reason to the core as well
     health.values().forEach(MemberHealth::start);
   }
 
   /**
-   * The only way to the core. Whatever fails on it, the alarm is set: the next tick does what is
-   * left.
+   * Submits an input to the core. All inputs must go through this method. The alarm is set even if the input fails, so the next tick completes the remaining work.
    */
   public void drive(BiConsumer<AgentCore, AgentInstant> input) {
     try {
@@ -181,7 +185,9 @@ public final class AgentEngine {
     }
   }
 
-  /** The same, for an input that gives something back. */
+  /**
+   * Submits an input to the core as {@link #drive} does, and returns the input's result.
+   */
   public <T> T ask(BiFunction<AgentCore, AgentInstant, T> input) {
     AtomicReference<T> answer = new AtomicReference<>();
     drive((c, now) -> answer.set(input.apply(c, now)));
@@ -217,13 +223,17 @@ public final class AgentEngine {
     afterInput.run();
   }
 
-  /** What was thrown where that is what people are told of it. */
+  /**
+   * Returns the exception behind a reported problem, or null if there is none.
+   */
   private @Nullable Throwable causeOf(String group, String why) {
     Throwable ofCheck = healthOf(group).causeOf(why);
     return ofCheck == null ? seats.get(group).causeOf(why) : ofCheck;
   }
 
-  /** Each stays until the core has taken it: a call that seems to run for ever blocks the next. */
+  /**
+   * Passes queued callback results to the core. A result stays queued until the core has accepted it, because a lost result would block all further callbacks.
+   */
   private void takeReturns(AgentInstant now) {
     for (var next = returns.peek(); next != null; next = returns.peek()) {
       next.accept(core, now);
@@ -232,25 +242,26 @@ public final class AgentEngine {
   }
 
   /**
-   * Tells the core of a call's return. Throws only what keeps that from being remembered: the next
-   * tick can take it as well.
+   * Reports a callback's result to the core. Throws only if the result cannot be queued. After any other failure, the next tick delivers it.
    */
   void returned(BiConsumer<AgentCore, AgentInstant> call) {
     returns.add(call);
     try {
       drive(AgentCore::tick);
     } catch (RuntimeException | Error e) {
-      runtime.log().error("an agent's core failed", e);
+      runtime.log().error("unexpected error in the agent's protocol core", e);
     }
   }
 
-  /** What may run other people's code, such as an interrupt, holds up this thread at worst. */
+  /**
+   * Runs the deferred actions outside the lock. An action such as an interrupt may run third-party code, which then blocks only this thread.
+   */
   private void doAfterwards() {
     for (Runnable next = afterwards.poll(); next != null; next = afterwards.poll()) {
       try {
         next.run();
       } catch (Throwable e) {
-        runtime.log().error("an agent could not interrupt a callback", e);
+        runtime.log().error("failed to interrupt a callback", e);
       }
     }
   }
@@ -262,7 +273,9 @@ public final class AgentEngine {
     }
   }
 
-  /** Does what time has made due, and on this thread what nobody else can be found for. */
+  /**
+   * Performs whatever is due, and runs on the calling thread any callback that no other thread has picked up.
+   */
   void tick() {
     drive(AgentCore::tick);
     runStranded();
@@ -281,7 +294,9 @@ public final class AgentEngine {
     return seat.calls().stranded(runtime.clock().nanos());
   }
 
-  /** To the one the stream goes to as well, listed or not, for as long as it does. */
+  /**
+   * Subscribes to leader hints from all known coordinators. That includes the current stream's coordinator, even if it is not listed.
+   */
   private void listenToCoordinators() {
     Collection<String> known = core.coordinators();
     String address = core.streamAddress();
@@ -301,7 +316,7 @@ public final class AgentEngine {
     }
   }
 
-  // ------------------------------------------------------------------ looks
+  // ------------------------------------------------------------------ queries
 
   GroupRuntimes seats() {
     return seats;
@@ -340,17 +355,23 @@ public final class AgentEngine {
     return core.outageNanos(runtime.clock().reading(), group);
   }
 
-  /** Whether no callback is running nor will be for what is held now. */
+  /**
+   * Returns whether no callback is running or pending for any current lease.
+   */
   synchronized boolean isQuiet() {
     return core.isQuiet();
   }
 
-  /** How long the close may take; only after {@link #close}. */
+  /**
+   * Returns the close timeout. Valid only after {@link #close}.
+   */
   synchronized long closeTimeoutNanos() {
     return core.closeTimeoutNanos();
   }
 
-  /** The leases and locks that are still in use, human-readable; empty if there are none. */
+  /**
+   * Describes the leases and locks that are still in use. Returns an empty string if there are none.
+   */
   synchronized String unfinished() {
     return core.unfinished();
   }
@@ -358,17 +379,16 @@ public final class AgentEngine {
   MemberHealth healthOf(String group) {
     MemberHealth of = health.get(group);
     if (of == null) {
-      throw new IllegalArgumentException("group " + group + ": the agent does not belong to it");
+      throw new IllegalArgumentException("the agent does not belong to group " + group);
     }
     return of;
   }
 
-  // ------------------------------------------------------------------ the end
+  // ------------------------------------------------------------------ shutdown
 
   /**
    * Stops the checks and begins the shutdown. Never throws.
-   *
-   * @param close the core's method that begins it; repeated with every input, in case it fails
+   * @param close the core method that begins the shutdown. It is repeated with every input, in case it fails
    */
   void close(BiConsumer<AgentCore, AgentInstant> close) {
     closing = close;
@@ -376,12 +396,14 @@ public final class AgentEngine {
       health.values().forEach(MemberHealth::close);
       drive(close);
     } catch (RuntimeException | Error e) {
-      runtime.log().error("an agent's core failed; its watchdog goes on with the end", e);
+      runtime.log().error("unexpected error in the agent's protocol core; the watchdog will continue the shutdown", e);
     }
     seats.all().forEach(seat -> seat.active().close());
   }
 
-  /** Listens to nobody any more: after what it was about to listen to. */
+  /**
+   * Frees the engine's resources. Leader hints are unsubscribed after any subscription that is still queued.
+   */
   void stop() {
     alarm.setTo(Long.MAX_VALUE);
     synchronized (this) {
@@ -393,7 +415,7 @@ public final class AgentEngine {
     meters.close();
   }
 
-  // ------------------------------------------------------------------ what other threads bring
+  // ------------------------------------------------------------------ inputs from other threads
 
   private PromiseResponse asked(PromiseRequest ask) {
     return ask((c, now) -> c.asked(now, ask));
@@ -437,13 +459,17 @@ public final class AgentEngine {
       drive((c, now) -> c.answered(now, group, number, promisedMillis));
     }
 
-    /** Under the lock; a histogram may be the service's. */
+    /**
+     * Called under the lock. Recording is deferred, because the histogram may belong to the service.
+     */
     @Override
     public void renewed(long tookNanos) {
       afterwards.add(() -> outputs.tally().renewals.record(tookNanos));
     }
 
-    /** Under the lock, and the core knows already. */
+    /**
+     * Called under the lock. The core has already updated its own readiness.
+     */
     @Override
     public void left(String group) {
       GroupRuntime seat = seats.get(group);
@@ -453,7 +479,9 @@ public final class AgentEngine {
       }
     }
 
-    /** Under the lock: until the new checks have passed, no word of the old ones makes it READY. */
+    /**
+     * Called under the lock, so that no result of the old checks makes the member READY before the new checks have passed.
+     */
     @Override
     public void checksChanged(String group, List<GroupCheck> checks) {
       GroupRuntime seat = seats.get(group);
@@ -461,7 +489,9 @@ public final class AgentEngine {
       seat.fitness(healthOf(group).checked(seat.fitness()));
     }
 
-    /** Under the lock. The predecessors stay listed until the last group is joined. */
+    /**
+     * Called under the lock. The predecessors stay in the state directory until the last group has been joined.
+     */
     @Override
     public void joined(String group) {
       if (audience.awaitsFirstAnswer()) {
@@ -488,20 +518,22 @@ public final class AgentEngine {
 
   void position(String group, long position) {
     if (position < 0) {
-      throw new IllegalArgumentException("position: " + position + " is below 0");
+      throw new IllegalArgumentException("position: must not be negative, but is " + position);
     }
     drive((c, now) -> c.setProgress(now, group, seats.get(group).position(position)));
   }
 
   void resyncing(String group, double done) {
     if (!(done >= 0 && done <= 1)) {
-      throw new IllegalArgumentException("done: " + done + " is not between 0 and 1");
+      throw new IllegalArgumentException("the resync progress must be between 0 and 1, but is " + done);
     }
     int permille = (int) Math.round(done * WHOLE_PERMILLE);
     drive((c, now) -> c.setProgress(now, group, seats.get(group).resync(permille)));
   }
 
-  /** What watches over a member changes its fitness. */
+  /**
+   * Applies the results of health checks and resyncs to the member's readiness.
+   */
   private final class HealthListener implements MemberHealth.Listener {
     private final String group;
 
@@ -514,7 +546,9 @@ public final class AgentEngine {
       fitness(group, change);
     }
 
-    /** Judged under the lock, under which memberships end: until then it can become outdated. */
+    /**
+     * Compares the generation under the lock, because a membership can end, and outdate the resync, until the lock is held.
+     */
     @Override
     public void resynced(long generation) {
       fitness(

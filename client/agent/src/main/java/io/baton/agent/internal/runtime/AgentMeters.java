@@ -17,9 +17,7 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * What an agent shows: on its own page, and in the service's registries. No class of Micrometer is
- * named here, so it is loaded where there is none. Guarded by itself, which no thread of the
- * agent's waits for before the end.
+ * Registers an agent's metrics, both on its own metrics page and in the service's registries. This class references no Micrometer class, so it can be loaded without Micrometer. Guarded by its own monitor, which the agent's threads acquire only at shutdown.
  */
 public final class AgentMeters implements MetricsPage.Source {
   private final AgentEngine engine;
@@ -36,21 +34,27 @@ public final class AgentMeters implements MetricsPage.Source {
     this.credentials = credentials;
   }
 
-  /** Empty where it is somebody else's implementation. */
+  /**
+   * Returns the agent's metrics, or empty if the agent is a third-party implementation.
+   */
   public static Optional<AgentMeters> of(Agent agent) {
     return agent instanceof RunningAgent running
         ? Optional.of(running.engine().meters())
         : Optional.empty();
   }
 
-  /** Registers the meters in a registry of the service's, unless they are there. */
+  /**
+   * Registers the meters in one of the service's registries, unless they are already registered there.
+   */
   public synchronized void showIn(Object registry, MeterGroup meters) {
     if (!closed && byRegistry.putIfAbsent(registry, meters) == null) {
       describeAgent(meters);
     }
   }
 
-  /** Has the agent's own page show these too: those of a supervisor. */
+  /**
+   * Adds further meters, such as a supervisor's, to the agent's own metrics page.
+   */
   public synchronized void addToPage(Consumer<MeterGroup> more) {
     additions.add(more);
     page.ifPresent(more);
@@ -63,10 +67,12 @@ public final class AgentMeters implements MetricsPage.Source {
     page = Optional.of(meters);
   }
 
-  /** Leaves the service's registries. */
+  /**
+   * Removes the meters from the service's registries.
+   */
   synchronized void close() {
     closed = true;
-    for (MeterGroup meters : byRegistry.values()) { // a method reference would link Meters
+    for (MeterGroup meters : byRegistry.values()) { // a method reference would link MeterGroup
       meters.remove();
     }
     byRegistry.clear();
@@ -75,7 +81,7 @@ public final class AgentMeters implements MetricsPage.Source {
   private void describeAgent(MeterGroup meters) {
     meters.histogram(
         "baton_agent_renewal_seconds",
-        "From sending a renewal until it is confirmed.",
+        "Time from sending a renewal until it is acknowledged.",
         HistogramBuckets.QUICK,
         tally.renewals);
     for (GroupRuntime seat : engine.seats().all()) {
@@ -92,27 +98,27 @@ public final class AgentMeters implements MetricsPage.Source {
       MeterGroup meters, GroupRuntime seat, Supplier<RoleSnapshot> look) {
     meters.flag("baton_agent_active", "Whether the member is active.", () -> look.get().isActive());
     meters.gauge(
-        "baton_agent_leases", "Leases that it holds, and are valid.", () -> seat.holding().size());
+        "baton_agent_leases", "Number of valid leases that the member holds.", () -> seat.holding().size());
     meters.gauge(
         "baton_agent_epoch",
-        "The epoch under which it is active; 0: it is not.",
+        "Epoch of the member's lease, or 0 if it is not active.",
         () -> look.get().epoch());
     meters.gauge(
         "baton_agent_lease_remaining_seconds",
-        "For how long its lease is sure to last; 0: it has none.",
+        "Time for which the member's lease is guaranteed to stay valid, or 0 if it has none.",
         () -> look.get().remainingMillis() / 1000.0);
     meters.flag(
         "baton_agent_connected",
-        "Whether its session is in touch with the coordinators.",
+        "Whether the agent's session is connected to the coordinators.",
         () -> look.get().connected());
     meters.flag(
         "baton_agent_stuck",
-        "Whether a callback has outlived its interrupt, and still runs.",
+        "Whether a callback is still running after it was interrupted.",
         () -> look.get().stuck());
     for (Readiness readiness : Readiness.values()) {
       meters.flag(
           "baton_agent_readiness",
-          "Whether that is what the member says of itself.",
+          "Whether the member reports this readiness.",
           () -> look.get().readiness() == readiness,
           "readiness",
           MeterGroup.word(readiness));
@@ -122,7 +128,7 @@ public final class AgentMeters implements MetricsPage.Source {
   private static void describeChanges(MeterGroup meters, AgentCounters.OfGroup group) {
     meters.counter(
         "baton_agent_promotions_total",
-        "Leases under which it has become active.",
+        "Number of leases under which the member has become active.",
         group.promotions::get);
     String stops = "Completed stops. Forced: the work was interrupted, or onPassive threw.";
     meters.counter("baton_agent_stops_total", stops, group.cleanStops::get, "kind", "clean");
@@ -131,7 +137,7 @@ public final class AgentMeters implements MetricsPage.Source {
         (cause, count) ->
             meters.counter(
                 "baton_agent_demotions_total",
-                "Leases that have ended after it began to start under them.",
+                "Number of leases that ended after their activation had begun.",
                 count::get,
                 "cause",
                 MeterGroup.word(cause)));
@@ -141,7 +147,7 @@ public final class AgentMeters implements MetricsPage.Source {
     for (CallbackType callback : CallbackType.values()) {
       meters.histogram(
           "baton_agent_callback_seconds",
-          "From when a callback was due until it has returned.",
+          "Time from when a callback was due until it returned.",
           HistogramBuckets.SLOW,
           group.calls(callback),
           "callback",

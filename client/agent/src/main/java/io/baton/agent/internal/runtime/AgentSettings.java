@@ -15,17 +15,16 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An agent, as its builder was told.
- *
- * @param endpoints host:port of coordinators; empty in local mode
- * @param stateDirectory null: none
+ * The validated settings of an agent, as collected by its builder.
+ * @param endpoints the coordinators' addresses as host:port; empty in local mode
+ * @param stateDirectory the state directory, or null if there is none
  * @param proveDeath whether the state directory may prove that earlier processes are dead
- * @param margin zero: the default rule
- * @param closeTimeout null: the default rule
- * @param comesBack whether its process is usually started again after a close
- * @param peers null: it answers no other members
- * @param http where it tells balancers what its members are; empty: nowhere
- * @param runtime null: its own
+ * @param margin the safety margin, or zero for the default
+ * @param closeTimeout the close timeout, or null for the default
+ * @param comesBack whether the process is expected to restart after the agent is closed
+ * @param peers the peer port's settings, or null if there is no peer port
+ * @param http the host:port of the HTTP role endpoints, or an empty string if they are disabled
+ * @param runtime a shared runtime, or null if the agent creates its own
  */
 public record AgentSettings(
     List<String> endpoints,
@@ -46,7 +45,9 @@ public record AgentSettings(
     groups = List.copyOf(groups);
   }
 
-  /** The close timeout as the core takes it. */
+  /**
+   * Returns the close timeout in the form that {@link CoreConfig} expects.
+   */
   long closeNanos() {
     return closeTimeout == null ? CoreConfig.DEFAULT_CLOSE : nanos(closeTimeout);
   }
@@ -56,15 +57,16 @@ public record AgentSettings(
     return Math.max(0, Math.min(TimeUnit.NANOSECONDS.convert(timeout), Long.MAX_VALUE / 4));
   }
 
-  /** Whether the agent runs without coordinators. */
+  /**
+   * Returns whether the agent runs without coordinators.
+   */
   boolean isLocal() {
     return endpoints.isEmpty();
   }
 
   /**
-   * Of an agent whose only member is ready at once, on a runtime that was put together.
-   *
-   * @param together as {@link GroupSettings#together}
+   * Returns the settings of an agent whose only member is READY from the start, and that uses the given runtime.
+   * @param together see {@link GroupSettings#together}
    */
   static AgentSettings of(
       String endpoint,

@@ -31,7 +31,8 @@ final class AgentShutdown {
   private boolean released;
 
   /**
-   * @param ownsRuntime whether no other agent uses it
+   * Creates the shutdown handler of an agent.
+   * @param ownsRuntime whether this agent is the runtime's only user, and so closes it
    */
   AgentShutdown(
       AgentEngine engine,
@@ -45,7 +46,9 @@ final class AgentShutdown {
     engine.afterInput(this::releaseUnattended);
   }
 
-  /** Closes the agent when the process exits. */
+  /**
+   * Registers a JVM shutdown hook that closes the agent.
+   */
   void onExit() {
     Thread hook = new Thread(this::close, "baton-shutdown");
     Runtime.getRuntime().addShutdownHook(hook);
@@ -61,7 +64,8 @@ final class AgentShutdown {
   CompletableFuture<Void> closeAsync(Duration interruptAfter) {
     long nanos = AgentSettings.nanos(interruptAfter);
     engine.close(choose((core, now) -> core.closeWithoutTimeout(now, nanos), true));
-    // On a thread of its own: the caller's stages may block, and the runtime's pools may be gone.
+    // Complete on a new thread, because the caller's stages may block and the runtime's pools may
+    // be gone.
     return freed.thenRunAsync(
         () -> {}, new ThreadPerTaskExecutor(RuntimeThreads.named("baton-closed"), Runnable::run));
   }
@@ -100,8 +104,7 @@ final class AgentShutdown {
   }
 
   /**
-   * Does itself what nobody else comes to. An interrupt is kept for later: what is in use has to be
-   * given back first.
+   * Waits for the shutdown, and drives the engine on this thread in case no other thread does. An interrupt is restored afterwards, because leases and locks have to be released first.
    */
   private void awaitClosed() {
     long begun = System.nanoTime();
@@ -122,7 +125,7 @@ final class AgentShutdown {
       boolean seenBefore = inVain;
       inVain = onlyExitsAreLeft();
       if (seenBefore && inVain) {
-        runtime.log().info("a callback ends the process; nobody waits for its return");
+        runtime.log().info("a callback is blocked in System.exit; closing without waiting for it");
         break;
       }
       try {
@@ -145,18 +148,19 @@ final class AgentShutdown {
     }
   }
 
-  /** What fails now may succeed at the next look. */
+  /**
+   * Ticks the engine and only logs a failure, because the next tick may succeed.
+   */
   private void tick() {
     try {
       engine.tick();
     } catch (RuntimeException | Error e) {
-      runtime.log().error("an agent's core failed while it was closed", e);
+      runtime.log().error("unexpected error in the agent's protocol core during shutdown", e);
     }
   }
 
   /**
-   * Whether what has not stopped yet waits in {@link System#exit}, which waits for shutdown hooks,
-   * which may wait here. It is looked at twice, so that others' last words are sent.
+   * Returns whether all remaining work is blocked in {@link System#exit}. Such a thread waits for the shutdown hooks, one of which may be waiting here. The caller checks twice, so that the final reports of other groups are sent.
    */
   private boolean onlyExitsAreLeft() {
     boolean exits = false;
@@ -170,7 +174,9 @@ final class AgentShutdown {
     return exits;
   }
 
-  /** Under the lock: nobody waits for the end any more, and here it is. */
+  /**
+   * Frees the resources if the shutdown has finished and no thread is waiting in {@code close()}. Called under the lock.
+   */
   private void releaseUnattended() {
     if (!released && closers == 0 && engine.outputs().isClosed() && engine.isQuiet()) {
       runtime.spare().execute(() -> release(0));
@@ -178,10 +184,8 @@ final class AgentShutdown {
   }
 
   /**
-   * Frees what the agent used, unless a callback is still running: then the watchdog has work left,
-   * and the lock of the state directory must outlive the activity. It is freed when that returns.
-   *
-   * @param leaving how many closers wait no longer
+   * Frees the agent's resources, unless a callback is still running. In that case the watchdog still has work to do, and the state directory must stay locked until the work stops, so the resources are freed when the callback returns.
+   * @param leaving the number of threads that have stopped waiting in {@code close()}
    */
   private void release(int leaving) {
     boolean quiet;
@@ -195,14 +199,14 @@ final class AgentShutdown {
     }
     if (!quiet) {
       if (!engine.outputs().hasGivenUp()) {
-        runtime.log().error("closed while a callback is running; its lease runs out by itself");
+        runtime.log().error("the agent was closed while a callback is still running; its lease is left to expire");
       }
       return;
     }
     free(engine::stop);
     if (directory != null) {
       if (engine.outputs().hasGivenUp()) {
-        free(directory::forgetAll); // work under a lock may still run, so nothing is proven dead
+        free(directory::forgetAll); // work under a lock may still run, so allow no proof of death
       }
       free(directory::close);
     }
@@ -218,7 +222,7 @@ final class AgentShutdown {
     try {
       one.run();
     } catch (RuntimeException | Error e) {
-      runtime.log().warn("closing: " + CallbackRun.describe(e), e);
+      runtime.log().warn("error while closing the agent: " + CallbackRun.describe(e), e);
     }
   }
 
@@ -228,7 +232,7 @@ final class AgentShutdown {
       try {
         Runtime.getRuntime().removeShutdownHook(hook);
       } catch (IllegalStateException e) {
-        // The process is ending, and the hook stays.
+        // The JVM is already shutting down, so the hook cannot be removed.
       }
     }
   }

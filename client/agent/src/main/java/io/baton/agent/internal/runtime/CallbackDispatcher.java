@@ -5,9 +5,7 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds a thread for each call of one group's listener: one of those for callbacks, or a spare one
- * where the call must not wait and they refuse it or don't come to it. What nobody takes is
- * stranded, for whoever notices. Under the agent's lock.
+ * Finds a thread for each call to one group's listener. It uses the callback pool, and falls back to a spare thread if the call is urgent and the pool rejects it or does not start it in time. An urgent call that no pool starts is stranded, and any thread that detects this may run it. Guarded by the agent's lock.
  */
 final class CallbackDispatcher {
   private static final long PATIENCE_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
@@ -26,12 +24,16 @@ final class CallbackDispatcher {
     this.spare = spare;
   }
 
-  /** The latest call; any thread may ask. */
+  /**
+   * Returns the latest call. Thread-safe.
+   */
   @Nullable CallbackRun present() {
     return present;
   }
 
-  /** Takes on a call. {@link #look} starts it. */
+  /**
+   * Accepts a call, which the next {@link #look} starts.
+   */
   void begin(CallbackRun next, long now) {
     since = now;
     queued = false;
@@ -41,10 +43,7 @@ final class CallbackDispatcher {
   }
 
   /**
-   * Does what it takes to start the present call; returns when to look again.
-   *
-   * <p>A call that no thread can be found for counts as slow: to call it failed would say of an
-   * onPassive that never ran that the activity has stopped.
+   * Tries to start the current call, and returns when to try again. <p>A call that gets no thread counts as slow, not as failed. Otherwise an {@code onPassive} that never ran would be taken to mean that the work has stopped.
    */
   long look(long now) {
     CallbackRun call = present;
@@ -74,7 +73,9 @@ final class CallbackDispatcher {
     }
   }
 
-  /** A call that must run and that no thread has come to; null: there is none. */
+  /**
+   * Returns the urgent call that no thread has started in time, or null if there is none.
+   */
   @Nullable CallbackRun stranded(long now) {
     CallbackRun call = present;
     return call == null || call.hasBegun() || now < strandedAt ? null : call;

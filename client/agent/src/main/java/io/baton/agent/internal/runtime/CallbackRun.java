@@ -9,11 +9,12 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One call of a listener: it can be interrupted from outside, and says when it has returned and
- * how.
+ * One call to a listener. It can be interrupted by other threads, and reports its result when it completes.
  */
 public final class CallbackRun implements Runnable {
-  /** What is called. */
+  /**
+   * The listener invocation to run.
+   */
   interface Call {
     CompletionStage<?> call() throws Exception;
   }
@@ -30,8 +31,9 @@ public final class CallbackRun implements Runnable {
   private boolean interrupted;
 
   /**
-   * @param urgent whether it may not wait for a thread
-   * @param returned told once, with an error's text or null, on whatever thread
+   * Creates a call.
+   * @param urgent returns whether the call must not wait for a thread
+   * @param returned called once, on an arbitrary thread, with a description of the error, or with null on success
    */
   CallbackRun(Call call, BooleanSupplier urgent, Consumer<@Nullable String> returned) {
     this.call = call;
@@ -47,7 +49,9 @@ public final class CallbackRun implements Runnable {
     return begun.get();
   }
 
-  /** Calls once, however many threads it was given to. */
+  /**
+   * Invokes the listener once, even if this object was submitted to several threads.
+   */
   @Override
   public void run() {
     if (begun.compareAndSet(false, true)) {
@@ -59,7 +63,7 @@ public final class CallbackRun implements Runnable {
     CompletionStage<?> stage;
     begin();
     try {
-      stage = Objects.requireNonNull(call.call(), "the listener returned no stage");
+      stage = Objects.requireNonNull(call.call(), "the listener returned null instead of a CompletionStage");
     } catch (Throwable e) {
       end();
       tell(e);
@@ -71,7 +75,9 @@ public final class CallbackRun implements Runnable {
     }
   }
 
-  /** False: there is no memory to wait for its end with, which says nothing about that. */
+  /**
+   * Subscribes to the stage's completion. Returns false if there is not enough memory to subscribe. That reveals nothing about the call's result, so the caller retries.
+   */
   private boolean follows(CompletionStage<?> stage) {
     try {
       stage.whenComplete((nothing, error) -> tell(error));
@@ -93,7 +99,9 @@ public final class CallbackRun implements Runnable {
     }
   }
 
-  /** False: who is told has no memory for it, say. He has to know, or nothing follows. */
+  /**
+   * Delivers the result. Returns false if the receiver throws, for example because it is out of memory. The caller retries, because the core makes no progress without the result.
+   */
   private boolean hears(@Nullable String text) {
     try {
       returned.accept(text);
@@ -103,12 +111,16 @@ public final class CallbackRun implements Runnable {
     }
   }
 
-  /** What it ended with; null while it has not, or where it ended well. */
+  /**
+   * Returns the call's exception, or null if the call has not completed or has succeeded.
+   */
   @Nullable Throwable thrown() {
     return thrown;
   }
 
-  /** Whatever the user's exception makes of its own text. */
+  /**
+   * Describes a user's exception, even if its {@code toString} throws.
+   */
   public static String describe(Throwable error) {
     try {
       return String.valueOf(error.toString());
@@ -124,13 +136,17 @@ public final class CallbackRun implements Runnable {
     }
   }
 
-  /** No interrupt of this call reaches what the thread does next. */
+  /**
+   * Detaches the thread and clears its interrupt flag, so that an interrupt of this call cannot affect the thread's next task.
+   */
   private synchronized void end() {
     thread = null;
     Thread.interrupted();
   }
 
-  /** Whether its return has been told. */
+  /**
+   * Returns whether the call has completed.
+   */
   boolean isOver() {
     return told.get();
   }
@@ -143,7 +159,9 @@ public final class CallbackRun implements Runnable {
     return thread == Thread.currentThread();
   }
 
-  /** Interrupts the call, now or as soon as it begins. */
+  /**
+   * Interrupts the call, either now or as soon as it begins.
+   */
   synchronized void interrupt() {
     interrupted = true;
     if (thread != null) {

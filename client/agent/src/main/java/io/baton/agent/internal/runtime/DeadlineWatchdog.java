@@ -10,10 +10,7 @@ import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Wakes agents when time alone changes something: threads of its own at the highest priority, which
- * do no I/O and wait for no lock that is held for longer than microseconds (rule 15). They look at
- * the clock every 50 ms at least, since a suspension moves deadlines. There are two, each of which
- * is enough, in case one is held up all the same.
+ * Wakes agents when their deadlines are due. <p>The watchdog must never be blocked (protocol rule 15). It has its own threads at the highest priority, which do no I/O and wait for no lock that is held for more than microseconds. They read the clock at least every 50 ms, because a suspension of the machine brings deadlines forward. One thread would be enough; the second takes over if the first stalls anyway.
  */
 public final class DeadlineWatchdog implements AutoCloseable {
   private static final int THREADS = 2;
@@ -26,13 +23,17 @@ public final class DeadlineWatchdog implements AutoCloseable {
   private final Condition changed = lock.newCondition();
   private final AtomicBoolean lent = new AtomicBoolean();
 
-  /** Of those that are set, each of which knows the next. */
+  /**
+   * The head of the linked list of alarms that are set.
+   */
   private @Nullable Alarm first;
 
   private int suspensions;
   private volatile boolean closed;
 
-  /** One that nobody runs, but for {@link #wakeDue}. */
+  /**
+   * Creates a watchdog without threads. Until it is started, only {@link #wakeDue} fires alarms.
+   */
   DeadlineWatchdog(AgentClock clock, AsyncLog log) {
     this.clock = clock;
     this.log = log;
@@ -40,7 +41,7 @@ public final class DeadlineWatchdog implements AutoCloseable {
   }
 
   @SuppressWarnings(
-      "ThreadPriorityCheck") // nothing relies on it; it helps where the platform heeds it
+      "ThreadPriorityCheck") // only a hint; correctness does not depend on it
   DeadlineWatchdog start() {
     for (int i = 1; i <= THREADS; i++) {
       Thread thread = new Thread(this::run, "baton-watchdog-" + i);
@@ -51,7 +52,9 @@ public final class DeadlineWatchdog implements AutoCloseable {
     return this;
   }
 
-  /** When one agent is to be woken. To set it takes no memory. */
+  /**
+   * The wake-up time of one agent. Setting an alarm does not allocate.
+   */
   public final class Alarm {
     private final Runnable wake;
     private long at = Long.MAX_VALUE;
@@ -63,9 +66,7 @@ public final class DeadlineWatchdog implements AutoCloseable {
     }
 
     /**
-     * Sets when it goes off; {@code Long.MAX_VALUE}: not at all. Any thread may call it. One that
-     * is being woken is through with its core by then, so that it can be woken by another thread,
-     * too, however long the first is held up by what comes after.
+     * Sets the time at which the alarm fires, or disables it for {@code Long.MAX_VALUE}. Thread-safe. <p>A firing alarm's action has finished with its core when it calls this method. From then on another thread may fire the alarm again, however long the first thread is delayed by its remaining work.
      */
     public void setTo(long agentNanos) {
       lock.lock();
@@ -91,7 +92,7 @@ public final class DeadlineWatchdog implements AutoCloseable {
       try {
         wake.run();
       } catch (Throwable e) {
-        log.error("an agent's core failed", e);
+        log.error("unexpected error in the agent's protocol core", e);
       } finally {
         ringing = false;
       }
@@ -99,18 +100,15 @@ public final class DeadlineWatchdog implements AutoCloseable {
   }
 
   /**
-   * Makes an alarm that is not set.
-   *
-   * @param wake runs on a thread of the watchdog's, and sets the alarm anew: where it fails to, it
-   *     runs again after a pause
+   * Creates an alarm that is not set.
+   * @param wake runs on a watchdog thread, and must set the alarm again. If it does not, it runs again after a short delay
    */
   public Alarm alarm(Runnable wake) {
     return new Alarm(wake);
   }
 
   /**
-   * Runs on the calling thread what nobody else can be found for, which may take any time; not if
-   * another does so already, or nobody would look at the clock.
+   * Runs a task that no other thread has picked up on the calling watchdog thread, however long it takes. Does nothing if the other watchdog thread is already running such a task, because one thread must keep checking the clock.
    */
   void lend(Runnable stranded) {
     if (lent.compareAndSet(false, true)) {
@@ -133,17 +131,21 @@ public final class DeadlineWatchdog implements AutoCloseable {
     }
   }
 
-  /** Takes no memory, minds no interrupt, and never throws: nobody would catch it. */
+  /**
+   * Pauses after a failure, and logs it. The pause neither allocates nor reacts to interrupts. Never throws, because that would end the watchdog thread.
+   */
   private void pause(Throwable failure) {
     LockSupport.parkNanos(PAUSE_AFTER_FAILURE_NANOS);
     try {
-      log.error("the watchdog failed and goes on", failure);
+      log.error("unexpected error in the deadline watchdog; continuing", failure);
     } catch (Throwable e) {
-      // There is no memory for the words.
+      // There is not even enough memory to log.
     }
   }
 
-  /** Wakes whoever is due. */
+  /**
+   * Fires all alarms that are due.
+   */
   void wakeDue() {
     for (Alarm alarm = takeDue(); alarm != null; alarm = takeDue()) {
       alarm.goOff();
@@ -187,7 +189,9 @@ public final class DeadlineWatchdog implements AutoCloseable {
     gone.next = null;
   }
 
-  /** Of those that nobody is being woken by. */
+  /**
+   * Returns the earliest alarm that is not currently firing.
+   */
   private @Nullable Alarm earliest() {
     Alarm earliest = null;
     for (Alarm each = first; each != null; each = each.next) {
@@ -198,7 +202,9 @@ public final class DeadlineWatchdog implements AutoCloseable {
     return earliest;
   }
 
-  /** Returns when somebody is due. */
+  /**
+   * Blocks until an alarm is due.
+   */
   private void awaitDue() throws InterruptedException {
     lock.lock();
     try {

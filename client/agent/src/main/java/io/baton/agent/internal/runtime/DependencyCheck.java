@@ -17,18 +17,14 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 
 /**
- * SLF4J, gRPC and protobuf, tried before anything relies on them. Classes are loaded when they are
- * first needed: one that is missing, or of another version, would fail in some thread later on,
- * again and again, while the service waits for a role.
+ * Verifies at startup that SLF4J, gRPC and protobuf are usable. Classes are loaded lazily, so a missing or incompatible one would otherwise fail repeatedly on a background thread while the service waits for a role.
  */
 final class DependencyCheck {
   private DependencyCheck() {}
 
   /**
-   * Takes a logger, writes and reads a message of each kind, and makes a connection ready without
-   * opening it.
-   *
-   * @throws IllegalStateException something of that is impossible in this process
+   * Creates a logger, serializes and parses a message of each type, and builds a channel without connecting it.
+   * @throws IllegalStateException if any of these steps fails
    */
   static void check() {
     try {
@@ -50,10 +46,7 @@ final class DependencyCheck {
       }
     } catch (RuntimeException | LinkageError | ServiceConfigurationError e) {
       throw new IllegalStateException(
-          "the agent can't use its libraries: "
-              + root(e)
-              + ". io.baton:baton-agent brings gRPC and protobuf, under names of its own: take that"
-              + " jar, whole, and org.slf4j:slf4j-api beside it",
+          "the agent cannot use its dependencies: " + root(e) + ". io.baton:baton-agent contains shaded copies of gRPC and protobuf; put that jar on the class path unmodified, together with org.slf4j:slf4j-api",
           e);
     }
   }
@@ -66,7 +59,7 @@ final class DependencyCheck {
   private static void require(@Nullable Object provider, String what) {
     if (provider == null) {
       throw new IllegalStateException(
-          "gRPC finds no provider of " + what + " in META-INF/services");
+          "gRPC cannot find a provider for " + what + " in META-INF/services");
     }
   }
 

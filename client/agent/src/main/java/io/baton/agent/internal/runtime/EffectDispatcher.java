@@ -30,15 +30,17 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Does what a core wants done, by handing it to somebody else at once: network to the outbox,
- * callbacks to their threads, lines to the log's. It acts first and logs then. Called under the
- * agent's lock.
+ * Carries out the core's effects by handing each to another thread immediately: network operations to the outbox, callbacks to their pool, and log lines to the logging thread. Each effect is performed before it is logged. Called under the agent's lock.
  */
 final class EffectDispatcher implements CoreEffects {
-  /** What a halted process ends with: EX_TEMPFAIL, so that a supervisor starts it again. */
+  /**
+   * The exit code of a halted process. It is EX_TEMPFAIL, so that a supervisor restarts the process.
+   */
   private static final int HALT_STATUS = 75;
 
-  /** Where the returns of callbacks go, and joins that succeeded. */
+  /**
+   * Receives the results of effects, and the core's notifications that the engine has to act on.
+   */
   interface Inputs extends SessionStream.Receiver {
     void returned(LeaseLifecycle tenure, CallbackType which, @Nullable String error);
 
@@ -91,7 +93,9 @@ final class EffectDispatcher implements CoreEffects {
     this.troubles = new ProblemReporter(log);
   }
 
-  /** Sends and tells what no thread could be found for; false if there still is none. */
+  /**
+   * Retries the sends and notifications for which no thread was available. Returns false if there still is none.
+   */
   boolean retry() {
     boolean done = outbox.retry();
     for (ObserverMailbox observer : observers) {
@@ -100,7 +104,9 @@ final class EffectDispatcher implements CoreEffects {
     return done;
   }
 
-  /** The agent has shut down. */
+  /**
+   * Stops the transport, because the agent has shut down.
+   */
   void stop() {
     outbox.execute(transport::stop);
   }
@@ -147,7 +153,9 @@ final class EffectDispatcher implements CoreEffects {
     seat(first).runOnPassive(tenures, cause, timed(first, CallbackType.ON_PASSIVE));
   }
 
-  /** Where the return of a call goes that is due now: to the core first. */
+  /**
+   * Returns the receiver for the result of a call that is due now. It passes the result to the core first, and then records the call's duration.
+   */
   private Consumer<@Nullable String> timed(LeaseLifecycle first, CallbackType which) {
     DurationRecorder calls = tally.of(first.group()).calls(which);
     long due = clock.nanos();
@@ -166,7 +174,7 @@ final class EffectDispatcher implements CoreEffects {
   @Override
   public void interrupt(LeaseLifecycle tenure) {
     seat(tenure).interrupt();
-    log.warn(tenure + ": a callback takes too long and was interrupted");
+    log.warn(tenure + ": a callback did not return in time and was interrupted");
   }
 
   @Override
@@ -195,7 +203,7 @@ final class EffectDispatcher implements CoreEffects {
     HeldLease lease = seat(tenure).lease(tenure);
     seat(tenure).stuck();
     emergencies.execute(() -> stop(lease));
-    log.error(tenure + ": a callback outlived its interrupt; the emergency hook is run");
+    log.error(tenure + ": a callback is still running after its interrupt; running the emergency hook");
   }
 
   private void stop(HeldLease lease) {
@@ -206,7 +214,9 @@ final class EffectDispatcher implements CoreEffects {
     }
   }
 
-  /** Without a word: whatever it took to say one might hang. */
+  /**
+   * Halts the process without logging, because logging might hang.
+   */
   @Override
   public void halt(LeaseLifecycle tenure) {
     Runtime.getRuntime().halt(HALT_STATUS);
@@ -227,7 +237,7 @@ final class EffectDispatcher implements CoreEffects {
     return seats.get(tenure.group());
   }
 
-  // ------------------------------------------------------------------ news
+  // ------------------------------------------------------------------ notifications
 
   @Override
   public void renewed(long tookNanos) {
@@ -293,14 +303,12 @@ final class EffectDispatcher implements CoreEffects {
   public void gaveUp(String unfinished) {
     gaveUp = true;
     log.error(
-        "close() timed out while these were still in use: "
-            + unfinished
-            + ". They are not released and no longer renewed, so another member can take them"
-            + " once the TTL has run out, even if the work is still running. Raise the close"
-            + " timeout if the work needs more time");
+        "close() timed out while these were still in use: " + unfinished + ". They are not released and no longer renewed, so another member can take them once the TTL has expired, even if the work is still running. Raise the close timeout if the work needs more time");
   }
 
-  /** Whether the close timeout passed while leases or locks were still in use. */
+  /**
+   * Returns whether the close timeout passed while leases or locks were still in use.
+   */
   boolean hasGivenUp() {
     return gaveUp;
   }

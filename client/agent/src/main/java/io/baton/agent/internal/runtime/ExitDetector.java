@@ -2,11 +2,15 @@ package io.baton.agent.internal.runtime;
 
 import org.jspecify.annotations.Nullable;
 
-/** Who ends the process waits for its shutdown hooks, and never returns. */
+/**
+ * Detects a thread that is blocked in {@code System.exit}. Such a thread waits for the shutdown hooks and never returns, so {@code close()} must not wait for it.
+ */
 final class ExitDetector {
   private ExitDetector() {}
 
-  /** Whether that thread is in {@link System#exit}. */
+  /**
+   * Returns whether the thread is inside {@link System#exit}.
+   */
   static boolean isIn(@Nullable Thread thread) {
     if (thread != null) {
       for (StackTraceElement frame : thread.getStackTrace()) {

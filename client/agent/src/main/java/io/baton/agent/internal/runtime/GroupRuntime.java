@@ -27,8 +27,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One group of an agent: its listener, the leases handed to it, and who is active. Changed under
- * the agent's lock.
+ * The runtime state of one of an agent's groups: the listener, the leases that were passed to it, and the view of the active members. Modified under the agent's lock.
  */
 final class GroupRuntime {
   private static final CompletionStage<?> DONE = CompletableFuture.completedStage(null);
@@ -52,9 +51,10 @@ final class GroupRuntime {
   private ReadinessEvaluator fitness;
 
   /**
-   * @param afterwards takes what is done when the agent's lock is free again
-   * @param health asked when the first lease begins
-   * @param tasksReturned tells the core that the last task of a lease being released has returned
+   * Creates the state of a group.
+   * @param afterwards accepts actions to run once the agent's lock has been released
+   * @param health supplies the member's health checks; not called before the first lease starts
+   * @param tasksReturned notifies the core that the last task of a lease that is being released has returned
    */
   GroupRuntime(
       GroupSettings settings,
@@ -76,7 +76,7 @@ final class GroupRuntime {
             settings.reasonFor(settings.readiness(), ""),
             checked.whileActive() || (checked.checks().isEmpty() && checked.movements().isEmpty())
                 ? Verdict.WELL
-                : new Verdict(Verdict.State.UNKNOWN, "its checks have not passed yet"),
+                : new Verdict(Verdict.State.UNKNOWN, "health checks have not passed yet"),
             checked.resync() != null);
   }
 
@@ -119,17 +119,23 @@ final class GroupRuntime {
     picture = new ActiveMembersView(slots, present);
   }
 
-  /** The lease of a slot that is valid now and not being released. Any thread may ask. */
+  /**
+   * Returns the slot's lease if it is currently valid and not being released. Thread-safe.
+   */
   Optional<HeldLease> holding(int slot) {
     return Optional.ofNullable(holding.get(slot)).filter(HeldLease::isActive);
   }
 
-  /** As above, valid now or not; null: there is none. Any thread may ask. */
+  /**
+   * Returns the slot's lease, whether or not it is valid, or null if there is none or it is being released. Thread-safe.
+   */
   @Nullable HeldLease present(int slot) {
     return holding.get(slot);
   }
 
-  /** Those of all slots, by slot. Any thread may ask. */
+  /**
+   * Returns the leases that are currently valid and not being released, ordered by slot. Thread-safe.
+   */
   List<HeldLease> holding() {
     return holding.values().stream().filter(HeldLease::isActive).toList();
   }
@@ -154,19 +160,20 @@ final class GroupRuntime {
 
   // ------------------------------------------------------------------ callbacks
 
-  /** Either throws and calls nothing, or it will be called. So does the next one. */
+  /**
+   * Schedules {@code onActive}. If this method throws, the listener is not called. Otherwise the call is guaranteed to run.
+   */
   void runOnActive(List<LeaseLifecycle> tenures, Consumer<@Nullable String> returned) {
     List<HeldLease> begun = leases(tenures);
     run(
         new CallbackRun(
             () -> onActive(begun),
-            () -> begun.stream().allMatch(HeldLease::hasEnded), // it has only to say so
+            () -> begun.stream().allMatch(HeldLease::hasEnded), // only has to report the failure
             returned));
   }
 
   /**
-   * As above. All the memory that it takes to call the listener is taken here: a lack of it within
-   * the call would count as the listener's return.
+   * Schedules {@code onPassive}. If this method throws, the listener is not called. Otherwise the call is guaranteed to run. All memory for the call is allocated here, because running out of memory inside the call would be mistaken for the listener's return.
    */
   void runOnPassive(
       List<LeaseLifecycle> tenures, Cause cause, Consumer<@Nullable String> returned) {
@@ -188,8 +195,7 @@ final class GroupRuntime {
   }
 
   /**
-   * Leases that ended before a thread was free are not started: their onPassive is left out. One
-   * that has not ended is never left out, or it would count as started: all fail instead.
+   * Calls the listener. Leases that ended before a thread became available are not started, and get no {@code onPassive}. A lease that has not ended is never skipped, because it would count as started. If such a lease is not held, the whole call fails instead.
    */
   private CompletionStage<?> onActive(List<HeldLease> begun) throws Exception {
     List<HeldLease> live = begun.stream().filter(lease -> !lease.hasEnded()).toList();
@@ -205,7 +211,7 @@ final class GroupRuntime {
 
   private CompletionStage<?> onPassive(List<HeldLease> ended, List<Lease> told, Cause cause)
       throws Exception {
-    for (int i = 0; i < ended.size(); i++) { // an iterator takes memory
+    for (int i = 0; i < ended.size(); i++) { // an iterator would allocate
       gate.awaitExit(ended.get(i));
       called.remove(ended.get(i));
     }
@@ -213,8 +219,7 @@ final class GroupRuntime {
   }
 
   /**
-   * Runs a task on this thread if that lease, which may be none, is held and not being released;
-   * otherwise returns false. From here on onPassive waits for its end.
+   * Runs a task on the calling thread if the lease is not null, is held, and is not being released. Returns whether the task ran. {@code onPassive} waits until the task has returned.
    */
   <E extends Exception> boolean runUnder(@Nullable HeldLease lease, LeaseTask<E> task) throws E {
     if (lease == null) {
@@ -243,42 +248,56 @@ final class GroupRuntime {
     return true;
   }
 
-  /** The member failed at a lease; by what its last call threw, if it did. */
+  /**
+   * Records a failure of the member, along with the last call's exception if there is one.
+   */
   void failed(String what) {
     failure = what;
     CallbackRun last = calls.present();
     cause = last == null ? null : last.thrown();
   }
 
-  /** What it threw when it failed so, if it did. */
+  /**
+   * Returns the exception that caused the given failure, or null if there is none.
+   */
   @Nullable Throwable causeOf(String what) {
     return what.equals(failure) ? cause : null;
   }
 
-  /** Whether the calling thread is inside the group's listener or its task. Any thread may ask. */
+  /**
+   * Returns whether the calling thread is inside the group's listener or one of its tasks. Thread-safe.
+   */
   boolean runsOnThisThread() {
     CallbackRun present = calls.present();
     return gate.isWorker() || (present != null && present.isOnThisThread());
   }
 
-  /** Whether a callback or task of the group's waits for the end of the process. */
+  /**
+   * Returns whether one of the group's callbacks or tasks is blocked in {@code System.exit}.
+   */
   boolean isExiting() {
     CallbackRun present = calls.present();
     return gate.isExiting() || (present != null && present.isExiting());
   }
 
-  /** Whether nobody is called, nor has been who is to be called again. */
+  /**
+   * Returns whether no callback is running, and no started lease still awaits its {@code onPassive}.
+   */
   boolean isIdle() {
     CallbackRun present = calls.present();
     return called.isEmpty() && (present == null || present.isOver());
   }
 
-  /** Whether what it held has ended or is being released, and its onPassive has not returned. */
+  /**
+   * Returns whether the member's leases have ended or are being released, and {@code onPassive} is still outstanding.
+   */
   boolean isStopping() {
     return holding.isEmpty() && !called.isEmpty();
   }
 
-  /** Whether a callback has outlived its interrupt and still runs. */
+  /**
+   * Returns whether a callback is still running after it was interrupted.
+   */
   boolean isStuck() {
     return stuck && !isIdle();
   }
@@ -287,7 +306,9 @@ final class GroupRuntime {
     stuck = true;
   }
 
-  /** Interrupts the tenure's tasks once the lock is free; then runs {@code ifAny} if it had any. */
+  /**
+   * Interrupts the lease's tasks once the lock has been released, and then runs {@code ifAny} if there were any.
+   */
   void interruptTasks(LeaseLifecycle tenure, Runnable ifAny) {
     HeldLease lease = lease(tenure);
     afterwards.accept(
@@ -298,7 +319,9 @@ final class GroupRuntime {
         });
   }
 
-  /** The reason if the latest call threw a {@link ForcedStopException}, otherwise null. */
+  /**
+   * Returns the reason if the latest call threw a {@link ForcedStopException}, and null otherwise.
+   */
   @Nullable String forcedStop() {
     CallbackRun last = calls.present();
     Throwable thrown = last == null ? null : last.thrown();
@@ -315,7 +338,9 @@ final class GroupRuntime {
     }
   }
 
-  /** A release has begun or was withdrawn, and the lease is still valid. */
+  /**
+   * Stops or resumes admitting work, because a release of a valid lease has begun or was withdrawn.
+   */
   void admissionChanged(LeaseLifecycle tenure) {
     HeldLease lease = lease(tenure);
     if (tenure.isReleaseRequested()) {

@@ -6,7 +6,9 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
 
-/** The groups of an agent, in the order they were named; unchanged once the agent runs. */
+/**
+ * The agent's groups, in the order in which they were configured. Not modified once the agent has started.
+ */
 final class GroupRuntimes {
   private final Map<String, GroupRuntime> seats = new LinkedHashMap<>();
 
@@ -17,7 +19,7 @@ final class GroupRuntimes {
   GroupRuntime get(String group) {
     GroupRuntime seat = seats.get(group);
     if (seat == null) {
-      throw new IllegalArgumentException("group " + group + ": the agent does not belong to it");
+      throw new IllegalArgumentException("the agent does not belong to group " + group);
     }
     return seat;
   }

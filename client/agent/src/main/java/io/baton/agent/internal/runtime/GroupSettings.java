@@ -7,8 +7,7 @@ import io.baton.agent.internal.protocol.ReportedLocation;
 import java.util.Map;
 
 /**
- * One group an agent belongs to, as its builder was told.
- *
+ * The validated settings of one of an agent's groups, as collected by the builder.
  * @param together whether the listener takes several leases in one call
  * @param managed whether the program set SYNCING explicitly, and so manages readiness itself
  */

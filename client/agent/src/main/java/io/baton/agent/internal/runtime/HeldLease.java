@@ -7,7 +7,9 @@ import io.baton.agent.internal.protocol.LeaseLifecycle;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** What the service sees of a tenure. */
+/**
+ * The service's view of a lease: implements {@link Lease} on top of a {@link LeaseLifecycle}.
+ */
 final class HeldLease implements Lease {
   private final LeaseLifecycle tenure;
   private final AgentClock clock;
@@ -49,7 +51,9 @@ final class HeldLease implements Lease {
     }
   }
 
-  /** Whether it is over for good, once it has begun; one that is not held may be confirmed yet. */
+  /**
+   * Returns whether the lease has ended permanently. A lease that is merely not held may still be confirmed. Meaningful only after the lease was started.
+   */
   boolean hasEnded() {
     return tenure.hasEnded();
   }
@@ -85,14 +89,15 @@ final class HeldLease implements Lease {
   }
 
   /**
-   * Counts a task before it looks at {@link #isReleaseRequested}. The core sets that flag before it
-   * reads the count, so at least one of the two sees the other, and the core needs no lock.
+   * Counts a task before the task reads {@link #isReleaseRequested}. The core sets that flag before it reads the count, so at least one side sees the other's write, and the core needs no lock.
    */
   void taskBegins() {
     tasksInFlight.incrementAndGet();
   }
 
-  /** Returns true if a release may have been waiting for this task alone. */
+  /**
+   * Uncounts a task, and returns whether a release may have been waiting for this task alone.
+   */
   boolean taskEnded() {
     return tasksInFlight.decrementAndGet() == 0 && tenure.isReleaseRequested();
   }

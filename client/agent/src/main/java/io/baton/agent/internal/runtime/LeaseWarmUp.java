@@ -20,9 +20,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lives through a lease in made-up time, before there is a real one: whatever its end takes of
- * classes is loaded while there is a class path. That of a service whose files were replaced, or
- * which may open no more of them, is gone when an activity has to end.
+ * Runs one lease through its whole lifecycle in simulated time, before the first real lease. This loads all classes that are needed to end a lease. Loading them later could fail at the worst moment, if the service's files have been replaced or the process has run out of file descriptors.
  */
 final class LeaseWarmUp implements AgentClock, RoleListener {
   private static final AtomicBoolean HELD = new AtomicBoolean();
@@ -36,14 +34,18 @@ final class LeaseWarmUp implements AgentClock, RoleListener {
 
   private LeaseWarmUp() {}
 
-  /** The first time only. */
+  /**
+   * Runs the warm-up, but only on the first call in this process.
+   */
   static void hold(CoordinatorChannels unused) {
     if (HELD.compareAndSet(false, true)) {
       new LeaseWarmUp().run(unused);
     }
   }
 
-  /** Nobody else has a part in it: no thread is to be had, and what is logged stays unwritten. */
+  /**
+   * Runs the warm-up entirely on the calling thread. Its pools have no threads, and its log is never written.
+   */
   private void run(CoordinatorChannels network) {
     ScheduledThreadPoolExecutor nobody = new ScheduledThreadPoolExecutor(0);
     nobody.shutdown();
@@ -109,7 +111,7 @@ final class LeaseWarmUp implements AgentClock, RoleListener {
         true);
   }
 
-  // ------------------------------------------------------------------ the service's part
+  // ------------------------------------------------------------------ listener
 
   @Override
   public void onActive(Lease lease) {
@@ -131,7 +133,7 @@ final class LeaseWarmUp implements AgentClock, RoleListener {
     throw new ForcedStopException("rehearsal");
   }
 
-  // ------------------------------------------------------------------ time
+  // ------------------------------------------------------------------ clock
 
   private void pass(long millis) {
     nanos += millis * 1_000_000;

@@ -10,11 +10,15 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
-/** Every kind of listener as one that takes several leases and returns a stage. */
+/**
+ * Adapts each listener type to {@link AsyncShardListener}, which takes several leases and returns a stage.
+ */
 public final class ListenerAdapter {
   private static final CompletionStage<?> DONE = CompletableFuture.completedStage(null);
 
-  /** Hears of nothing. */
+  /**
+   * A listener that does nothing.
+   */
   public static final AsyncShardListener NOBODY =
       new AsyncShardListener() {
         @Override
@@ -30,7 +34,9 @@ public final class ListenerAdapter {
 
   private ListenerAdapter() {}
 
-  /** One that is called for a single lease at a time. */
+  /**
+   * Adapts a non-blocking listener. The result must be called with a single lease at a time.
+   */
   public static AsyncShardListener of(AsyncRoleListener listener) {
     return new AsyncShardListener() {
       @Override
@@ -45,7 +51,9 @@ public final class ListenerAdapter {
     };
   }
 
-  /** One that blocks, and is called for a single lease at a time. */
+  /**
+   * Adapts a blocking listener. The result must be called with a single lease at a time.
+   */
   public static AsyncShardListener of(RoleListener listener) {
     return new AsyncShardListener() {
       @Override
@@ -62,7 +70,9 @@ public final class ListenerAdapter {
     };
   }
 
-  /** One that blocks. */
+  /**
+   * Adapts a blocking shard listener.
+   */
   public static AsyncShardListener of(ShardListener listener) {
     return new AsyncShardListener() {
       @Override

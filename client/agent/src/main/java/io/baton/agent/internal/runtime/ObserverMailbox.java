@@ -10,9 +10,7 @@ import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What one observer has still to be told: the latest view of each group. It is told of one at a
- * time, in order; views that were overtaken while it was busy are left out, so that an observer
- * that blocks holds one thread and nothing grows. Changing a view never blocks.
+ * Delivers the latest view of each group to one observer, one at a time and in order. Views that are superseded while the observer is busy are dropped, so a blocked observer occupies one thread and no queue grows. Submitting a view never blocks.
  */
 final class ObserverMailbox {
   private final ActiveObserver observer;
@@ -27,7 +25,9 @@ final class ObserverMailbox {
     this.log = log;
   }
 
-  /** Without a thread to tell it, the view waits for the next change, or a {@link #retry}. */
+  /**
+   * Submits a view. If no thread is available, the view waits for the next change or {@link #retry}.
+   */
   void changed(String group, List<ActiveMember> present) {
     synchronized (untold) {
       untold.put(group, present);
@@ -35,7 +35,9 @@ final class ObserverMailbox {
     boolean unused = retry();
   }
 
-  /** Has told what waits; false if there still is no thread for it. */
+  /**
+   * Schedules the delivery of pending views. Returns false if there still is no thread available.
+   */
   boolean retry() {
     synchronized (untold) {
       if (telling || untold.isEmpty()) {
@@ -58,7 +60,7 @@ final class ObserverMailbox {
     for (Map.Entry<String, List<ActiveMember>> view = next(); view != null; view = next()) {
       try {
         observer.changed(view.getKey(), view.getValue());
-      } catch (Throwable e) { // Kotlin and Scala throw checked exceptions undeclared
+      } catch (Throwable e) { // Kotlin and Scala can throw undeclared checked exceptions
         log.error(
             "an observer of group " + view.getKey() + " failed: " + CallbackRun.describe(e), e);
       }

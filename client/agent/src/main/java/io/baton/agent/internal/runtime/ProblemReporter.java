@@ -12,11 +12,12 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What keeps an agent, or its members, from being active. Whoever asks is told at once; the log is
- * told once, at WARN, and that it is over. Called under the agent's lock.
+ * Tracks the problems that prevent an agent from working, or its members from becoming active. A problem is visible to queries immediately. It is logged once at WARN, and its resolution is logged too. Called under the agent's lock.
  */
 final class ProblemReporter {
-  /** For as long a member may get ready, or be drained, without a word in the log. */
+  /**
+   * How long a member may be not ready yet, or drained, before that is logged.
+   */
   private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(30);
 
   private final AsyncLog log;
@@ -29,18 +30,16 @@ final class ProblemReporter {
   }
 
   /**
-   * What a group's member stands before.
-   *
-   * @param known whether the log has been told of it
-   * @param mentioned whether it has been told of anything since all was well
+   * The current problem of the member in one group.
+   * @param known whether this text has been logged
+   * @param mentioned whether any problem has been logged since the member last had none
    */
   private record Standing(String text, long sinceNanos, boolean known, boolean mentioned) {}
 
   /**
-   * The coordinators can't be reached, or refuse the agent or one of its members.
-   *
-   * @param group null: all of them
-   * @param text null: not any more
+   * Records that the coordinators are unreachable, or have rejected the agent or one of its members.
+   * @param group the affected group, or null for the whole agent
+   * @param text the problem, or null if it has been resolved
    */
   void said(@Nullable String group, @Nullable String text) {
     String next = text == null ? "" : text;
@@ -49,7 +48,7 @@ final class ProblemReporter {
     } else if (!next.equals(ofAll)) {
       ofAll = next;
       if (next.isEmpty()) {
-        log.info("no problem any more");
+        log.info("the previously reported problem is resolved");
       } else {
         log.warn(next);
       }
@@ -57,9 +56,8 @@ final class ProblemReporter {
   }
 
   /**
-   * What keeps a group's member from being active now, whether it is news or not.
-   *
-   * @param causes says what was thrown, by the text of what it led to
+   * Updates what prevents the member from becoming active in a group. It may be the same as in the last call.
+   * @param causes maps the text of a problem to the exception that caused it
    */
   void look(
       String group,
@@ -93,7 +91,7 @@ final class ProblemReporter {
   private void over(String group, Standing before) {
     ofGroups.remove(group);
     if (before.mentioned) {
-      log.info(of(group) + "no problem any more");
+      log.info(of(group) + "the previously reported problem is resolved");
     }
   }
 
@@ -109,7 +107,9 @@ final class ProblemReporter {
     return "group " + group + ": ";
   }
 
-  /** What is wrong with the agent as a whole, or else with each of its groups. */
+  /**
+   * Returns the problem of the whole agent if there is one, and otherwise the problems of its groups.
+   */
   Optional<String> text() {
     if (!ofAll.isEmpty()) {
       return Optional.of(ofAll);

@@ -22,7 +22,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An agent at work, as the service sees it: what it asks is answered by the {@link AgentEngine}.
+ * Implements {@link Agent} by delegating to an {@link AgentEngine}.
  */
 public final class RunningAgent implements Agent {
   private final AgentEngine engine;
@@ -83,7 +83,7 @@ public final class RunningAgent implements Agent {
                   + " Use it only for development and tests");
     }
     if (settings.groups().stream().noneMatch(GroupSettings::managed)) {
-      engine.log().info("the agent's threads are daemons: they keep no process alive");
+      engine.log().info("the agent's threads are daemon threads, so they do not keep the process alive");
     }
     return new RunningAgent(engine, shutdown);
   }

@@ -20,8 +20,7 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The threads, connections and clock that the agents of a process share. Services know it as {@link
- * io.baton.agent.runtime.AgentRuntime}.
+ * The threads, connections and clock that the agents of a process share. Its public subclass is {@link io.baton.agent.runtime.AgentRuntime}.
  */
 public class SharedRuntime implements AutoCloseable {
   private final AgentClock clock;
@@ -35,20 +34,23 @@ public class SharedRuntime implements AutoCloseable {
   private boolean closing;
   private boolean freed;
 
-  /** How the thread that closes an agent waits for its end. */
+  /**
+   * The way in which a closing thread waits for an agent to shut down.
+   */
   interface Patience {
     void await(CountDownLatch end, long millis) throws InterruptedException;
   }
 
   /**
-   * A runtime with at most that many callback threads: further callbacks wait, and count as slow
-   * meanwhile. One a group is always enough.
+   * Creates a runtime with at most the given number of callback threads. Further callbacks wait, and the wait counts towards their deadlines. One thread per group is always enough.
    */
   public SharedRuntime(int callbackThreads) {
     this(callbackThreads, Credentials.ofThisProcess(), startLog());
   }
 
-  /** The same with the credentials in that directory. */
+  /**
+   * Creates a runtime that uses the credentials in the given directory.
+   */
   protected SharedRuntime(int callbackThreads, Path credentials) {
     this(callbackThreads, Credentials.in(credentials), startLog());
   }
@@ -61,7 +63,9 @@ public class SharedRuntime implements AutoCloseable {
         RuntimeThreads.start(callbackThreads));
   }
 
-  /** The same without credentials, and with a clock that is the caller's. */
+  /**
+   * Creates a runtime without credentials that uses the given clock.
+   */
   protected SharedRuntime(int callbackThreads, LongSupplier nanos) {
     this(callbackThreads, new TestClock(nanos));
   }
@@ -85,16 +89,17 @@ public class SharedRuntime implements AutoCloseable {
     LeaseWarmUp.hold(channels);
   }
 
-  /** The first thread of all: nothing has started where the agent can't work. */
+  /**
+   * Checks the dependencies, and then starts the logging thread. This is the runtime's first thread, so none is left running if the check fails.
+   */
   private static AsyncLog startLog() {
     DependencyCheck.check();
     return new AsyncLog(RuntimeThreads.named("baton-log"));
   }
 
   /**
-   * One made of given parts.
-   *
-   * @param network null: that of this machine
+   * Creates a runtime from the given parts.
+   * @param network the channels to use, or null to create plaintext ones
    */
   SharedRuntime(
       AgentClock clock,
@@ -133,17 +138,23 @@ public class SharedRuntime implements AutoCloseable {
     return threads.callbacks();
   }
 
-  /** For what has to run when no other thread comes to it. */
+  /**
+   * Returns the pool for urgent tasks that no other thread picks up.
+   */
   ExecutorService spare() {
     return threads.spare();
   }
 
-  /** For what may block for long. */
+  /**
+   * Returns the pool for tasks that may block for a long time.
+   */
   public ExecutorService blocking() {
     return threads.blocking();
   }
 
-  /** For observers, which may block as long as they like: as many threads as are busy. */
+  /**
+   * Returns the unbounded pool for observers, which may block indefinitely.
+   */
   public ExecutorService observers() {
     return threads.observers();
   }
@@ -160,9 +171,11 @@ public class SharedRuntime implements AutoCloseable {
     return leaderWatches;
   }
 
-  // ------------------------------------------------------------------ the end
+  // ------------------------------------------------------------------ shutdown
 
-  /** An agent needs it from now on. */
+  /**
+   * Registers an agent that uses this runtime.
+   */
   synchronized void add(AgentShutdown agent) {
     if (closing) {
       throw new IllegalStateException("the runtime is closed");
@@ -170,7 +183,9 @@ public class SharedRuntime implements AutoCloseable {
     agents.add(agent);
   }
 
-  /** An agent needs it no more. */
+  /**
+   * Unregisters an agent, and frees the runtime if it is closed and this was the last agent.
+   */
   void remove(AgentShutdown agent) {
     synchronized (this) {
       agents.remove(agent);
@@ -179,9 +194,7 @@ public class SharedRuntime implements AutoCloseable {
   }
 
   /**
-   * Closes the agents that are not closed yet, as {@link io.baton.agent.Agent#close} does, then
-   * ends its threads and connections. Where a callback outlives that, they stay until it returns:
-   * they guard its lease.
+   * Closes the agents that are still open, as {@link io.baton.agent.Agent#close} does, and then stops the threads and closes the connections. If a callback is still running, they stay until it returns, because they guard its lease.
    */
   @Override
   public void close() {

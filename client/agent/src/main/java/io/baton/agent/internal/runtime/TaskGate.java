@@ -6,17 +6,20 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Ties tasks that run while active to their lease: they begin only while that is held, and
- * onPassive waits until they have returned. Guarded by itself.
+ * Ties tasks to the lease that they run under. A task starts only while its lease is held, and {@code onPassive} waits until the lease's tasks have returned. Thread-safe.
  */
 final class TaskGate {
-  /** The task that a thread is in, of whatever group: tasks may begin others. */
+  /**
+   * The innermost task of the current thread, in any group. Tasks may be nested.
+   */
   private static final ThreadLocal<@Nullable Task> INNERMOST = new ThreadLocal<>();
 
   private final List<Task> tasks = new ArrayList<>();
   private boolean claimed;
 
-  /** A task at work. */
+  /**
+   * A running task.
+   */
   static final class Task {
     private final Lease lease;
     private final boolean endless;
@@ -30,14 +33,16 @@ final class TaskGate {
     }
   }
 
-  /** Reserves the gate for the calling thread's endless tasks. */
+  /**
+   * Reserves the gate for the calling thread's {@code runWhileActive} loop.
+   */
   synchronized void claim(String group) {
     if (isWorker()) {
       throw new IllegalStateException(
-          "a task of group " + group + " can't wait for the next lease");
+          "runWhileActive cannot be called from within a task of group " + group);
     }
     if (claimed) {
-      throw new IllegalStateException("another thread runs while active in group " + group);
+      throw new IllegalStateException("another thread is already in runWhileActive for group " + group);
     }
     claimed = true;
   }
@@ -47,10 +52,8 @@ final class TaskGate {
   }
 
   /**
-   * Begins a task on this thread; null if the lease is not held now, or is being released.
-   *
-   * @param endless whether it returns only when it is interrupted, so that the end of its lease has
-   *     to do that at once
+   * Registers a task on the calling thread. Returns null if the lease is not held, or is being released.
+   * @param endless whether the task runs until it is interrupted, and so must be interrupted as soon as its lease ends
    */
   synchronized @Nullable Task enter(Lease held, boolean endless) {
     if (!held.isHeld() || held.isReleaseRequested()) {
@@ -63,8 +66,7 @@ final class TaskGate {
   }
 
   /**
-   * Ends the task, on its thread; true if it was interrupted from here. That interrupt goes no
-   * further; one that was meant for a task around it stays.
+   * Unregisters a task, on the task's thread, and returns whether this gate interrupted it. That interrupt is cleared, but one that was meant for an enclosing task is kept.
    */
   synchronized boolean exit(Task task) {
     tasks.remove(task);
@@ -85,31 +87,37 @@ final class TaskGate {
     return task.interrupted;
   }
 
-  /** Whether a task is running on the calling thread. */
+  /**
+   * Returns whether a task is running on the calling thread.
+   */
   synchronized boolean isWorker() {
     return tasks.stream().anyMatch(task -> task.worker == Thread.currentThread());
   }
 
-  /** Whether a task ends the process. */
+  /**
+   * Returns whether a task is blocked in {@code System.exit}.
+   */
   synchronized boolean isExiting() {
     return tasks.stream().anyMatch(task -> ExitDetector.isIn(task.worker));
   }
 
-  /** A lease has ended or is being released: interrupts its endless task, once. Doesn't wait. */
+  /**
+   * Interrupts the endless task of a lease that has ended or is being released, at most once. Does not wait.
+   */
   synchronized void ended(Lease lease) {
     interruptTasks(lease, true);
   }
 
-  /** Interrupts every task that runs under the lease; false if there is none. Doesn't wait. */
+  /**
+   * Interrupts every task that runs under the lease, and returns whether there is any. Does not wait.
+   */
   synchronized boolean interruptAll(Lease lease) {
     interruptTasks(lease, false);
     return hasTask(lease);
   }
 
   /**
-   * Waits until no task runs under the lease; each interrupt of the waiting thread is handed on to
-   * the tasks, which it was meant for: onPassive, which follows, begins without one. Takes no
-   * memory.
+   * Waits until no task runs under the lease. An interrupt of the waiting thread is meant for the tasks and is forwarded to them, so {@code onPassive} starts without a pending interrupt. Does not allocate.
    */
   synchronized void awaitExit(Lease ended) {
     while (hasTask(ended)) {

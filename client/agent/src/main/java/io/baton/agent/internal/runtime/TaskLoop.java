@@ -6,9 +6,13 @@ import io.baton.agent.NotActiveException;
 import io.baton.agent.internal.concurrent.AsyncLog;
 import org.jspecify.annotations.Nullable;
 
-/** Runs a task on the calling thread under one lease after the other, until none will come. */
+/**
+ * Implements {@code runWhileActive}: runs a task on the calling thread under each successive lease, until the agent is closed.
+ */
 final class TaskLoop {
-  /** Gives back the lease of a task that ended before it; does nothing if it has ended since. */
+  /**
+   * Releases the lease of a task that finished before the lease ended. Does nothing if the lease has ended since.
+   */
   interface Resignation {
     void resign(Lease lease, boolean failed, String detail);
   }
@@ -37,8 +41,7 @@ final class TaskLoop {
   }
 
   /**
-   * Returns false if the task may have to run again under the same lease: one that is past its
-   * deadline may be confirmed yet, and a release request may be withdrawn.
+   * Runs the task once. Returns false if the task may have to run again under the same lease: a lease that is past its deadline may still be confirmed, and a release request may be withdrawn.
    */
   private boolean runUnder(HeldLease lease, ActiveTask task) throws InterruptedException {
     TaskGate.Task entered = seat.gate().enter(lease, true);
@@ -60,19 +63,23 @@ final class TaskLoop {
     return !lost;
   }
 
-  /** Whoever is interrupted, or finds that he is not active any more, ends as he should. */
+  /**
+   * Returns whether the exception is a failure. An interrupt and a {@link NotActiveException} are the expected ways for a task to stop.
+   */
   private static boolean isFailure(Throwable thrown) {
     return !(thrown instanceof InterruptedException) && !(thrown instanceof NotActiveException);
   }
 
-  /** The lease goes first: whatever else is done here may take its time. */
+  /**
+   * Handles a task that finished by itself. The lease is released first, because the other steps may be slow.
+   */
   private void returned(HeldLease lease, @Nullable Throwable thrown) throws InterruptedException {
     boolean interrupted = thrown instanceof InterruptedException;
     boolean failed = thrown != null && isFailure(thrown);
     String detail = thrown == null ? "the task returned" : CallbackRun.describe(thrown);
     resignation.resign(lease, failed, detail);
     if (thrown != null && failed) {
-      log.warn(lease + ": the task failed, the lease is given back: " + detail, thrown);
+      log.warn(lease + ": the task failed; releasing the lease: " + detail, thrown);
     }
     if (interrupted) {
       throw new InterruptedException("interrupted while active in group " + lease.group());

@@ -1,5 +1,5 @@
 /**
- * Runs an agent: clock, threads, gRPC streams and the state directory around the protocol's core.
+ * Runs an agent, by connecting the protocol core to a clock, threads, gRPC streams and the state directory.
  */
 @NullMarked
 package io.baton.agent.internal.runtime;

@@ -19,20 +19,28 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 
-/** One connection to each coordinator, shared by every stream of the runtime. */
+/**
+ * Keeps one gRPC channel per coordinator, which all streams of the runtime share.
+ */
 public class CoordinatorChannels implements AutoCloseable {
-  /** A SYN that was lost is sent again after 1 s: there has to be time for its answer. */
+  /**
+   * Long enough for the response to a lost SYN, which is retransmitted after 1 s.
+   */
   private static final int CONNECT_TIMEOUT_MILLIS = 1_800;
 
   private static final int LARGEST_MESSAGE_BYTES = 16 * 1024 * 1024;
   private static final int NETWORK_THREADS = 2;
 
-  /** The least that gRPC lets a client ask for; the coordinators permit twice a second. */
+  /**
+   * The shortest ping interval that gRPC allows a client. The coordinators permit two pings per second.
+   */
   private static final int PING_SECONDS = 10;
 
   private static final int PING_TIMEOUT_SECONDS = 2;
 
-  /** Less than any stream is given. */
+  /**
+   * The minimum time between two reconnections to an unresponsive address. It is shorter than any stream timeout.
+   */
   private static final long DISTRUST_NANOS = TimeUnit.MILLISECONDS.toNanos(300);
 
   private final Map<String, ManagedChannel> channels = new ConcurrentHashMap<>();
@@ -48,14 +56,17 @@ public class CoordinatorChannels implements AutoCloseable {
   private final Set<ManagedChannel> plain = ConcurrentHashMap.newKeySet();
   private volatile boolean closed;
 
-  /** In plaintext. */
+  /**
+   * Creates channels that use plaintext.
+   */
   public CoordinatorChannels(Executor executor, Executor lookUps) {
     this(executor, lookUps, Credentials.NONE);
   }
 
   /**
-   * @param executor for what calls bring; must not be held up
-   * @param lookUps for names, whose server may be slow
+   * Creates channels that use the given credentials.
+   * @param executor runs the listeners of calls; must not be blocked
+   * @param lookUps runs DNS lookups, which may be slow
    */
   public CoordinatorChannels(Executor executor, Executor lookUps, Credentials credentials) {
     this.credentials = credentials;
@@ -69,8 +80,7 @@ public class CoordinatorChannels implements AutoCloseable {
   }
 
   /**
-   * The channel to that address, ready to connect at once: one that waits after a failure is
-   * started afresh. After {@link #close} its calls fail: there are no threads to connect it.
+   * Returns the channel to the address, ready to connect immediately. A channel that is backing off after a failure is reset. After {@link #close}, calls on the returned channel fail, because there are no threads to connect it.
    */
   public ManagedChannel to(String address) {
     ManagedChannel channel = channels.computeIfAbsent(address, this::open);
@@ -88,14 +98,13 @@ public class CoordinatorChannels implements AutoCloseable {
   }
 
   /**
-   * A stream to that address was silent. Where many agents find that at once, they get one new
-   * connection, and not one each: the coordinator may only be busy with them.
+   * Reconnects because a stream to the address has timed out. If many agents report that at once, they get a single new connection, because the coordinator may merely be overloaded by them.
    */
   void distrust(String address, long now) {
     ManagedChannel channel = channels.get(address);
     if (channel == null
         || (credentials.isSecure() && channel.getState(false) == ConnectivityState.CONNECTING)) {
-      return; // a handshake that begins anew on a busy machine never ends
+      return; // on a busy machine, a handshake that keeps restarting never completes
     }
 
     if (distrusted.merge(address, now, (last, next) -> next - last < DISTRUST_NANOS ? last : next)
@@ -104,7 +113,9 @@ public class CoordinatorChannels implements AutoCloseable {
     }
   }
 
-  /** Later calls to that address get a new connection; present ones stay on theirs. */
+  /**
+   * Makes later calls to the address use a new connection. Existing calls stay on theirs.
+   */
   private void connectAfresh(String address) {
     ManagedChannel channel = channels.get(address);
     if (channel != null) {
@@ -113,8 +124,7 @@ public class CoordinatorChannels implements AutoCloseable {
   }
 
   /**
-   * After a failure gRPC dials on by itself; no more, until somebody asks for that address. Calls
-   * fail a moment before the channel says that it did.
+   * Stops gRPC's automatic reconnection after a failure, until the address is requested again. It waits for the state change, because calls fail shortly before the channel reports the failure.
    */
   public void rest(String address) {
     ManagedChannel channel = channels.get(address);
@@ -129,13 +139,17 @@ public class CoordinatorChannels implements AutoCloseable {
     }
   }
 
-  /** Whether gRPC is trying to connect by itself after a failure. */
+  /**
+   * Returns whether gRPC is reconnecting automatically after a failure.
+   */
   boolean isTroubled(String address) {
     ManagedChannel channel = channels.get(address);
     return channel != null && channel.getState(false) == ConnectivityState.TRANSIENT_FAILURE;
   }
 
-  /** Ends the connection once the last of its present calls is over. */
+  /**
+   * Closes the connection once its current calls have finished.
+   */
   void drop(String address) {
     distrusted.remove(address);
     dropped.removeIf(ManagedChannel::isTerminated);
@@ -170,7 +184,9 @@ public class CoordinatorChannels implements AutoCloseable {
     return channel;
   }
 
-  /** Ends every call, and waits a moment for those who are told of it: interrupted or not. */
+  /**
+   * Cancels all calls, and waits briefly for their listeners to be notified, even if the thread was already interrupted.
+   */
   @Override
   public void close() {
     closed = true;

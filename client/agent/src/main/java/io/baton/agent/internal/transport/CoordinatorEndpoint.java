@@ -2,7 +2,9 @@ package io.baton.agent.internal.transport;
 
 /** A coordinator's API address. */
 public record CoordinatorEndpoint(String host, int port) {
-  /** Reads host:port; an IPv6 host stands in brackets. */
+  /**
+   * Parses {@code host:port}. An IPv6 host must be in brackets.
+   */
   public static CoordinatorEndpoint parse(String address) {
     int colon = address.lastIndexOf(':');
     if (colon <= 0) {
@@ -22,8 +24,8 @@ public record CoordinatorEndpoint(String host, int port) {
         return port;
       }
     } catch (NumberFormatException e) {
-      throw new IllegalArgumentException("endpoint " + address + ": " + text + " is no port", e);
+      throw new IllegalArgumentException("endpoint " + address + ": " + text + " is not a valid port", e);
     }
-    throw new IllegalArgumentException("endpoint " + address + ": " + text + " is no port");
+    throw new IllegalArgumentException("endpoint " + address + ": " + text + " is not a valid port");
   }
 }

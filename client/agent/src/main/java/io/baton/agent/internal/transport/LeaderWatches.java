@@ -21,16 +21,14 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An idle call to every coordinator that any agent of the runtime knows, on which it tells who
- * leads: each agent hears of a change at once, from whichever coordinator knows first. Whoever does
- * not answer is dialled ever more slowly, but at once when somebody names a new leader; an address
- * that no agent knows any more loses its connection. Guarded by itself; listeners are called
- * outside the lock.
+ * Keeps a leader watch open to every coordinator that any agent of the runtime uses, so that each agent learns of a leader change from whichever coordinator detects it first. <p>An unreachable coordinator is retried with exponential backoff, and immediately when a new leader is announced. The connection to an address is closed once no agent uses it. Thread-safe. Listeners are called outside the lock.
  */
 public final class LeaderWatches implements AutoCloseable {
   private static final long SHORTEST_RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
 
-  /** A coordinator that was removed, or an address that was never right, is dialled no oftener. */
+  /**
+   * The maximum backoff, which limits the retries to a removed coordinator or a wrong address.
+   */
   private static final long LONGEST_RETRY_NANOS = TimeUnit.SECONDS.toNanos(30);
 
   private final CoordinatorChannels channels;
@@ -44,8 +42,7 @@ public final class LeaderWatches implements AutoCloseable {
   }
 
   /**
-   * Has a listener told what each of these coordinators says from now on; replaces what it listened
-   * to before.
+   * Subscribes a listener to the hints of the given coordinators, and replaces its previous subscriptions.
    */
   public void listen(Consumer<LeaderHint> listener, Set<String> addresses) {
     Set<Watch> replay = new HashSet<>();
@@ -72,7 +69,9 @@ public final class LeaderWatches implements AutoCloseable {
     listen(listener, Set.of());
   }
 
-  /** Whether nobody listens to anybody. */
+  /**
+   * Returns whether there are no subscriptions.
+   */
   public synchronized boolean isUnheard() {
     return watches.isEmpty();
   }
@@ -98,7 +97,9 @@ public final class LeaderWatches implements AutoCloseable {
     watches.clear();
   }
 
-  /** The call to one coordinator. */
+  /**
+   * The leader watch on one coordinator.
+   */
   private final class Watch {
     private final String address;
     private final Set<Consumer<LeaderHint>> listeners = new HashSet<>();
@@ -142,7 +143,7 @@ public final class LeaderWatches implements AutoCloseable {
 
     void end() {
       if (call != null) {
-        call.cancel("nobody listens", null);
+        call.cancel("no listeners remain", null);
         call = null;
       }
       if (retry != null) {
@@ -182,7 +183,9 @@ public final class LeaderWatches implements AutoCloseable {
       }
     }
 
-    /** A new leader is named, perhaps this one: now is no time to wait. */
+    /**
+     * Retries immediately, because a new leader was announced and it may be this coordinator.
+     */
     private void hurry() {
       if (retry != null && retry.cancel(false)) {
         backoff.reset();
@@ -191,7 +194,9 @@ public final class LeaderWatches implements AutoCloseable {
     }
   }
 
-  /** What a call brings. */
+  /**
+   * Forwards the events of a gRPC call to its watch.
+   */
   private static final class Hints extends ClientCall.Listener<io.baton.proto.v1.LeaderHint> {
     private final Watch watch;
     private final ClientCall<WatchLeaderRequest, io.baton.proto.v1.LeaderHint> call;

@@ -15,17 +15,20 @@ import io.grpc.Metadata;
 import io.grpc.Status;
 
 /**
- * One stream to a coordinator. Its methods run on the agent's outbox; what arrives is handed on
- * from gRPC's threads, in order.
+ * One session stream to a coordinator. Its methods run on the agent's outbox. Incoming messages are delivered in order on gRPC's threads.
  */
 public final class SessionStream {
-  /** Where a stream's messages go. */
+  /**
+   * Receives the messages of a stream, and its closing.
+   */
   public interface Receiver {
     void received(long streamNumber, InboundMessage message);
 
     void ended(long streamNumber, StreamCloseReason end);
 
-    /** How gRPC has closed a stream; before {@link #ended}. */
+    /**
+     * Called with the gRPC status of a closed stream, before {@link #ended}.
+     */
     void closedWith(Status status);
   }
 
@@ -51,7 +54,9 @@ public final class SessionStream {
     return number;
   }
 
-  /** Hands a message to gRPC, which sends it when it can. */
+  /**
+   * Passes a message to gRPC, which sends it asynchronously.
+   */
   void send(OutboundMessage message) {
     if (!over) {
       call.sendMessage(message.accept(OutboundCodec.TO_WIRE));
@@ -61,7 +66,7 @@ public final class SessionStream {
   void close() {
     if (!over) {
       over = true;
-      call.cancel("the agent is done with this stream", null);
+      call.cancel("the agent closed the stream", null);
     }
   }
 

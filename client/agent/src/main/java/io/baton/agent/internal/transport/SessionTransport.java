@@ -14,11 +14,15 @@ public interface SessionTransport {
 
   void close(long number);
 
-  /** Closes a stream that has gone silent; its connection must not be reused. */
+  /**
+   * Closes a stream that has stopped responding. Its connection must not be reused.
+   */
   default void abandon(long number) {
     close(number);
   }
 
-  /** The agent has shut down. */
+  /**
+   * Frees the transport's resources, because the agent has shut down.
+   */
   default void stop() {}
 }

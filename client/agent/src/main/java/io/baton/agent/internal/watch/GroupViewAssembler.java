@@ -15,8 +15,7 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a coordinator has told of a group. Messages of a picture that is not whole yet are kept
- * until it is, so that a stream that ends before leaves the last whole one. Not thread-safe.
+ * Builds the view of a group from a coordinator's watch messages. The messages of an incomplete update are buffered until its last one arrives, so a stream that breaks midway leaves the last complete view intact. Not thread-safe.
  */
 final class GroupViewAssembler {
   private final String group;
@@ -30,12 +29,16 @@ final class GroupViewAssembler {
     this.group = group;
   }
 
-  /** At which the states are whole; 0: never yet. */
+  /**
+   * Returns the revision of the last complete view, or 0 if there has been none.
+   */
   long revision() {
     return revision;
   }
 
-  /** The next message of a stream; whether the picture is another now, and whole. */
+  /**
+   * Handles the next message of a stream, and returns whether it completed an update of the view.
+   */
   boolean take(WatchGroupResponse message) {
     if (!message.hasBookmark()) {
       unfinished.add(message);
@@ -50,7 +53,9 @@ final class GroupViewAssembler {
     return changed;
   }
 
-  /** The stream has ended: what it left unfinished is void. */
+  /**
+   * Discards the incomplete update of a stream that has been closed.
+   */
   void forgetUnfinished() {
     unfinished.clear();
   }
@@ -135,7 +140,9 @@ final class GroupViewAssembler {
         member.getZone());
   }
 
-  /** What this version does not know is no candidate. */
+  /**
+   * Converts a readiness. A value that this version does not know maps to UNHEALTHY.
+   */
   private static Readiness readiness(io.baton.proto.v1.Readiness readiness) {
     return switch (readiness) {
       case READINESS_READY -> Readiness.READY;

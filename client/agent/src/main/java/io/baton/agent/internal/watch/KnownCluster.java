@@ -1,18 +1,21 @@
 package io.baton.agent.internal.watch;
 
 /**
- * The cluster that watches keep to: the first that any of them has heard from. Revisions of two
- * clusters can't be compared. Guarded by itself.
+ * Binds a set of watches to the first cluster that responds to any of them, because the revisions of different clusters are not comparable. Thread-safe.
  */
 public final class KnownCluster {
   private String id = "";
 
-  /** Empty: none yet. */
+  /**
+   * Returns the cluster's id, or an empty string if no cluster has responded yet.
+   */
   synchronized String id() {
     return id;
   }
 
-  /** Whether news of that cluster count. One that is not founded yet has no id. */
+  /**
+   * Returns whether updates from the given cluster are accepted, and binds to it if it is the first. A cluster that has not been bootstrapped yet has an empty id.
+   */
   synchronized boolean admits(String told) {
     if (id.isEmpty()) {
       id = told;

@@ -8,8 +8,7 @@ import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tells a listener the latest picture, one at a time and in order; pictures that were overtaken
- * while it was busy are left out, so that nothing grows. Telling never blocks who tells.
+ * Delivers the latest snapshot to a listener, one at a time and in order. Snapshots that are superseded while the listener is busy are dropped, so no queue grows. Submitting a snapshot never blocks.
  */
 final class ListenerMailbox {
   private final GroupListener listener;
@@ -25,7 +24,9 @@ final class ListenerMailbox {
     this.log = log;
   }
 
-  /** Without a thread to tell it, the picture waits for the next change, or a {@link #retry}. */
+  /**
+   * Submits a snapshot. If no thread is available, the snapshot waits for the next change or {@link #retry}.
+   */
   void changed(GroupSnapshot latest) {
     synchronized (this) {
       untold = latest;
@@ -33,7 +34,9 @@ final class ListenerMailbox {
     retry();
   }
 
-  /** Has told what waits, if there is a thread for it. */
+  /**
+   * Schedules the delivery of the pending snapshot, if a thread is available.
+   */
   void retry() {
     synchronized (this) {
       if (telling || closed || untold == null) {
@@ -58,8 +61,8 @@ final class ListenerMailbox {
     for (GroupSnapshot next = next(); next != null; next = next()) {
       try {
         listener.changed(next);
-      } catch (Throwable e) { // Kotlin and Scala throw checked exceptions undeclared
-        log.error("a listener to group " + next.group() + " failed: " + CallbackRun.describe(e), e);
+      } catch (Throwable e) { // Kotlin and Scala can throw undeclared checked exceptions
+        log.error("a listener of group " + next.group() + " failed: " + CallbackRun.describe(e), e);
       }
     }
   }

@@ -27,10 +27,7 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A watch of a group over any coordinator. One stream at a time; it is given up for the next
- * coordinator when it ends, and when it brings no news that counts: none at all for three
- * bookmarks' time, or only such as a coordinator sends that is behind what was seen, or knows no
- * leader. Guarded by itself; the listener has a lane of its own.
+ * Implements {@link GroupWatch} with one stream at a time, to any coordinator. <p>The watch moves to the next coordinator if the stream is closed, or if it delivers nothing useful for three bookmark intervals. A bookmark is not useful if its coordinator is behind the highest revision seen, or has no leader. Thread-safe. The listener is called on a separate thread.
  */
 public final class RunningGroupWatch implements GroupWatch {
   private static final long SILENCE_NANOS = TimeUnit.SECONDS.toNanos(3);
@@ -52,13 +49,19 @@ public final class RunningGroupWatch implements GroupWatch {
   private @Nullable ClientCall<WatchGroupRequest, WatchGroupResponse> call;
   private int turn;
 
-  /** History does not reach back to what was seen: it takes a snapshot. */
+  /**
+   * Whether the next stream must start with a snapshot, because the history has been compacted past the last revision seen.
+   */
   private boolean anew;
 
-  /** The highest revision at which a picture was whole, whoever told it. */
+  /**
+   * The highest revision of a complete view from any coordinator.
+   */
   private long highest;
 
-  /** The picture has changed since it was last shown. */
+  /**
+   * Whether the view has changed since it was last published.
+   */
   private boolean unshown;
 
   private long countedNanos;
@@ -82,12 +85,16 @@ public final class RunningGroupWatch implements GroupWatch {
             .scheduleWithFixedDelay(this::look, LOOK_MILLIS, LOOK_MILLIS, TimeUnit.MILLISECONDS);
   }
 
-  /** Opens a watch; it connects in the background. */
+  /**
+   * Opens a watch, which connects in the background.
+   */
   public static GroupWatch open(WatchSettings settings) {
     return open(settings, new KnownCluster());
   }
 
-  /** Opens one of several watches that keep to the same cluster. */
+  /**
+   * Opens one of several watches that are bound to the same cluster.
+   */
   public static GroupWatch open(WatchSettings settings, KnownCluster cluster) {
     SharedRuntime shared = settings.runtime();
     RunningGroupWatch watch =
@@ -132,7 +139,7 @@ public final class RunningGroupWatch implements GroupWatch {
     }
     if (!cluster.admits(message.getSnapshot().getClusterId())) {
       leave(endpoints.get(turn) + " belongs to another cluster");
-      which.cancel("it belongs to another cluster", null);
+      which.cancel("the coordinator belongs to another cluster", null);
       return;
     }
     boolean fresh = !message.getMore() && message.getRevision() >= highest;
@@ -150,7 +157,7 @@ public final class RunningGroupWatch implements GroupWatch {
       problem = null;
       backoff.reset();
     } else if (!message.getBookmark().getLeaderKnown()) {
-      problem = endpoints.get(turn) + " knows of no leader";
+      problem = endpoints.get(turn) + " reports no leader";
     }
   }
 
@@ -163,14 +170,16 @@ public final class RunningGroupWatch implements GroupWatch {
     }
   }
 
-  /** Gives up a stream that brings nothing that counts. */
+  /**
+   * Abandons the stream if it has delivered nothing useful for too long.
+   */
   private synchronized void look() {
     lane.retry();
     ClientCall<?, ?> present = call;
     if (present != null && System.nanoTime() - countedNanos > SILENCE_NANOS) {
       String why = problem;
-      leave(why == null ? endpoints.get(turn) + " brings nothing new" : why);
-      present.cancel("it brings nothing new", null);
+      leave(why == null ? endpoints.get(turn) + " has stopped sending current updates" : why);
+      present.cancel("no current updates within the timeout", null);
     }
   }
 
@@ -194,7 +203,9 @@ public final class RunningGroupWatch implements GroupWatch {
     }
   }
 
-  /** What a call brings. */
+  /**
+   * Forwards the events of a gRPC call to the watch.
+   */
   private final class Messages extends ClientCall.Listener<WatchGroupResponse> {
     private final ClientCall<WatchGroupRequest, WatchGroupResponse> own;
     private final String address;
@@ -222,7 +233,7 @@ public final class RunningGroupWatch implements GroupWatch {
     }
   }
 
-  // ------------------------------------------------------------------ its user
+  // ------------------------------------------------------------------ GroupWatch methods
 
   @Override
   public GroupSnapshot latest() {

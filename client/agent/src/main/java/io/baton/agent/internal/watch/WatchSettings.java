@@ -7,9 +7,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A watch of a group, as its builder was told.
- *
- * @param runtime null: its own
+ * The validated settings of a group watch, as collected by its builder.
+ * @param runtime a shared runtime, or null if the watch creates its own
  */
 public record WatchSettings(
     List<String> endpoints, String group, GroupListener listener, @Nullable SharedRuntime runtime) {

@@ -13,8 +13,7 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
- * Takes made-up news of a group, over and over. The first handover may come after weeks of quiet,
- * and whoever routes by a watch has some milliseconds then: it should find code that has run.
+ * Warms up the watch code by processing synthetic updates repeatedly. The first handover may come after weeks without changes. A router then has only milliseconds to react, so the code should already be loaded and compiled.
  */
 final class WatchWarmUp {
   private static final int TIMES = 500;
@@ -22,13 +21,15 @@ final class WatchWarmUp {
 
   private WatchWarmUp() {}
 
-  /** The first time only, on another thread; takes less than half a second. */
+  /**
+   * Runs the warm-up on the executor, but only on the first call in this process. It takes less than half a second.
+   */
   static void hold(Executor elsewhere) {
     if (HELD.compareAndSet(false, true)) {
       try {
         elsewhere.execute(WatchWarmUp::run);
       } catch (RejectedExecutionException closed) {
-        // Nobody waits for news.
+        // The runtime is closed, so there is nothing to warm up for.
       }
     }
   }
@@ -46,7 +47,9 @@ final class WatchWarmUp {
     }
   }
 
-  /** A picture, and then in turns that the slot is held, revoked and free. */
+  /**
+   * Returns a snapshot as the first message, and then changes in which the slot is held, revoked and freed in turn.
+   */
   private static WatchGroupResponse message(int number) {
     WatchGroupResponse.Builder message = WatchGroupResponse.newBuilder().setRevision(number);
     if (number == 1) {
