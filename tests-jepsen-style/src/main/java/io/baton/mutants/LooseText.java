@@ -1,13 +1,14 @@
 package io.baton.mutants;
 
-/** Text that is the same however its lines are broken and indented. */
+/**
+ * Replaces text while ignoring whitespace, so that line breaks and indentation do not affect a match.
+ */
 final class LooseText {
   private LooseText() {}
 
   /**
-   * Puts a text in the place of another.
-   *
-   * @throws IllegalArgumentException that one does not occur exactly once
+   * Replaces the only occurrence of {@code before} in {@code text} with {@code after}.
+   * @throws IllegalArgumentException if {@code before} does not occur exactly once
    */
   static String replaceOnce(String text, String before, String after) {
     String solid = solid(text);
@@ -15,7 +16,7 @@ final class LooseText {
     int at = solid.indexOf(wanted);
     if (wanted.isEmpty() || at < 0 || solid.indexOf(wanted, at + 1) >= 0) {
       throw new IllegalArgumentException(
-          "this occurs " + (at < 0 ? "nowhere" : "more than once") + ":\n" + before);
+          "the text to replace " + (at < 0 ? "was not found" : "occurs more than once") + ":\n" + before);
     }
     return text.substring(0, position(text, at))
         + after.strip()
@@ -26,7 +27,9 @@ final class LooseText {
     return text.replaceAll("\\s+", "");
   }
 
-  /** Where a text has the character that has so many before it, white space not counted. */
+  /**
+   * Returns the index of the non-whitespace character that is preceded by the given number of non-whitespace characters.
+   */
   private static int position(String text, int before) {
     int position = 0;
     for (int left = before; left > 0 || Character.isWhitespace(text.charAt(position)); position++) {

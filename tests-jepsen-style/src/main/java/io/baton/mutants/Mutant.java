@@ -9,26 +9,29 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A known bug, as a file of {@code mutants} says it: a head of four lines, and then texts of this
- * repository's sources with what stands there instead. One without texts is the code as it is.
- *
- * @param what it does wrong
- * @param rule which that breaks
- * @param catcher who plays it
- * @param caughtBy the invariants or checkers that are right to catch it
+ * A known bug, read from a file in the {@code mutants} directory. The file has a four-line header, followed by the source edits that introduce the bug. A mutant without edits is the unmodified code and serves as a control.
+ * @param what a description of the bug
+ * @param rule the protocol rule or guarantee that the bug violates
+ * @param catcher the command that is run to detect the bug
+ * @param caughtBy the invariants or checkers that are expected to detect the bug
  */
 public record Mutant(
     String what, String rule, String catcher, List<String> caughtBy, List<Edit> changes) {
   private static final String FILE = "in ";
 
-  /** A text of a file, by lines, and the lines that replace it. */
+  /**
+   * An edit of one source file: the lines to find, and the lines that replace them.
+   */
   public record Edit(String file, List<String> before, List<String> after) {}
 
-  /** Reads one; throws an {@link IllegalArgumentException} that says what is wrong with it. */
+  /**
+   * Parses a mutant file.
+   * @throws IllegalArgumentException if the file is malformed
+   */
   public static Mutant read(Path file) throws IOException {
     List<String> lines = Files.readAllLines(file);
     if (lines.size() < 4) {
-      throw new IllegalArgumentException(file + " has no head of four lines");
+      throw new IllegalArgumentException(file + " must start with a four-line header");
     }
     return new Mutant(
         after("# ", lines.get(0)),
@@ -60,7 +63,7 @@ public record Mutant(
       } else if (line.startsWith("+") && !changes.isEmpty()) {
         changes.get(changes.size() - 1).after().add(line.substring(1));
       } else if (!line.isBlank()) {
-        throw new IllegalArgumentException("\"" + line + "\" is no file, no old and no new text");
+        throw new IllegalArgumentException("expected a line that starts with \"in \", \"-\" or \"+\", but found \"" + line + "\"");
       }
       last = line;
     }
@@ -68,10 +71,9 @@ public record Mutant(
   }
 
   /**
-   * What its files are with the bug, by name.
-   *
-   * @param root of the repository
-   * @throws IllegalArgumentException an old text does not occur exactly once
+   * Returns the contents of the edited files with the bug applied, keyed by path.
+   * @param root the root directory of the repository
+   * @throws IllegalArgumentException if the text that an edit replaces does not occur exactly once
    */
   public Map<String, String> sources(Path root) throws IOException {
     Map<String, String> sources = new LinkedHashMap<>();

@@ -5,13 +5,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 
-/** Writes the files that a mutant changes, with the bug, for {@code scripts/mutants}. */
+/**
+ * Applies a mutant and writes the modified source files, which {@code scripts/mutants} then compiles.
+ */
 public final class MutantMain {
   private MutantMain() {}
 
   /**
-   * Takes the mutant's file, the root of the repository, and a directory for what it writes; prints
-   * the path of each. Exits 1 where the mutant does not fit the sources.
+   * Writes the modified files and prints their paths. The arguments are the mutant file, the repository root and the output directory. Exits with code 1 if the mutant does not apply to the sources.
    */
   public static void main(String[] args) throws IOException {
     try {

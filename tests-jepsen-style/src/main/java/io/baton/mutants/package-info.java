@@ -1,4 +1,6 @@
-/** Known bugs that can be turned on, to see that they are caught. */
+/**
+ * Injects known bugs into the sources to verify that the tests detect them.
+ */
 @NullMarked
 package io.baton.mutants;
 

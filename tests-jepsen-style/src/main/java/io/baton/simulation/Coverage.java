@@ -7,7 +7,7 @@ import java.util.Formatter;
 import java.util.Objects;
 
 /**
- * How often each fault struck, each interesting case occurred, and each rule of failover decided.
+ * Counts how often each fault was injected, each coverage case occurred, and each failover rule decided an outcome.
  */
 public final class Coverage {
   private final EnumMap<CoverageCase, Long> cases = new EnumMap<>(CoverageCase.class);
@@ -18,7 +18,9 @@ public final class Coverage {
     cases.merge(what, 1L, Long::sum);
   }
 
-  /** A rule of failover decided something. */
+  /**
+   * Records that a failover rule decided an outcome.
+   */
   public void met(FailoverRule rule) {
     rules.merge(rule, 1L, Long::sum);
   }
@@ -45,12 +47,16 @@ public final class Coverage {
     return faults.getOrDefault(kind, 0L);
   }
 
-  /** How many faults struck. */
+  /**
+   * Returns the total number of injected faults.
+   */
   long faults() {
     return faults.values().stream().mapToLong(Long::longValue).sum();
   }
 
-  /** Every fault, then every case under its invariant; what never occurred is there as 0. */
+  /**
+   * Lists the faults, and then the coverage cases grouped by invariant. Entries that never occurred are listed with a count of 0.
+   */
   @Override
   public String toString() {
     try (Formatter text = new Formatter()) {
@@ -67,7 +73,7 @@ public final class Coverage {
         text.format("%9d  %s%n", count(each), each);
       }
       if (!rules.isEmpty()) {
-        text.format("rules of failover%n");
+        text.format("failover rules%n");
         for (FailoverRule rule : FailoverRule.values()) {
           text.format("%9d  %s%n", count(rule), rule);
         }

@@ -37,46 +37,48 @@ import io.baton.simulation.invariant.StoppingWorkIsLeftAlone;
 import io.baton.simulation.invariant.ValidLeaseIsCovered;
 import io.baton.simulation.invariant.WatchesMatchHistory;
 
-/** The interesting cases of each promise: a run that met none of them has shown little. */
+/**
+ * The situations that exercise each invariant. A run in which none of an invariant's cases occurs is weak evidence that the invariant holds.
+ */
 public enum CoverageCase {
-  EXPIRED(OneHolderPerSlot.class, "lease lost by expiry"),
-  DISCONNECTED(OneHolderPerSlot.class, "lease lost by a broken connection, where a group wants it"),
-  ENDED_AT_DEADLINE(OneHolderPerSlot.class, "agent ended at its own deadline"),
-  PAUSED_PAST_DEADLINE(OneHolderPerSlot.class, "holder woke after its deadline"),
-  HANDED_OVER(OneHolderPerSlot.class, "lease moved when its holder had stopped"),
-  FORCED(OneHolderPerSlot.class, "handover forced, the holder did not say that it stopped"),
-  HANDOVER_OUTLIVED_LEADER(OneHolderPerSlot.class, "handover interrupted by a change of leader"),
+  EXPIRED(OneHolderPerSlot.class, "lease expired"),
+  DISCONNECTED(OneHolderPerSlot.class, "lease ended by disconnect-grace"),
+  ENDED_AT_DEADLINE(OneHolderPerSlot.class, "agent stopped at its own deadline"),
+  PAUSED_PAST_DEADLINE(OneHolderPerSlot.class, "holder resumed from a pause after its deadline"),
+  HANDED_OVER(OneHolderPerSlot.class, "lease handed over after its holder stopped"),
+  FORCED(OneHolderPerSlot.class, "handover forced without a stop report from the holder"),
+  HANDOVER_OUTLIVED_LEADER(OneHolderPerSlot.class, "handover interrupted by a leader change"),
   TAKEN_OVER(OneHolderPerSlot.class, "takeover without proof of death"),
   PROVEN_DEAD(OneHolderPerSlot.class, "takeover with proof of death"),
-  TWIN_REFUSED(OneHolderPerSlot.class, "twin with a foreign proof refused"),
+  TWIN_REFUSED(OneHolderPerSlot.class, "twin rejected with a proof of death for another process"),
   COPIED_PROOF_REFUSED(
-      OneHolderPerSlot.class, "twin with a copy of the living one's proof refused"),
-  LATE_JOIN(OneHolderPerSlot.class, "join of a process that was dead when it arrived"),
-  SELF_DEMOTION_REPORTED(OneHolderPerSlot.class, "lease revoked since its holder had lapsed"),
+      OneHolderPerSlot.class, "twin rejected with a copied proof that names the live process"),
+  LATE_JOIN(OneHolderPerSlot.class, "join arrived after its sender had died"),
+  SELF_DEMOTION_REPORTED(OneHolderPerSlot.class, "lease revoked because its holder reported a lapse"),
 
-  EXPIRY_OVERTAKEN(ValidLeaseIsCovered.class, "expiry rejected, a later renewal stood"),
-  TAKEOVER_OVERTAKEN(ValidLeaseIsCovered.class, "takeover rejected, the old session had renewed"),
-  TTL_LOWERED(ValidLeaseIsCovered.class, "TTL lowered while a longer one was counted on"),
-  TTL_HELD_TWICE(ValidLeaseIsCovered.class, "TTL lowered again before the last had settled"),
+  EXPIRY_OVERTAKEN(ValidLeaseIsCovered.class, "expiry rejected because of a later renewal"),
+  TAKEOVER_OVERTAKEN(ValidLeaseIsCovered.class, "takeover rejected because the old session had renewed"),
+  TTL_LOWERED(ValidLeaseIsCovered.class, "TTL lowered while agents relied on the longer TTL"),
+  TTL_HELD_TWICE(ValidLeaseIsCovered.class, "TTL lowered again before the previous change had settled"),
   TTL_SETTLED(ValidLeaseIsCovered.class, "lowered TTL settled"),
-  RENEWED_UNDER_REVOCATION(ValidLeaseIsCovered.class, "keepalive acknowledged, the lease revoked"),
+  RENEWED_UNDER_REVOCATION(ValidLeaseIsCovered.class, "keepalive acknowledged for a revoked lease"),
 
-  PEER_PROMISED(PeersKeepPromises.class, "member promised to start nothing"),
-  PEER_REFUSED(PeersKeepPromises.class, "member did not promise"),
-  RELIED_ON_PEERS(PeersKeepPromises.class, "look at an active that had its peers' word only"),
-  HOLDER_VOUCHED_DEAD(PeersKeepPromises.class, "operator vouched that the last holder was dead"),
+  PEER_PROMISED(PeersKeepPromises.class, "peer promised not to become active"),
+  PEER_REFUSED(PeersKeepPromises.class, "peer declined to promise"),
+  RELIED_ON_PEERS(PeersKeepPromises.class, "active member relied only on its peers' promises"),
+  HOLDER_VOUCHED_DEAD(PeersKeepPromises.class, "operator declared the last holder dead"),
 
-  SILENT_HOLDER_TIMED(SlotIsFilledInTime.class, "look at a slot whose holder's time was just up"),
-  VERDICT_AFTER_LOST_TIME(NoEarlyExpiry.class, "verdict of a leader that had lost time"),
+  SILENT_HOLDER_TIMED(SlotIsFilledInTime.class, "slot checked just after its holder's TTL had passed"),
+  VERDICT_AFTER_LOST_TIME(NoEarlyExpiry.class, "expiry or takeover proposed after the leader's lease clock had stalled"),
   DEAF_LEADER(
-      IsolatedLeaderStepsDown.class, "leader that no majority answered was about to step down"),
+      IsolatedLeaderStepsDown.class, "leader without responses from a majority was about to step down"),
 
   SUSPENDED_HOLDER(OnlyLaterKeepalivesConfirm.class, "holder's machine suspended"),
   SUSPENDED_IN_FLIGHT(
-      OnlyLaterKeepalivesConfirm.class, "keepalive from before a suspension acknowledged after it"),
+      OnlyLaterKeepalivesConfirm.class, "keepalive sent before a suspension acknowledged after it"),
 
   SUSPENDED_JOINING(
-      OnlyLaterKeepalivesConfirm.class, "join from before a suspension answered after it"),
+      OnlyLaterKeepalivesConfirm.class, "response to a join sent before a suspension arrived after it"),
 
   RELEASE_REQUESTED(HandoversWaitForTheHolder.class, "planned move began with a release request"),
   WAITED_MANY_TTLS(
@@ -106,89 +108,89 @@ public enum CoverageCase {
   CLEAN_STOP(ForcedStopIsNeverClean.class, "stop recorded as clean"),
   FORCED_STOP(ForcedStopIsNeverClean.class, "stop that was cut short recorded as forced"),
   GRANTED(EpochNeverDecreases.class, "lease granted"),
-  GRANTED_AFTER_RECREATION(EpochNeverDecreases.class, "lease granted in a group made again"),
+  GRANTED_AFTER_RECREATION(EpochNeverDecreases.class, "lease granted in a re-created group"),
   GRANTED_BY_NEW_LEADER(EpochNeverDecreases.class, "first grant in a new term"),
 
-  STALE_WRITE_REFUSED(FenceHolds.class, "stale write refused"),
-  LATE_WRITE_ACCEPTED(FenceHolds.class, "write by one who is active no more, and nobody else yet"),
-  WORKED_ON(FenceHolds.class, "write of an active past its deadline, where its group wants it"),
-  OVERLAP(FenceHolds.class, "two active at a time, where promise 1 is given up"),
+  STALE_WRITE_REFUSED(FenceHolds.class, "stale write rejected"),
+  LATE_WRITE_ACCEPTED(FenceHolds.class, "late write accepted before any successor had written"),
+  WORKED_ON(FenceHolds.class, "write past the deadline, as the group's policy allows"),
+  OVERLAP(FenceHolds.class, "two members active at once while guarantee 1 does not apply"),
 
   RESUMED(NeverActiveTwiceUnderOneEpoch.class, "holder kept its lease on a new stream"),
-  REPEATED_GRANT(NeverActiveTwiceUnderOneEpoch.class, "grant ordered again after it had ended"),
+  REPEATED_GRANT(NeverActiveTwiceUnderOneEpoch.class, "grant delivered again after it had ended"),
 
-  STALE_OPEN_IGNORED(NewestStreamWins.class, "an older stream's open ignored"),
-  OLD_STREAM_IGNORED(NewestStreamWins.class, "message of an older stream ignored"),
+  STALE_OPEN_IGNORED(NewestStreamWins.class, "open request of an older stream ignored"),
+  OLD_STREAM_IGNORED(NewestStreamWins.class, "message on an older stream ignored"),
 
   PROMOTION_FAILED(CallbacksArePaired.class, "onActive failed"),
-  PROMOTION_TIMED_OUT(CallbacksArePaired.class, "onActive took too long"),
-  ENDED_WHILE_STARTING(CallbacksArePaired.class, "ended while onActive ran"),
-  RESIGNED(CallbacksArePaired.class, "holder gave its lease back"),
+  PROMOTION_TIMED_OUT(CallbacksArePaired.class, "onActive timed out"),
+  ENDED_WHILE_STARTING(CallbacksArePaired.class, "lease ended while onActive was running"),
+  RESIGNED(CallbacksArePaired.class, "holder resigned"),
   SERVICE_FAILED(CallbacksArePaired.class, "holder reported that its service had failed"),
-  EMERGENCY(CallbacksArePaired.class, "emergency hook"),
+  EMERGENCY(CallbacksArePaired.class, "emergency hook called"),
 
-  WATCH_RESUMED(RevisionHasNoGaps.class, "watch resumed on a coordinator that came back"),
+  WATCH_RESUMED(RevisionHasNoGaps.class, "watch resumed on a restarted coordinator"),
   WATCH_READ_OLD(RevisionHasNoGaps.class, "watch read history from the store"),
-  WATCH_SLOW(RevisionHasNoGaps.class, "slow watch took more when it was ready"),
+  WATCH_SLOW(RevisionHasNoGaps.class, "slow watch resumed after backpressure"),
 
-  WATCH_COMPACTED(WatchesMatchHistory.class, "watch told COMPACTED"),
-  WATCH_PASSED_OVER(WatchesMatchHistory.class, "watch of one group not told of another's change"),
-  WATCH_OVER_SNAPSHOT(WatchesMatchHistory.class, "watch told of what came with a snapshot"),
+  WATCH_COMPACTED(WatchesMatchHistory.class, "watch received COMPACTED"),
+  WATCH_PASSED_OVER(WatchesMatchHistory.class, "group watch skipped another group's event"),
+  WATCH_OVER_SNAPSHOT(WatchesMatchHistory.class, "installed snapshot contained new events for watches"),
 
   SNAPSHOT_INSTALLED(ReplicasAgree.class, "snapshot installed"),
   RESTARTED_FROM_SNAPSHOT(ReplicasAgree.class, "coordinator restarted from a snapshot"),
-  TAIL_KEPT(ReplicasAgree.class, "un-synced tail of a log survived a crash"),
-  TAIL_DROPPED(ReplicasAgree.class, "un-synced tail of a log lost with the power"),
-  TAIL_OVERWRITTEN(ReplicasAgree.class, "uncommitted tail replaced by another leader's"),
+  TAIL_KEPT(ReplicasAgree.class, "unsynced log tail survived a crash"),
+  TAIL_DROPPED(ReplicasAgree.class, "unsynced log tail lost in a power failure"),
+  TAIL_OVERWRITTEN(ReplicasAgree.class, "uncommitted log tail overwritten by another leader"),
 
-  UPGRADED(OldCoordinatorsStayCompatible.class, "process replaced by one of the new version"),
+  UPGRADED(OldCoordinatorsStayCompatible.class, "process upgraded"),
   WENT_BACK(
-      OldCoordinatorsStayCompatible.class, "process replaced by one of the old version again"),
+      OldCoordinatorsStayCompatible.class, "process rolled back"),
   LEVEL_RAISED(OldCoordinatorsStayCompatible.class, "feature level raised"),
   RAISED_TWO_LEVELS(OldCoordinatorsStayCompatible.class, "feature level raised from 1 to 3"),
   RAISED_DURING_HANDOVER(
       OldCoordinatorsStayCompatible.class, "feature level raised to 3 during a handover"),
 
-  READ_BY_NEW_LEADER(NothingAcknowledgedIsLost.class, "read answered by a new leader"),
-  READ_REFUSED(NothingAcknowledgedIsLost.class, "read refused by one who leads no more"),
+  READ_BY_NEW_LEADER(NothingAcknowledgedIsLost.class, "read served by a new leader"),
+  READ_REFUSED(NothingAcknowledgedIsLost.class, "read rejected by a deposed leader"),
   OUTLIVED_ITS_LEADER(NothingAcknowledgedIsLost.class, "round committed by a later leader"),
 
-  CHANGE_FOUND(AcknowledgedIsInHistory.class, "command answered, and its change found"),
-  NOTHING_TO_CHANGE(AcknowledgedIsInHistory.class, "command answered that had nothing to change"),
-  ANSWERED_AFTER_DOUBT(AcknowledgedIsInHistory.class, "command answered, unknown at first"),
+  CHANGE_FOUND(AcknowledgedIsInHistory.class, "command acknowledged and its change found in the history"),
+  NOTHING_TO_CHANGE(AcknowledgedIsInHistory.class, "command acknowledged without a change"),
+  ANSWERED_AFTER_DOUBT(AcknowledgedIsInHistory.class, "command acknowledged after an unknown outcome"),
 
-  RETRY_ANSWERED(CommandsTakeEffectOnce.class, "retry got the first answer"),
-  ANSWERED_TWICE(CommandsTakeEffectOnce.class, "both tries of a command answered"),
-  OUTCOME_UNKNOWN(CommandsTakeEffectOnce.class, "outcome unknown, asked again"),
+  RETRY_ANSWERED(CommandsTakeEffectOnce.class, "retry received the original response"),
+  ANSWERED_TWICE(CommandsTakeEffectOnce.class, "two attempts of a command both received a response"),
+  OUTCOME_UNKNOWN(CommandsTakeEffectOnce.class, "command retried after an unknown outcome"),
 
   LEADER_CHANGED(NewLeaderGivesGrace.class, "leader changed"),
-  EXPIRED_AFTER_GRACE(NewLeaderGivesGrace.class, "expiry by a leader within two TTLs of its start"),
-  STEPPED_DOWN_FOR_ITS_DISK(HealthyMembersKeepLeases.class, "step-down for a stalled disk"),
-  STEPPED_DOWN_UNHEARD(HealthyMembersKeepLeases.class, "step-down, no majority answered"),
-  LEADER_LOST(HealthyMembersKeepLeases.class, "leader struck, TTL safe"),
-  ALL_STRUCK(HealthyMembersKeepLeases.class, "all coordinators struck at once"),
-  LEADER_UNHEARD(HealthyMembersKeepLeases.class, "leader heard no agent for a while"),
+  EXPIRED_AFTER_GRACE(NewLeaderGivesGrace.class, "expiry proposed within two TTLs of a leader change"),
+  STEPPED_DOWN_FOR_ITS_DISK(HealthyMembersKeepLeases.class, "leader stepped down because its disk stalled"),
+  STEPPED_DOWN_UNHEARD(HealthyMembersKeepLeases.class, "leader stepped down because no majority responded"),
+  LEADER_LOST(HealthyMembersKeepLeases.class, "fault injected into the leader under the safe TTL"),
+  ALL_STRUCK(HealthyMembersKeepLeases.class, "fault injected into all coordinators at once"),
+  LEADER_UNHEARD(HealthyMembersKeepLeases.class, "leader cut off from all agents"),
   SUSPECTED_ITSELF(
-      HealthyMembersKeepLeases.class, "leader suspected itself (ten sessions or more)"),
+      HealthyMembersKeepLeases.class, "leader transferred leadership to avoid a mass expiry (ten sessions or more)"),
 
-  WAIT_OVER(DelaysAreRespected.class, "wait over, its time had passed"),
-  MOVED_AFTER_COOL_DOWN(DelaysAreRespected.class, "lease moved that could have stayed"),
+  WAIT_OVER(DelaysAreRespected.class, "delay ended after its full duration"),
+  MOVED_AFTER_COOL_DOWN(DelaysAreRespected.class, "optional move after a cool-down"),
   GRANTED_AFTER_LOCK_DELAY(DelaysAreRespected.class, "slot granted after its lock delay"),
 
-  GRANTED_BY_OPERATOR(PolicyIsRespected.class, "slot that waited granted by an operator's word"),
-  FORMER_HOLDER_BACK(PolicyIsRespected.class, "slot that waited granted to who had held it"),
-  DECISION_WITHHELD(PolicyIsRespected.class, "failover that was only recorded"),
-  FLAPPED(PolicyIsRespected.class, "flap budget used up"),
-  LISTENER_REFUSED(PolicyIsRespected.class, "member refused that is made for one slot"),
+  GRANTED_BY_OPERATOR(PolicyIsRespected.class, "blocked slot granted after an operator's approval"),
+  FORMER_HOLDER_BACK(PolicyIsRespected.class, "slot granted to its previous holder"),
+  DECISION_WITHHELD(PolicyIsRespected.class, "failover recorded but not performed"),
+  FLAPPED(PolicyIsRespected.class, "flap budget exhausted"),
+  LISTENER_REFUSED(PolicyIsRespected.class, "join rejected because the listener supports only one slot"),
 
   LEFT_IN_TURN(
-      HostsDrainSequentially.class, "lease taken from a drained host after another group's"),
+      HostsDrainSequentially.class, "lease moved off a drained host after another group's lease"),
 
   LOCK_HELD(LocksAreHeldOnce.class, "lock held"),
-  LOCK_SHARED(LocksAreHeldOnce.class, "lock held by several, as they permit"),
-  LOCK_WAITED_FOR(LocksAreHeldOnce.class, "lock held after a time in its queue"),
-  LOCK_LOST(LocksAreHeldOnce.class, "lock not valid any more when it was released"),
-  TAKEN_FROM_FEW(EnoughStayActive.class, "lease taken where no fewer may be active");
+  LOCK_SHARED(LocksAreHeldOnce.class, "lock shared by several holders within its permits"),
+  LOCK_WAITED_FOR(LocksAreHeldOnce.class, "lock acquired after queueing"),
+  LOCK_LOST(LocksAreHeldOnce.class, "lock already lost when it was released"),
+  TAKEN_FROM_FEW(EnoughStayActive.class, "lease moved while the group was at or below min_active");
 
   private final Class<? extends Invariant> invariant;
   private final String text;
@@ -198,7 +200,9 @@ public enum CoverageCase {
     this.text = text;
   }
 
-  /** The promise that it puts to the test. */
+  /**
+   * Returns the name of the invariant that this case exercises.
+   */
   String invariant() {
     return invariant.getSimpleName();
   }

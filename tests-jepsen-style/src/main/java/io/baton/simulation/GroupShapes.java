@@ -9,17 +9,25 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.random.RandomGenerator;
 
-/** What the groups of a scenario are like. */
+/**
+ * Determines the modes and policies of the groups in a scenario.
+ */
 public enum GroupShapes {
-  /** One active each, and the policy that a group has by default. */
+  /**
+   * Each group has one active member and the default policy.
+   */
   PLAIN,
-  /** Any mode with any policy, drawn for each group and drawn again in between. */
+  /**
+   * Each group has a random mode and a random policy, which can change during the run.
+   */
   ANY;
 
   private static final int MOST_SLOTS = 9;
   private static final long SOON = 200;
 
-  /** A new group. */
+  /**
+   * Returns the spec of a new group.
+   */
   public GroupSpec draw(RandomGenerator random, List<String> members) {
     if (this == PLAIN) {
       return GroupSpec.DEFAULT;
@@ -35,7 +43,9 @@ public enum GroupShapes {
     return policy(GroupSpec.of(mode, slots), random, members);
   }
 
-  /** Another policy for a group that has one. */
+  /**
+   * Returns a copy of the spec with a new random policy.
+   */
   public GroupSpec policy(GroupSpec spec, RandomGenerator random, List<String> members) {
     int most =
         switch (spec.mode()) {

@@ -3,7 +3,9 @@ package io.baton.simulation;
 import io.baton.coordinator.state.spec.FeatureLevel;
 import io.baton.simulation.fault.FaultSchedule;
 
-/** What one run is played from; its text is the command that plays exactly that again. */
+/**
+ * The inputs that determine a run. {@link #toString} returns the command line that reproduces the run.
+ */
 public record ReplayCommand(Scenario scenario, long seed, FaultSchedule schedule) {
   @Override
   public String toString() {

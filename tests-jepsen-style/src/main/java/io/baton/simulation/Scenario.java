@@ -7,14 +7,13 @@ import java.util.List;
 import java.util.SplittableRandom;
 
 /**
- * A simulated cluster, and what befalls it.
- *
- * @param option how the command line names it
- * @param driftPermille the rates of two clocks differ by at most this
- * @param meanFaultMillis time between faults, on average
- * @param oneAtATime a fault is over, and the cluster recovered, before the next
- * @param shapes what the groups are like
- * @param rounds how many may be in flight; 0: the seed draws it
+ * The configuration of a simulated cluster and of the faults that are injected into it.
+ * @param option the command-line option that selects the scenario, or empty for the default scenario
+ * @param driftPermille the maximum difference between the rates of two clocks, in permille
+ * @param meanFaultMillis the mean time between faults
+ * @param oneAtATime whether each fault ends, and the cluster has time to recover, before the next fault starts
+ * @param shapes the modes and policies of the groups
+ * @param rounds the maximum number of rounds in flight, or 0 to derive it from the seed
  * @param level the feature level of the newest release that takes part
  */
 public record Scenario(
@@ -30,10 +29,14 @@ public record Scenario(
     GroupShapes shapes,
     int rounds,
     int level) {
-  /** What Baton promises to cope with: two clocks' rates differ by 1 %. */
+  /**
+   * The clock drift that Baton is guaranteed to tolerate, in permille: the rates of two clocks differ by at most 1%.
+   */
   private static final int DRIFT_BOUND = 10;
 
-  /** Three coordinators, three agents of one group, TTL 3 s, a fault every 10 s. */
+  /**
+   * Three coordinators and three agents in one group, with a TTL of 3 s and a fault every 10 s.
+   */
   public static final Scenario STANDARD =
       new Scenario(
           "",
@@ -49,7 +52,9 @@ public record Scenario(
           0,
           FeatureLevel.LATEST);
 
-  /** Five coordinators, twelve agents of two groups, a fault every 2 s. */
+  /**
+   * Five coordinators and twelve agents in two groups, with a fault every 2 s.
+   */
   public static final Scenario STORMY =
       new Scenario(
           "--stormy",
@@ -66,8 +71,7 @@ public record Scenario(
           FeatureLevel.LATEST);
 
   /**
-   * The safe TTL, and one coordinator at a time in trouble, or all of them: promise 5, and rules 6,
-   * 9 and 10.
+   * Uses the safe TTL and injects faults only into coordinators, either one at a time or all at once. Tests that losing a coordinator changes no role (guarantee 5, and protocol rules 6, 9 and 10).
    */
   public static final Scenario AGENTS_WELL =
       new Scenario(
@@ -84,7 +88,9 @@ public record Scenario(
           0,
           FeatureLevel.LATEST);
 
-  /** Twelve agents whose leader now and then hears none of them, though its peers do: rule 10. */
+  /**
+   * Occasionally cuts the leader off from all twelve agents, while the other coordinators remain reachable. Tests that the leader transfers leadership instead of expiring every session (protocol rule 10).
+   */
   public static final Scenario AGENTS_UNHEARD =
       new Scenario(
           "--agents-unheard",
@@ -101,8 +107,7 @@ public record Scenario(
           FeatureLevel.LATEST);
 
   /**
-   * Clocks that are far worse than what is promised for: more than one may believe that it is
-   * active, and only the fence holds.
+   * Lets clocks drift far beyond the supported bound. Several members may consider themselves active at once, and only fencing is guaranteed to hold.
    */
   public static final Scenario BEYOND_DRIFT =
       new Scenario(
@@ -119,7 +124,9 @@ public record Scenario(
           0,
           FeatureLevel.LATEST);
 
-  /** Seven agents of two groups of any mode, with any policy, whose operators are at work. */
+  /**
+   * Seven agents in two groups with random modes and policies, and operators who issue commands.
+   */
   public static final Scenario EVERY_MODE =
       new Scenario(
           "--every-mode",
@@ -135,7 +142,9 @@ public record Scenario(
           0,
           FeatureLevel.LATEST);
 
-  /** The same, and every member takes and releases locks of a few names. */
+  /**
+   * Like {@link #EVERY_MODE}, but every member also acquires and releases a few named locks.
+   */
   public static final Scenario LOCKS =
       new Scenario(
           "--locks",
@@ -167,7 +176,9 @@ public record Scenario(
           0,
           FeatureLevel.LATEST);
 
-  /** The scenario of a command line's option. */
+  /**
+   * Returns the scenario that a command-line option selects.
+   */
   static Scenario of(String option) {
     for (Scenario each :
         List.of(STORMY, AGENTS_WELL, AGENTS_UNHEARD, BEYOND_DRIFT, EVERY_MODE, LOCKS, HANDOVERS)) {
@@ -178,12 +189,16 @@ public record Scenario(
     throw new IllegalArgumentException("unknown option " + option);
   }
 
-  /** The same with a number of rounds in flight that no seed draws. */
+  /**
+   * Returns a copy with a fixed limit on the rounds in flight, instead of a limit derived from the seed.
+   */
   Scenario withRounds(int most) {
     return with(most, level);
   }
 
-  /** The same scenario without the releases that are newer than the given feature level. */
+  /**
+   * Returns a copy that excludes releases newer than the given feature level.
+   */
   Scenario withLevel(int newest) {
     int least =
         usesLocks()
@@ -213,7 +228,9 @@ public record Scenario(
         newest);
   }
 
-  /** Drawn apart from all else, so that a seed's faults are the same with any number. */
+  /**
+   * Returns the limit on rounds in flight. A separate random generator is used, so that a seed produces the same faults under any limit.
+   */
   InFlightLimit roundsInFlight(long seed) {
     return rounds > 0
         ? new InFlightLimit(rounds, 0)
@@ -225,7 +242,9 @@ public record Scenario(
         };
   }
 
-  /** Whether clocks keep to what promise 1 assumes. */
+  /**
+   * Returns whether clock drift stays within the bound that guarantee 1 (at most one holder) assumes.
+   */
   boolean withinDrift() {
     return driftPermille <= DRIFT_BOUND;
   }

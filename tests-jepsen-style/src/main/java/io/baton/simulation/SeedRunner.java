@@ -8,7 +8,9 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 
-/** Plays seed after seed on several threads, each run on one, until there was enough. */
+/**
+ * Runs consecutive seeds on several threads until a time limit is reached or a run fails. Each run uses a single thread.
+ */
 final class SeedRunner {
   private final LongFunction<Simulation.Played> game;
   private final long first;
@@ -18,7 +20,9 @@ final class SeedRunner {
   private final Totals totals = new Totals();
   private @Nullable RuntimeException failure;
 
-  /** What all runs came to. */
+  /**
+   * The combined results of all runs.
+   */
   static final class Totals {
     private final Coverage coverage = new Coverage();
     private long runs;
@@ -48,9 +52,8 @@ final class SeedRunner {
   }
 
   /**
-   * Plays until the time is over or the simulated hours are played, whichever is first.
-   *
-   * @param first the first seed; the others follow it
+   * Creates a runner that stops after {@code nanos} of real time or {@code hours} of simulated time, whichever comes first.
+   * @param first the first seed; later runs use consecutive seeds
    */
   SeedRunner(Scenario scenario, long first, long nanos, double hours) {
     this(seed -> Simulation.play(scenario, seed, SimulationTrace.OFF), first, nanos, hours);
@@ -66,7 +69,7 @@ final class SeedRunner {
   }
 
   /**
-   * Plays; throws the {@link Violation} or the {@link SimulationFailure} that was met, if one was.
+   * Runs the seeds and returns the totals. If a run fails, rethrows the first {@link Violation} or {@link SimulationFailure}.
    */
   Totals play(int threads) throws InterruptedException {
     List<Thread> all = new ArrayList<>();
@@ -82,7 +85,7 @@ final class SeedRunner {
       if (failure != null) {
         throw failure;
       } else if (totals.runs == 0) {
-        throw new IllegalStateException("no schedule was played");
+        throw new IllegalStateException("no schedule was run");
       }
       return totals;
     }
@@ -96,7 +99,7 @@ final class SeedRunner {
       } catch (Violation | SimulationFailure e) {
         fail(e);
       } catch (RuntimeException | Error e) {
-        fail(new IllegalStateException("seed " + seed + " can't be played", e));
+        fail(new IllegalStateException("cannot run seed " + seed, e));
       }
     }
   }
@@ -119,13 +122,13 @@ final class SeedRunner {
     }
   }
 
-  /** The figures of a whole run. */
+  /**
+   * Formats the summary statistics of all runs.
+   */
   String report(Totals played, long nanos) {
     double minutes = nanos / (double) TimeUnit.MINUTES.toNanos(1);
     return String.format(
-        "seeds %d to %d%n"
-            + "%d schedules, %d faults, %d steps, no promise broken%n"
-            + "%.1f simulated cluster-hours in %.1f s: %.0f hours a minute%n",
+        "seeds %d to %d%n%d schedules, %d faults, %d steps, no invariant violated%n%.1f simulated cluster-hours in %.1f s: %.0f hours per minute%n",
         first,
         played.last,
         played.runs,

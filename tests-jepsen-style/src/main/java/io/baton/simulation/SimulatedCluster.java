@@ -43,14 +43,15 @@ import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 
 /**
- * Everything that is simulated, and what must be true of it. Long, since whatever is simulated
- * meets here.
+ * Owns all components of one simulated cluster, runs a fault schedule against them, and checks the invariants.
  */
 public final class SimulatedCluster {
   private static final long CALM = 90 * SimScheduler.SECOND;
   public static final long LOOK_EVERY = 100 * SimScheduler.MILLI;
 
-  /** In so much of the calm everybody is told of what happened before. */
+  /**
+   * The final part of the fault-free period. It gives watchers and replicas time to receive all earlier events.
+   */
   private static final long LAST_WORDS = 10 * SimScheduler.SECOND;
 
   private final Scenario scenario;
@@ -109,7 +110,9 @@ public final class SimulatedCluster {
     this.historySeen = history.newest();
   }
 
-  /** Every member, and then a twin of each, which does not live yet. */
+  /**
+   * Creates an agent for every member, followed by a twin for each. Twins are initially not running.
+   */
   private void populate() {
     for (int i = 0; i < 2 * scenario.agents(); i++) {
       int number = i % scenario.agents();
@@ -144,14 +147,18 @@ public final class SimulatedCluster {
             peerAddress(id));
   }
 
-  /** Often as fast or as slow as a clock may be. */
+  /**
+   * Creates a clock with a random rate, which is often at the limit of the scenario's drift.
+   */
   private DriftingClock clock() {
     double bound = scenario.driftPermille() / 2000.0;
     double off = random.nextBoolean() ? 2 * random.nextDouble() - 1 : random.nextInt(3) - 1;
     return new DriftingClock(scheduler, 1 + random.nextLong(1L << 40), 1 + bound * off);
   }
 
-  /** Plays a schedule, then lets everything settle and checks that it has. */
+  /**
+   * Runs the schedule, lets the cluster settle without faults, and checks that it has recovered.
+   */
   void play(FaultSchedule schedule) {
     coordinators.forEach(SimCoordinator::begin);
     operator.begin();
@@ -245,17 +252,23 @@ public final class SimulatedCluster {
     return scenario.withinDrift();
   }
 
-  /** Whether promise 1 holds for a group: a grace for broken connections gives it up. */
+  /**
+   * Returns whether guarantee 1 (at most one holder) applies to the group. It does not apply if clocks drift beyond the bound, or if the group has ever used {@code disconnect-grace}.
+   */
   public boolean promisesOneHolder(String group) {
     return withinDrift() && !operator.hasGivenUpOneHolder(group);
   }
 
-  /** Whether the faults are over. */
+  /**
+   * Returns whether fault injection has ended.
+   */
   public boolean isCalm() {
     return calm;
   }
 
-  /** Whether services ask for more locks. */
+  /**
+   * Returns whether services should keep requesting locks.
+   */
   public boolean wantsLocks() {
     return scenario.usesLocks() && !calm;
   }
@@ -274,10 +287,12 @@ public final class SimulatedCluster {
         return each;
       }
     }
-    throw new IllegalArgumentException("no coordinator " + address);
+    throw new IllegalArgumentException("unknown coordinator " + address);
   }
 
-  /** Every member's agent, then their twins. */
+  /**
+   * Returns the agents of all members, followed by their twins.
+   */
   public List<SimAgent> agents() {
     return agents;
   }
@@ -286,7 +301,9 @@ public final class SimulatedCluster {
     return id + ":7100";
   }
 
-  /** Who answers other members there. */
+  /**
+   * Returns the agent that serves peer requests at the given address.
+   */
   public SimAgent peer(String address) {
     return agent(address.substring(0, address.indexOf(':')));
   }
@@ -297,7 +314,7 @@ public final class SimulatedCluster {
         return each;
       }
     }
-    throw new IllegalArgumentException("no agent " + id);
+    throw new IllegalArgumentException("unknown agent " + id);
   }
 
   public boolean isTwin(SimAgent agent) {
@@ -320,12 +337,16 @@ public final class SimulatedCluster {
     return invariants;
   }
 
-  /** How often each interesting case occurred. */
+  /**
+   * Returns the coverage counters of this run.
+   */
   public Coverage coverage() {
     return coverage;
   }
 
-  /** Says what happens, for who plays one seed again. */
+  /**
+   * Writes a line to the trace, if tracing is enabled.
+   */
   public void trace(String who, Supplier<String> what) {
     if (trace != SimulationTrace.OFF) {
       trace.line(scheduler.now(), who, what.get());
@@ -343,17 +364,16 @@ public final class SimulatedCluster {
     }
   }
 
-  // ------------------------------------------------------------------ what happened
+  // ------------------------------------------------------------------ events
 
   public void leaderChanged(SimCoordinator leader) {
-    trace("raft", () -> leader.id() + " leads in term " + leader.raft().term());
+    trace("raft", () -> leader.id() + " became leader in term " + leader.raft().term());
     covered(CoverageCase.LEADER_CHANGED);
   }
 
   /**
-   * The first coordinator to apply an entry shows its events to the invariants.
-   *
-   * @param before the revision that the entry found
+   * Handles a log entry that a coordinator has applied. The entry's events are passed to the invariants only once, when the first coordinator applies it.
+   * @param before the coordinator's revision before it applied the entry
    */
   public void applied(SimCoordinator coordinator, boolean first, long before) {
     history.learn(coordinator);
@@ -373,7 +393,7 @@ public final class SimulatedCluster {
     check();
   }
 
-  // ------------------------------------------------------------------ what must be true
+  // ------------------------------------------------------------------ invariant checks
 
   private void lookAgain() {
     scheduler.after(
@@ -394,15 +414,17 @@ public final class SimulatedCluster {
     }
   }
 
-  /** Promise 7, once faults have stopped: every group has its active, and nothing is stuck. */
+  /**
+   * Checks guarantee 7 (progress) after the faults have stopped: every group has its active members, and no operation is stuck.
+   */
   private void checkSettled() {
     SimCoordinator leader = raft.leader();
     if (leader == null) {
-      throw stuck("nobody leads");
+      throw stuck("the cluster has no leader");
     }
     for (SimAgent agent : agents) {
       if (!isTwin(agent) && !agent.joined()) {
-        throw stuck(agent.id() + " is outside");
+        throw stuck(agent.id() + " has not joined its group");
       }
       Group group = leader.state().group(agent.group());
       Member member = group == null || isTwin(agent) ? null : group.member(agent.member());
@@ -415,7 +437,7 @@ public final class SimulatedCluster {
     for (String name : groups) {
       Group group = leader.state().group(name);
       if (group == null) {
-        throw stuck("there is no " + name);
+        throw stuck("group " + name + " does not exist");
       }
       for (Slot slot : group.slots().values()) {
         checkSettled(leader.state(), group, slot);
@@ -431,17 +453,17 @@ public final class SimulatedCluster {
       }
       PeerAgreement agreement = leader.state().agreement(name);
       if (agreement != null && agreement.isOpen(group)) {
-        throw stuck(agreement.holder().member() + " may be active by its peers' word for ever");
+        throw stuck("the peer agreement of " + agreement.holder().member() + " is still open, so it could stay active indefinitely");
       }
       if (!group.info().holds().isEmpty()) {
-        throw stuck("a lowered TTL of " + name + " does not settle");
+        throw stuck("the lowered TTL of " + name + " has not settled");
       }
     }
     if (!leader.state().locks().claims().isEmpty()) {
-      throw stuck("nobody wants a lock, and there are " + leader.state().locks().claims());
+      throw stuck("all locks were released, but claims remain: " + leader.state().locks().claims());
     }
     if (leader.state().sessions().size() != scenario.agents()) {
-      throw stuck(leader.state().sessions().size() + " sessions of " + scenario.agents());
+      throw stuck("found " + leader.state().sessions().size() + " sessions, expected " + scenario.agents());
     }
   }
 
@@ -449,13 +471,13 @@ public final class SimulatedCluster {
     Lease lease = slot.lease();
     SimSlot name = new SimSlot(slot.group(), slot.index());
     if (lease == null && ExpectedGrants.slot(state, group, slot)) {
-      throw stuck(name + " has no active");
+      throw stuck(name + " has no active member");
     }
     if (lease != null && lease.release() != null) {
       throw stuck(name + " is still being released");
     }
     if (lease != null && agents.stream().noneMatch(a -> a.isActiveUnder(lease.epoch()))) {
-      throw stuck(lease.member() + " holds " + name + " and does not believe it");
+      throw stuck(lease.member() + " holds " + name + " but does not consider itself active");
     }
   }
 

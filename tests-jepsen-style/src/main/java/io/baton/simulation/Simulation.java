@@ -5,33 +5,34 @@ import io.baton.simulation.invariant.InvariantFailure;
 import io.baton.simulation.invariant.Violation;
 
 /**
- * Plays whole clusters. Single-threaded and deterministic: the same scenario, seed and schedule
- * play the same run.
+ * Runs a simulated cluster. A run is single-threaded and deterministic: the same scenario, seed and schedule always produce the same run.
  */
 public final class Simulation {
-  /** How long a drawn schedule is. */
+  /**
+   * The length of a generated fault schedule.
+   */
   public static final long RUN_MILLIS = 600_000;
 
   private Simulation() {}
 
   /**
-   * What a run came to.
-   *
-   * @param millis simulated time with faults; the calm after it does not count
-   * @param steps things that happened
+   * The result of a run.
+   * @param millis the simulated time with faults, excluding the fault-free period that follows
+   * @param steps the number of tasks that were scheduled
    */
   public record Played(Coverage coverage, long millis, long steps) {}
 
-  /** Plays the schedule that the seed draws. */
+  /**
+   * Runs the fault schedule that is generated from the seed.
+   */
   public static Played play(Scenario scenario, long seed, SimulationTrace trace) {
     return play(scenario, seed, FaultSchedule.draw(scenario, seed, RUN_MILLIS), trace);
   }
 
   /**
-   * Plays a schedule, then 90 s without faults.
-   *
-   * @throws Violation if a promise was broken
-   * @throws SimulationFailure if anything else was thrown
+   * Runs a fault schedule, followed by 90 s without faults.
+   * @throws Violation if an invariant was violated
+   * @throws SimulationFailure if the run threw any other exception or error
    */
   public static Played play(
       Scenario scenario, long seed, FaultSchedule schedule, SimulationTrace trace) {

@@ -3,22 +3,14 @@ package io.baton.simulation;
 import io.baton.simulation.platform.SimScheduler;
 
 /**
- * Something that is simulated, or the simulation itself, has thrown what it should not. The message
- * names the seed and the command that plays exactly that again.
+ * Reports an unexpected exception in the simulated code or in the simulation itself. The message includes the seed and the command that reproduces the run.
  */
 public final class SimulationFailure extends RuntimeException {
   private static final long serialVersionUID = 1;
 
   SimulationFailure(Throwable thrown, long atNanos, ReplayCommand replay) {
     super(
-        "crash at "
-            + atNanos / SimScheduler.MILLI
-            + " ms of seed "
-            + replay.seed()
-            + ": "
-            + thrown
-            + "\n  play it again: "
-            + replay,
+        "crash at " + atNanos / SimScheduler.MILLI + " ms of seed " + replay.seed() + ": " + thrown + "\n  to reproduce: " + replay,
         thrown);
   }
 }

@@ -5,7 +5,9 @@ import io.baton.simulation.invariant.Violation;
 import java.io.PrintStream;
 import java.util.concurrent.TimeUnit;
 
-/** {@code scripts/simulate}: plays new seeds for some minutes or hours, or one seed. */
+/**
+ * The entry point of {@code scripts/simulate}. Runs either a single seed, or consecutive seeds until a time limit is reached.
+ */
 public final class SimulationMain {
   static final int BROKEN = 1;
   static final int USAGE = 2;
@@ -22,7 +24,9 @@ public final class SimulationMain {
     this.out = out;
   }
 
-  /** Exits 1 at a broken promise, 2 on wrong usage, 3 if something crashed. */
+  /**
+   * Exits with code 1 if an invariant is violated, 2 on a usage error, and 3 on an unexpected exception.
+   */
   public static void main(String[] args) {
     System.exit(run(System.out, System.err, args));
   }
@@ -32,7 +36,7 @@ public final class SimulationMain {
     try {
       options = SimulationOptions.parse(args);
     } catch (IllegalArgumentException e) {
-      err.println("wrong arguments: " + e.getMessage() + " (--help says what there is)");
+      err.println("invalid arguments: " + e.getMessage() + " (see --help)");
       return USAGE;
     }
     try {
@@ -68,7 +72,7 @@ public final class SimulationMain {
             : SimulationTrace.OFF;
     Simulation.Played played = Simulation.play(scenario, seed, schedule, trace);
     out.print(played.coverage());
-    out.printf("%d steps, no promise broken%n", played.steps());
+    out.printf("%d steps, no invariant violated%n", played.steps());
   }
 
   private void playMany(long first) throws InterruptedException {

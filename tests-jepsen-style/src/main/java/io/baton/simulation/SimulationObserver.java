@@ -51,11 +51,12 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sees all that happens, shows it to the invariants, and counts the interesting cases. Long, since
- * it has a method for all that can be seen.
+ * Receives every observable event of a run, forwards it to the invariants, and records coverage cases.
  */
 public final class SimulationObserver {
-  /** Rule 10: who loses fewer sessions does not suspect itself; some have just ended. */
+  /**
+   * The number of sessions from which the leader is expected to detect a mass expiry (protocol rule 10). It includes a margin for sessions that have just ended.
+   */
   private static final int DOUBTS_FROM = 12;
 
   private final SimulatedCluster world;
@@ -95,7 +96,9 @@ public final class SimulationObserver {
     this.verdicts = new NoEarlyExpiry(notes);
   }
 
-  /** Of two that object at the same look the first is named: what promise 1 rests on before it. */
+  /**
+   * Returns the invariants in reporting order. If several fail in the same check, only the first is reported, so the preconditions of guarantee 1 (at most one holder) come before the guarantee itself.
+   */
   List<Invariant> invariants() {
     return List.of(
         policy.orders(),
@@ -122,7 +125,9 @@ public final class SimulationObserver {
     return releases;
   }
 
-  /** Looks at what nobody tells of: how long something has not happened. */
+  /**
+   * Runs the periodic checks, which detect that something has failed to happen in time.
+   */
   void look() {
     health.look();
     releases.look(health);
@@ -130,13 +135,14 @@ public final class SimulationObserver {
     world.groups().forEach(each -> filled.look(each, health, world));
   }
 
-  // ------------------------------------------------------------------ the log
+  // ------------------------------------------------------------------ the replicated log
 
   public void ready(SimCoordinator leader) {
     grace.ready(leader, world.scheduler().now());
     deaf.ready(leader, world.scheduler().now());
     if (leader == suspect) {
-      // Rule 10: it doubts itself once an incident, and was elected again.
+      // A leader transfers leadership only once per mass expiry (protocol rule 10). This one was
+      // re-elected, so it may now expire sessions.
       living.mayExpire(world.scheduler().now());
     }
     suspect = null;
@@ -144,12 +150,16 @@ public final class SimulationObserver {
     newLeader = true;
   }
 
-  /** A coordinator has applied a round, as the first or not. */
+  /**
+   * Handles a round that a coordinator has applied. Called for every coordinator, not only the first.
+   */
   public void applied(SimCoordinator by, Round round) {
     notes.applied(by, round);
   }
 
-  /** A coordinator begins with a state from its disk, or goes on with another's. */
+  /**
+   * Handles a coordinator that has loaded a snapshot, either from its own disk after a restart or from the leader.
+   */
   public void adopted(SimCoordinator by, boolean restarted) {
     notes.adopted(by, restarted);
   }
@@ -164,7 +174,10 @@ public final class SimulationObserver {
     }
   }
 
-  /** A round is about to be applied for the first time, to this state. */
+  /**
+   * Handles a round that is about to be applied for the first time.
+   * @param state the state before the round
+   */
   public void applying(Round round, long term, ClusterState state) {
     long now = world.scheduler().now();
     for (Renewal renewal : round.renewals()) {
@@ -244,7 +257,9 @@ public final class SimulationObserver {
     world.covered(CoverageCase.COPIED_PROOF_REFUSED, foreign && named);
   }
 
-  /** A change that was applied for the first time anywhere. */
+  /**
+   * Handles a history event. Called once per event, when the first coordinator applies it.
+   */
   void happened(HistoryEvent event, SimCoordinator by) {
     world.trace("history", () -> describe(event));
     peers.happened(event, by.state().agreement(event.group()));
@@ -328,14 +343,18 @@ public final class SimulationObserver {
     world.covered(CoverageCase.TTL_HELD_TWICE, holds > 1);
   }
 
-  /** An operator's command was answered. */
+  /**
+   * Handles the response to an operator's command.
+   */
   public void answered(String actor, Outcome outcome) {
     world.covered(CoverageCase.ANSWERED_TWICE, commands.answered(actor, outcome));
   }
 
   // ------------------------------------------------------------------ agents
 
-  /** An agent has just done something. */
+  /**
+   * Checks an agent that has just processed an input.
+   */
   void acted(SimAgent agent) {
     oneHolder.look(agent, world);
     belief.look(agent, world);
@@ -364,7 +383,9 @@ public final class SimulationObserver {
     }
   }
 
-  /** A process has answered another's question. */
+  /**
+   * Handles a peer's response to a promise request.
+   */
   public void answered(SimProcess peer, PromiseRequest ask, PromiseResponse promise) {
     peers.answered(peer, ask, promise, world);
   }
@@ -379,7 +400,9 @@ public final class SimulationObserver {
     suspect = leader;
   }
 
-  /** No agent is heard by the leader for a while; if they are too few, it does not mind. */
+  /**
+   * Handles the start of a partition between the leader and all agents. With too few sessions the leader does not detect a mass expiry, and is allowed to expire them.
+   */
   public void leaderUnheard(long untilNanos) {
     world.covered(CoverageCase.LEADER_UNHEARD);
     SimCoordinator leader = world.raft().leader();
@@ -390,7 +413,9 @@ public final class SimulationObserver {
     }
   }
 
-  /** A write of an agent arrives at what it is active for. */
+  /**
+   * Handles a write that arrives at the fenced resource of the writer's slot.
+   */
   public void written(SimAgent by, SimProcess writer, LeaseLifecycle tenure, boolean stillValid) {
     SimSlot name = SimSlot.of(tenure);
     SimRegister register = registers.computeIfAbsent(name, n -> new SimRegister());

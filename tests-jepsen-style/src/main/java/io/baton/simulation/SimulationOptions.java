@@ -9,12 +9,11 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The command line of {@code scripts/simulate}. What would be ignored is refused.
- *
- * @param seed the one to play, or to begin with; null: a new one
- * @param schedule null: the one that the seed draws
- * @param nanos how long many seeds are played; null: until there are enough hours
- * @param hours how many simulated hours are played; null: until the time is over
+ * The parsed command line of {@code scripts/simulate}. Options that would have no effect are rejected.
+ * @param seed the only seed to run or the first of several, or null to choose a new seed
+ * @param schedule the fault schedule, or null to generate it from the seed
+ * @param nanos the limit on real time when running several seeds, or null if none was given
+ * @param hours the limit on simulated hours when running several seeds, or null if none was given
  */
 record SimulationOptions(
     Scenario scenario,
@@ -36,7 +35,9 @@ record SimulationOptions(
           "--rounds",
           "--level");
 
-  /** Whether one seed is played, and not one after another. */
+  /**
+   * Returns whether a single seed is run, rather than consecutive seeds.
+   */
   boolean one() {
     return seed != null && nanos == null && hours == null;
   }
@@ -48,7 +49,7 @@ record SimulationOptions(
       String option = args[i];
       if (WITH_VALUE.contains(option)) {
         if (i + 1 == args.length) {
-          throw new IllegalArgumentException(option + " needs a value");
+          throw new IllegalArgumentException(option + " requires a value");
         }
         put(given, option, args[++i]);
       } else if (option.equals("--trace")) {
@@ -57,7 +58,7 @@ record SimulationOptions(
         scenario = Scenario.of(option);
       } else {
         Scenario.of(option);
-        throw new IllegalArgumentException("only one scenario: " + option + " is the second");
+        throw new IllegalArgumentException("only one scenario is allowed, but " + option + " was also given");
       }
     }
     Integer rounds = value(given, "--rounds", SimulationOptions::several);
@@ -69,7 +70,7 @@ record SimulationOptions(
 
   private static void put(Map<String, String> given, String option, String value) {
     if (given.put(option, value) != null) {
-      throw new IllegalArgumentException(option + " is given twice");
+      throw new IllegalArgumentException(option + " was given twice");
     }
   }
 
@@ -97,7 +98,7 @@ record SimulationOptions(
 
   private static void refuseBoth(Map<String, String> given, String one, String other) {
     if (given.containsKey(one) && given.containsKey(other)) {
-      throw new IllegalArgumentException(one + " or " + other + ", not both");
+      throw new IllegalArgumentException(one + " and " + other + " cannot be combined");
     }
   }
 
@@ -105,11 +106,11 @@ record SimulationOptions(
     for (String single : List.of("--schedule", "--trace")) {
       if (given.containsKey(single) && !options.one()) {
         throw new IllegalArgumentException(
-            single + " is for one seed: it needs --seed, and no --minutes, --seconds or --hours");
+            single + " applies to a single seed: it requires --seed and cannot be combined with --minutes, --seconds or --hours");
       }
     }
     if (given.containsKey("--threads") && options.one()) {
-      throw new IllegalArgumentException("--threads is for many seeds, and one is played");
+      throw new IllegalArgumentException("--threads has no effect when running a single seed");
     }
   }
 
@@ -122,7 +123,7 @@ record SimulationOptions(
     try {
       return read.apply(text);
     } catch (NumberFormatException e) {
-      throw new IllegalArgumentException(option + " needs a number: '" + text + "'", e);
+      throw new IllegalArgumentException(option + " requires a number, but was '" + text + "'", e);
     } catch (IllegalArgumentException e) {
       throw new IllegalArgumentException(option + ": " + e.getMessage(), e);
     }
@@ -131,7 +132,7 @@ record SimulationOptions(
   private static Long whole(String text) {
     long number = Long.parseLong(text);
     if (number < 0) {
-      throw new IllegalArgumentException("needs 0 or more, not " + text);
+      throw new IllegalArgumentException("must not be negative, but was " + text);
     }
     return number;
   }
@@ -139,7 +140,7 @@ record SimulationOptions(
   private static Long positive(String text) {
     long number = Long.parseLong(text);
     if (number <= 0) {
-      throw new IllegalArgumentException("needs more than 0, not " + text);
+      throw new IllegalArgumentException("must be positive, but was " + text);
     }
     return number;
   }
@@ -147,7 +148,7 @@ record SimulationOptions(
   private static Integer several(String text) {
     int number = Integer.parseInt(text);
     if (number < 1 || number > MANY) {
-      throw new IllegalArgumentException("needs 1 to " + MANY + ", not " + text);
+      throw new IllegalArgumentException("must be between 1 and " + MANY + ", but was " + text);
     }
     return number;
   }
@@ -155,7 +156,7 @@ record SimulationOptions(
   private static Double hours(String text) {
     double number = Double.parseDouble(text);
     if (!(number > 0 && number < Double.POSITIVE_INFINITY)) {
-      throw new IllegalArgumentException("needs more than 0, not " + text);
+      throw new IllegalArgumentException("must be positive and finite, but was " + text);
     }
     return number;
   }

@@ -1,11 +1,17 @@
 package io.baton.simulation;
 
-/** Where a run tells what happens in it. */
+/**
+ * Receives a line for each event in a run.
+ */
 @FunctionalInterface
 public interface SimulationTrace {
-  /** Tells nothing. */
+  /**
+   * Discards all lines.
+   */
   SimulationTrace OFF = (atNanos, who, what) -> {};
 
-  /** One thing that happened, at a true time. */
+  /**
+   * Records one event, with its true (simulated) time.
+   */
   void line(long atNanos, String who, String what);
 }

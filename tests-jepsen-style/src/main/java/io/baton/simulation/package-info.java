@@ -1,6 +1,5 @@
 /**
- * A whole cluster with its agents in one thread, from one seed: the real state machine, leader's
- * duties and agent logic under a simulated log, network, clocks and processes.
+ * A deterministic simulation of a whole cluster and its agents, on one thread and from one seed. The real state machine, leader tasks and agent logic run against a simulated log, network, clocks and processes.
  */
 @NullMarked
 package io.baton.simulation;

@@ -11,7 +11,9 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** A promise that is never put to the test is not shown to hold: every listed case occurs. */
+/**
+ * Verifies that every coverage case occurs, because an invariant that is never exercised proves nothing.
+ */
 @Tag("long")
 final class CoverageTest {
   private static final Supplier<Coverage> EVERY_MODE = Suppliers.memoize(CoverageTest::everyMode);
@@ -41,9 +43,7 @@ final class CoverageTest {
   }
 
   /**
-   * Each row of docs/concepts/failover.md decides something while faults strike, but for the one
-   * that counts other groups, and those of the way back: nobody is a member of two here, and no
-   * majority loses its disks.
+   * Every rule in docs/concepts/failover.md must decide an outcome under faults. The rule that counts leases in other groups is exempt because no member is in two groups here. The disaster recovery rules are exempt because no majority loses its disks.
    */
   @Test
   void everyRuleOfFailoverDecides() {
@@ -69,9 +69,7 @@ final class CoverageTest {
   }
 
   /**
-   * Seeds of feature level 2 for what is rare: two that are active at a time, where promise 1 is
-   * given up, one that waits for its turn to leave a drained host, one whose host has fewer
-   * actives, and a member that has failed more often.
+   * Returns seeds that produce rare cases at feature level 2: two members active at once while guarantee 1 does not apply, a group waiting for its turn to leave a drained host, a candidate whose host has fewer active members, and a member that has failed more often than others.
    */
   private static long[] rareSeeds() {
     return new long[] {110, 145, 148, 155};
@@ -86,6 +84,6 @@ final class CoverageTest {
     assertThat(new Coverage().toString())
         .contains("        0  crash")
         .contains("ValidLeaseIsCovered" + System.lineSeparator())
-        .contains("        0  expiry rejected, a later renewal stood");
+        .contains("        0  expiry rejected because of a later renewal");
   }
 }

@@ -15,7 +15,9 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** A move that leaves too few is noticed, and one that does not is let pass. */
+/**
+ * Verifies that {@code EnoughStayActive} reports moves that leave too few active members, and accepts other moves.
+ */
 final class EnoughStayActiveTest {
   private static final int MIN_ACTIVE = 2;
   private static final GroupSpec TWO = spec(GroupMode.N_ACTIVE, 2);
@@ -33,7 +35,7 @@ final class EnoughStayActiveTest {
     happened(TWO, HistoryEvent.Type.HOST_DRAINED, "", 0, null, Map.of("host", "host-of-d"));
     happened(TWO, HistoryEvent.Type.LEASE_REVOKED, "a", 0, Cause.DRAINED);
 
-    assertThat(enough.wrong()).contains("slot 0 is taken from a (DRAINED)", "only 1 are left");
+    assertThat(enough.wrong()).contains("slot 0 was taken from a (DRAINED)", "only 1 members remain active");
   }
 
   @Test
@@ -53,7 +55,7 @@ final class EnoughStayActiveTest {
     joined(TWO, "c", "READY");
     happened(TWO, HistoryEvent.Type.LEASE_REVOKED, "a", 0, Cause.UNHEALTHY);
 
-    assertThat(enough.wrong()).contains("only 1 are left once 1 have followed and 2 have to be");
+    assertThat(enough.wrong()).contains("only 1 members remain active after 1 candidates take over and min_active is 2");
   }
 
   @Test
@@ -61,7 +63,7 @@ final class EnoughStayActiveTest {
     active(TWO, "a", 0);
     happened(TWO, HistoryEvent.Type.LEASE_REVOKED, "a", 0, Cause.FAILBACK);
 
-    assertThat(enough.wrong()).contains("only 0 are left");
+    assertThat(enough.wrong()).contains("only 0 members remain active");
   }
 
   @Test
@@ -71,7 +73,7 @@ final class EnoughStayActiveTest {
     joined(fewer, "c", "READY");
     happened(fewer, HistoryEvent.Type.LEASE_REVOKED, "a", 1, Cause.DRAINED);
 
-    assertThat(enough.wrong()).contains("slot 1 is taken from a");
+    assertThat(enough.wrong()).contains("slot 1 was taken from a");
   }
 
   @Test
@@ -101,7 +103,7 @@ final class EnoughStayActiveTest {
 
     happened(shared, HistoryEvent.Type.LEASE_REVOKED, "b", 1, Cause.DRAINED);
 
-    assertThat(enough.wrong()).contains("only 1 others share the slots and 2 have to be");
+    assertThat(enough.wrong()).contains("only 1 other members share the slots and min_active is 2");
   }
 
   @Test
@@ -114,7 +116,7 @@ final class EnoughStayActiveTest {
 
     happened(shared, HistoryEvent.Type.LEASE_REVOKED, "a", 0, Cause.REBALANCED);
 
-    assertThat(enough.wrong()).contains("slot 0 is taken from a (REBALANCED)");
+    assertThat(enough.wrong()).contains("slot 0 was taken from a (REBALANCED)");
   }
 
   private void active(GroupSpec spec, String member, int slot) {

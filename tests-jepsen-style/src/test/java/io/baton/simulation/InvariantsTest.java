@@ -30,7 +30,9 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** Invariants that can't fail prove nothing: each is shown something bad. */
+/**
+ * Feeds a violation to each invariant to verify that the invariant can fail.
+ */
 final class InvariantsTest {
   private final SimulatedCluster world =
       new SimulatedCluster(Scenario.STANDARD, 1, SimulationTrace.OFF);
@@ -56,7 +58,7 @@ final class InvariantsTest {
 
     invariant.delivered(next, List.of(granted(8, 8)));
 
-    assertThat(invariant.wrong()).contains("revision 7 was given 8");
+    assertThat(invariant.wrong()).contains("expected revision 7 but received 8");
   }
 
   @Test
@@ -105,7 +107,7 @@ final class InvariantsTest {
 
     invariant.accepted(new SimSlot("g", 0), 7, other, other.life());
 
-    assertThat(invariant.wrong()).contains("epoch 7, which is another process's");
+    assertThat(invariant.wrong()).contains("epoch 7, which belongs to another process");
   }
 
   @Test
@@ -136,7 +138,7 @@ final class InvariantsTest {
     notes.adopted(leader, true);
     invariant.proposed(leader, expiry, leader.state(), 0, world);
 
-    assertThat(invariant.wrong()).contains("expired after 0 ms that count, not 3000");
+    assertThat(invariant.wrong()).contains("expired after 0 ms of lease time, but must wait 3000 ms");
   }
 
   @Test
@@ -167,7 +169,7 @@ final class InvariantsTest {
 
     promised.ended(one, Cause.DEADLINE, 60 * SimScheduler.SECOND);
 
-    assertThat(promised.wrong()).contains("m1 is active no more (DEADLINE)");
+    assertThat(promised.wrong()).contains("m1 stopped being active (DEADLINE)");
   }
 
   @Test
@@ -187,7 +189,7 @@ final class InvariantsTest {
     atOnce.happened(expiry, 11 * SimScheduler.SECOND);
 
     assertThat(slowToReturn.wrong()).isNull();
-    assertThat(atOnce.wrong()).contains("m1 is expired");
+    assertThat(atOnce.wrong()).contains("m1 was expired");
   }
 
   @Test
@@ -198,7 +200,7 @@ final class InvariantsTest {
 
     invariant.lost(one, 8, true);
 
-    assertThat(invariant.wrong()).contains("m1 takes epoch 8 for lost");
+    assertThat(invariant.wrong()).contains("m1 treats epoch 8 as lost");
   }
 
   @Test
@@ -211,7 +213,7 @@ final class InvariantsTest {
     invariant.happened(event(5, HistoryEvent.Type.GROUP_CHANGED, "operator-3", null));
     invariant.answered("operator-3", refusal);
 
-    assertThat(invariant.wrong()).contains("operator-3 has changed something, and is refused");
+    assertThat(invariant.wrong()).contains("operator-3 was rejected although its command took effect");
   }
 
   @Test
@@ -224,7 +226,7 @@ final class InvariantsTest {
 
     invariant.answered("operator-3", done(7));
 
-    assertThat(invariant.wrong()).contains("operator-3 was answered").contains("and then");
+    assertThat(invariant.wrong()).contains("operator-3 received the response").contains("and then");
   }
 
   private static Outcome done(long revision) {

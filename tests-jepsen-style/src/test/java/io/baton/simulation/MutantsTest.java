@@ -18,17 +18,17 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * The mutants of {@code scripts/mutants} still fit the sources: one that does not shows nothing.
+ * Verifies that the mutants of {@code scripts/mutants} still apply to the sources. A mutant that does not apply tests nothing.
  */
 final class MutantsTest {
   private static final Path ROOT = Path.of("..");
   private static final String SEED = " --seed \\d+";
   private static final String WHAT_TO_DO =
       """
-      these known bugs do not fit the sources any more, which have changed.
-      In tests-jepsen-style/mutants/NAME.mutant put the code as it is now behind "-", and the same
-      with that bug behind "+"; then "scripts/mutants NAME" has to say who catches it.
-      Where no code is left that could be wrong in that way, delete the file.
+      These mutants no longer apply, because the sources have changed.
+      In tests-jepsen-style/mutants/NAME.mutant, put the current code in the "-" lines and the
+      code with the bug in the "+" lines. Then run "scripts/mutants NAME" to confirm that the bug
+      is detected. If the code can no longer have that bug, delete the file.
       """;
 
   @Test
@@ -61,7 +61,9 @@ final class MutantsTest {
     }
   }
 
-  /** What is caught in the code as it is says nothing of a mutant. */
+  /**
+   * Each scenario also needs a control run, because a failure that occurs in the unmodified code proves nothing about a mutant.
+   */
   @Test
   void whoCatchesMutantsInTheSimulationPlaysTheCodeAsItIsToo() throws IOException {
     Map<Boolean, Set<String>> catchers =
@@ -82,7 +84,7 @@ final class MutantsTest {
     assertThat(changed(root, "-int sum(int a, int b) {", "+int sum(int b, int a) {"))
         .isEqualTo("  int sum(int b, int a) { return a + b; }\n");
     assertThatThrownBy(() -> changed(root, "-int", "+long")).hasMessageContaining("more than once");
-    assertThatThrownBy(() -> changed(root, "-long", "+int")).hasMessageContaining("nowhere");
+    assertThatThrownBy(() -> changed(root, "-long", "+int")).hasMessageContaining("not found");
   }
 
   private static String changed(Path root, String before, String after) throws IOException {
@@ -100,7 +102,9 @@ final class MutantsTest {
     return Mutant.read(file).sources(root).getOrDefault("A.java", "");
   }
 
-  /** Under the names by which violations are reported. */
+  /**
+   * Returns the names under which violations are reported.
+   */
   private static List<String> invariants() {
     List<String> names = new ArrayList<>(List.of("Progress"));
     new SimulatedCluster(Scenario.STANDARD, 1, SimulationTrace.OFF)

@@ -23,7 +23,9 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** What is asked of policy can fail, too: each invariant is shown something bad. */
+/**
+ * Feeds a violation to each policy invariant to verify that the invariant can fail.
+ */
 final class PolicyInvariantsTest {
   private static final GroupSpec MANUAL = spec(FailoverPolicy.Kind.MANUAL);
   private final SimulatedCluster world =
@@ -76,7 +78,7 @@ final class PolicyInvariantsTest {
 
     turns.happened(in("group-4", HistoryEvent.Type.LEASE_REVOKED, Cause.DRAINED), "h1", world);
 
-    assertThat(turns.wrong()).contains("group-4", "has to leave h1 while", "group-1");
+    assertThat(turns.wrong()).contains("group-4", "was moved off h1 while", "group-1");
   }
 
   @Test
@@ -106,7 +108,7 @@ final class PolicyInvariantsTest {
 
     happened(granted("m4", Cause.SESSION_EXPIRED, "m3"));
 
-    assertThat(orders.wrong()).contains("m4 by itself (SESSION_EXPIRED), though it is paused");
+    assertThat(orders.wrong()).contains("m4 automatically (SESSION_EXPIRED), although automatic failover is paused");
   }
 
   @Test
@@ -120,7 +122,7 @@ final class PolicyInvariantsTest {
         event(HistoryEvent.Type.LEASE_ENDED, "m2", Cause.SESSION_EXPIRED), MANUAL, "", world);
     orders.happened(granted("m3", Cause.SESSION_EXPIRED, "m2"), MANUAL, "", world);
 
-    assertThat(orders.wrong()).contains("m3 by itself").contains("failover is MANUAL");
+    assertThat(orders.wrong()).contains("m3 automatically").contains("the failover policy is MANUAL");
   }
 
   @Test
@@ -133,7 +135,7 @@ final class PolicyInvariantsTest {
     happened(event(HistoryEvent.Type.GROUP_FLAPPING, "", null));
     happened(granted("m3", Cause.LAPSED, "m2"));
 
-    assertThat(orders.wrong()).contains("m3 by itself (LAPSED), though its group flaps");
+    assertThat(orders.wrong()).contains("m3 automatically (LAPSED), although the group is flapping");
   }
 
   @Test
@@ -146,7 +148,7 @@ final class PolicyInvariantsTest {
     orders.happened(
         of(1, granted("m1", Cause.FREE_SLOT, "")), GroupSpec.of(GroupMode.N_ACTIVE, 2), "", world);
 
-    assertThat(orders.wrong()).contains("slot 1 is granted to m1, which holds another");
+    assertThat(orders.wrong()).contains("slot 1 was granted to m1, which holds another");
   }
 
   @Test
@@ -159,7 +161,7 @@ final class PolicyInvariantsTest {
     delays.happened(event(HistoryEvent.Type.LEASE_ENDED, "m2", Cause.SESSION_EXPIRED), spec, world);
     delays.happened(granted("m3", Cause.SESSION_EXPIRED, "m2"), spec, world);
 
-    assertThat(delays.wrong()).contains("slot 0 is granted 1980 ms too soon");
+    assertThat(delays.wrong()).contains("slot 0 was granted 1980 ms before the end of its lock delay");
   }
 
   @Test
@@ -173,10 +175,12 @@ final class PolicyInvariantsTest {
 
     delays.happened(event(HistoryEvent.Type.LEASE_REVOKED, "m2", Cause.REBALANCED), spec, world);
 
-    assertThat(delays.wrong()).contains("m2 has to go (REBALANCED) 4950 ms before");
+    assertThat(delays.wrong()).contains("m2 was moved (REBALANCED) 4950 ms before");
   }
 
-  /** Seed 1795366799519715 of --every-mode: the cool-down began with the first of them. */
+  /**
+   * Regression test for seed 1795366799519715 of {@code --every-mode}: the cool-down starts with the first of the two grants.
+   */
   @Test
   void whatFailsOnTheWayBelongsToWhoLostItFirst() {
     GroupSpec spec = delayed(0, 5_000);
@@ -195,7 +199,9 @@ final class PolicyInvariantsTest {
     assertThat(delays.wrong()).isNull();
   }
 
-  /** Seed 1795367463710525 of --every-mode: whether it is over, and another begins, is not told. */
+  /**
+   * Regression test for seed 1795367463710525 of {@code --every-mode}: the history does not show whether one failure has ended and another has begun.
+   */
   @Test
   void aLaterFailoverMayHaveAShorterCoolDown() {
     for (int slot = 0; slot < 2; slot++) {
@@ -231,7 +237,7 @@ final class PolicyInvariantsTest {
     delays.happened(paused, GroupSpec.DEFAULT, world);
     delays.proposed(over, leader.state(), world);
 
-    assertThat(delays.wrong()).contains("is to be over after 0 ms");
+    assertThat(delays.wrong()).contains("after only 0 ms");
   }
 
   private void happened(HistoryEvent event) {

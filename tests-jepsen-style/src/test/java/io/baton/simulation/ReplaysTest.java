@@ -11,15 +11,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * Plays schedules in which a checker once took for broken what was kept:
- *
- * <ul>
- *   <li>{@code slow-round}: a holder counted as connected while the network held up its stream.
- *   <li>{@code successor-on-the-list}: the peers who promise to keep quiet were those of the list
- *       before a new process took a dead one's place.
- *   <li>{@code min-active-keeps-slots}: members that are to have no slots kept theirs for {@code
- *       min_active}, and the others' shares were those of all slots.
- * </ul>
+ * Replays schedules for which an invariant once reported a false violation:
+ * <ul> <li>{@code slow-round}: a holder was counted as connected while the network delayed its stream. <li>{@code successor-on-the-list}: promises were checked against the peer list from before a new process replaced a dead one. <li>{@code min-active-keeps-slots}: members with a negative priority kept their slots to satisfy {@code min_active}, but the shares of the other members were computed from all slots. </ul>
  */
 final class ReplaysTest {
   @ParameterizedTest

@@ -10,8 +10,7 @@ import net.jqwik.api.Example;
 import net.jqwik.api.Shrinkable;
 
 /**
- * A promise that nobody makes, that no coordinator ever takes a snapshot of another, is broken by
- * some schedules; what jqwik makes of such a one is short, and still breaks it.
+ * Verifies that jqwik shrinks a failing schedule to a short one that still fails. The test uses a deliberately false property: that no coordinator ever installs a snapshot from the leader.
  */
 final class ShrinkingTest {
   private static final long SEED = 5;
@@ -33,8 +32,7 @@ final class ShrinkingTest {
   }
 
   /**
-   * As jqwik does: takes the first simpler one that breaks it too, again and again; here until few
-   * faults are left, since their times could be made simpler for minutes.
+   * Shrinks as jqwik does, by repeatedly taking the first simpler schedule that still fails. Stops once few faults remain, because simplifying their times could take minutes.
    */
   private static Shrinkable<FaultSchedule> shrink(Shrinkable<FaultSchedule> from) {
     Shrinkable<FaultSchedule> best = from;

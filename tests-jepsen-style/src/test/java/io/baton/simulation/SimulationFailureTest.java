@@ -6,7 +6,9 @@ import io.baton.simulation.fault.FaultSchedule;
 import io.baton.simulation.platform.SimScheduler;
 import org.junit.jupiter.api.Test;
 
-/** What is thrown in a run, by whatever code, does not lose its seed. */
+/**
+ * Verifies that any exception in a run is reported together with its seed.
+ */
 final class SimulationFailureTest {
   private static final FaultSchedule SCHEDULE = FaultSchedule.parse("12s crash n1 for 3s");
 
@@ -22,9 +24,7 @@ final class SimulationFailureTest {
     assertThatThrownBy(() -> Simulation.play(Scenario.STORMY, 7, SCHEDULE, crashing))
         .isInstanceOf(SimulationFailure.class)
         .hasMessage(
-            "crash at 12000 ms of seed 7: java.lang.IllegalStateException: boom\n"
-                + "  play it again: scripts/simulate --stormy --seed 7"
-                + " --schedule '12s crash n1 for 3s'")
+            "crash at 12000 ms of seed 7: java.lang.IllegalStateException: boom\n  to reproduce: scripts/simulate --stormy --seed 7 --schedule '12s crash n1 for 3s'")
         .hasCauseInstanceOf(IllegalStateException.class);
   }
 
@@ -62,6 +62,6 @@ final class SimulationFailureTest {
   void whereNothingIsPlayedNothingIsShown() {
     SeedRunner player = new SeedRunner(Scenario.STANDARD, 7, -1, 1);
 
-    assertThatThrownBy(() -> player.play(1)).hasMessage("no schedule was played");
+    assertThatThrownBy(() -> player.play(1)).hasMessage("no schedule was run");
   }
 }

@@ -9,7 +9,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What the command line would not do is refused, and never ends as if all were well. */
+/**
+ * Verifies the command line. In particular, invalid or ineffective options must be rejected and never result in exit code 0.
+ */
 final class SimulationMainTest {
   private final ByteArrayOutputStream out = new ByteArrayOutputStream();
   private final ByteArrayOutputStream err = new ByteArrayOutputStream();
@@ -18,30 +20,30 @@ final class SimulationMainTest {
   @CsvSource(
       delimiter = '|',
       value = {
-        "--threads 0                    | --threads: needs 1 to 1000, not 0",
-        "--threads -1                   | --threads: needs 1 to 1000, not -1",
-        "--seconds 0                    | --seconds: needs more than 0, not 0",
-        "--minutes -1                   | --minutes: needs more than 0, not -1",
-        "--hours 0                      | --hours: needs more than 0, not 0",
-        "--hours NaN                    | --hours: needs more than 0, not NaN",
-        "--hours Infinity               | --hours: needs more than 0, not Infinity",
-        "--seconds                      | --seconds needs a value",
-        "--seconds soon                 | --seconds needs a number: 'soon'",
-        "--seconds 1 --minutes 1        | --minutes or --seconds, not both",
-        "--seed -5                      | --seed: needs 0 or more, not -5",
-        "--seed 1 --seed 2              | --seed is given twice",
-        "--seed 1 --threads 2           | --threads is for many seeds",
-        "--trace                        | --trace is for one seed",
-        "--seed 1 --seconds 1 --trace   | --trace is for one seed",
-        "--schedule nothing             | --schedule is for one seed",
-        "--seed 1 --seconds 1 --schedule nothing | --schedule is for one seed",
-        "--seed 1 --hours 1 --schedule nothing   | --schedule is for one seed",
-        "--stormy --agents-well         | only one scenario: --agents-well is the second",
+        "--threads 0                    | --threads: must be between 1 and 1000, but was 0",
+        "--threads -1                   | --threads: must be between 1 and 1000, but was -1",
+        "--seconds 0                    | --seconds: must be positive, but was 0",
+        "--minutes -1                   | --minutes: must be positive, but was -1",
+        "--hours 0                      | --hours: must be positive and finite, but was 0",
+        "--hours NaN                    | --hours: must be positive and finite, but was NaN",
+        "--hours Infinity               | --hours: must be positive and finite, but was Infinity",
+        "--seconds                      | --seconds requires a value",
+        "--seconds soon                 | --seconds requires a number, but was 'soon'",
+        "--seconds 1 --minutes 1        | --minutes and --seconds cannot be combined",
+        "--seed -5                      | --seed: must not be negative, but was -5",
+        "--seed 1 --seed 2              | --seed was given twice",
+        "--seed 1 --threads 2           | --threads has no effect",
+        "--trace                        | --trace applies to a single seed",
+        "--seed 1 --seconds 1 --trace   | --trace applies to a single seed",
+        "--schedule nothing             | --schedule applies to a single seed",
+        "--seed 1 --seconds 1 --schedule nothing | --schedule applies to a single seed",
+        "--seed 1 --hours 1 --schedule nothing   | --schedule applies to a single seed",
+        "--stormy --agents-well         | only one scenario is allowed, but --agents-well",
         "--calm                         | unknown option --calm",
       })
   void wrongUsageIsRefused(String args, String message) {
     assertThat(run(args.split(" "))).isEqualTo(SimulationMain.USAGE);
-    assertThat(said(err)).contains("wrong arguments: " + message);
+    assertThat(said(err)).contains("invalid arguments: " + message);
   }
 
   @Test
@@ -57,7 +59,7 @@ final class SimulationMainTest {
     assertThat(said(out))
         .contains("seed 1: 12s crash n1 for 3s")
         .contains("        1  crash")
-        .contains("no promise broken");
+        .contains("no invariant violated");
   }
 
   @Test

@@ -20,13 +20,14 @@ import net.jqwik.api.constraints.LongRange;
 import org.junit.jupiter.api.Test;
 
 /**
- * Plays the same seeds and schedules in each build; a violation names the command that plays it
- * again, with as few faults as it takes.
+ * Runs the same seeds and schedules in every build. A violation reports the command that reproduces it, with the schedule shrunk to as few faults as possible.
  */
 @Tag("long")
 @org.junit.jupiter.api.Tag("long") // Each test engine reads its own annotation.
 final class SimulationTest {
-  /** For seeds that were found before feature level 3: they then draw the same releases. */
+  /**
+   * Used for seeds that were found before feature level 3 existed, so that they still select the same releases.
+   */
   private static final Scenario STANDARD_AT_LEVEL_2 = Scenario.STANDARD.withLevel(2);
 
   private static final Scenario EVERY_MODE_AT_LEVEL_2 = Scenario.EVERY_MODE.withLevel(2);
@@ -105,8 +106,7 @@ final class SimulationTest {
   }
 
   /**
-   * Its last answers are older than its last commit; seed 1795306147549705 found the bound counted
-   * from the answers.
+   * The leader's last responses are older than its last commit. Seed 1795306147549705 showed that the invariant wrongly measured its bound from the responses.
    */
   @Test
   void aLeaderWhoseOwnDiskWasLateHasItsTimeFromThere() {
@@ -121,7 +121,9 @@ final class SimulationTest {
     assertThat(coverage.count(CoverageCase.DEAF_LEADER)).isPositive();
   }
 
-  /** Its clock would go back under the process that has started meanwhile: a seed found that. */
+  /**
+   * Otherwise the machine's clock would jump backwards for a process that was started in the meantime.
+   */
   @Test
   void aMachineThatIsOffDoesNotSleep() {
     FaultSchedule schedule =
@@ -137,7 +139,9 @@ final class SimulationTest {
     }
   }
 
-  /** A lease below the safe TTL may be lost to slow disks: a seed found that in the calm, too. */
+  /**
+   * Slow disks can cost a lease whose TTL is below the safe TTL, so they must not occur during the fault-free period.
+   */
   @Test
   void inTheCalmNoSyncIsSlow() {
     SimDisk disk = new SimDisk(new SimScheduler(), new SplittableRandom(1));
@@ -148,7 +152,9 @@ final class SimulationTest {
     }
   }
 
-  /** A process that has ended can't say that it lapsed: this seed found that it was asked to. */
+  /**
+   * A process that has exited cannot report a lapse. This seed showed that an invariant wrongly expected such a report.
+   */
   @Test
   void theLeaseOfAProcessThatEndedWaitsForALoweredTtl() {
     FaultSchedule schedule =
@@ -164,7 +170,9 @@ final class SimulationTest {
     assertThat(played.coverage().faults()).isEqualTo(9);
   }
 
-  /** Seed 1795308290670082 found that a bound was asked of it. */
+  /**
+   * Seed 1795308290670082 showed that the step-down bound was wrongly applied to a leader without sessions.
+   */
   @Test
   void aLeaderWithoutSessionsMayBeDeafForLonger() {
     FaultSchedule schedule =
@@ -229,7 +237,9 @@ final class SimulationTest {
     return (at, who, what) -> lines.add(at + " " + who + " " + what);
   }
 
-  /** A TTL is raised between a leader's verdict and the round that carries it. */
+  /**
+   * With this seed, a TTL is raised between a leader's expiry decision and the round that carries it.
+   */
   @Test
   void anExpiryIsNotJudgedByALaterSpec() {
     assertThat(
@@ -240,7 +250,7 @@ final class SimulationTest {
   }
 
   /**
-   * What a member loses may be part of a failure of long ago, or of a new one: seeds found that.
+   * With these seeds, a member loses a slot that may belong either to a much earlier failure or to a new one.
    */
   @Test
   void aMemberMayFailAgain() {

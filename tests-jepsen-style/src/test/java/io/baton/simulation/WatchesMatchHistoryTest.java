@@ -40,35 +40,35 @@ final class WatchesMatchHistoryTest {
   void anotherEventIsNoticed() {
     invariant.delivered("", 1, List.of(event(1, "nonsense")), 1);
 
-    assertThat(invariant.wrong()).contains("group=nonsense").contains("where history has");
+    assertThat(invariant.wrong()).contains("group=nonsense").contains("but the history contains");
   }
 
   @Test
   void anEventThatIsLeftOutIsNoticed() {
     invariant.delivered("g", 1, List.of(ONE), 3);
 
-    assertThat(invariant.wrong()).contains("where history has").contains("revision=3");
+    assertThat(invariant.wrong()).contains("but the history contains").contains("revision=3");
   }
 
   @Test
   void anEventOfAnotherGroupIsNoticed() {
     invariant.delivered("g", 1, List.of(ONE, TWO), 2);
 
-    assertThat(invariant.wrong()).contains("was also told").contains("revision=2");
+    assertThat(invariant.wrong()).contains("received the extra event").contains("revision=2");
   }
 
   @Test
   void anEventThatComesTwiceIsNoticed() {
     invariant.delivered("", 2, List.of(ONE, TWO), 2);
 
-    assertThat(invariant.wrong()).contains("where history has").contains("revision=2");
+    assertThat(invariant.wrong()).contains("but the history contains").contains("revision=2");
   }
 
   @Test
   void aPositionThatNobodyHasReachedIsNoticed() {
     invariant.delivered("", 3, List.of(THREE), 4);
 
-    assertThat(invariant.wrong()).contains("where history has null");
+    assertThat(invariant.wrong()).contains("but the history contains null");
   }
 
   @Test
@@ -79,7 +79,7 @@ final class WatchesMatchHistoryTest {
 
     invariant.compacted(6, 6, applied);
 
-    assertThat(invariant.wrong()).contains("gone up to 6, which may be up to 5");
+    assertThat(invariant.wrong()).contains("COMPACTED up to revision 6, but the history should be compacted up to revision 5");
   }
 
   @Test
@@ -91,9 +91,9 @@ final class WatchesMatchHistoryTest {
 
   @Test
   void aWatchThatStoppedIsNoticed() {
-    invariant.settled("the watch of all at n1", 3, 3);
+    invariant.settled("the watch of all groups at n1", 3, 3);
 
-    assertThat(invariant.wrong()).contains("the watch of all at n1 still waits for revision 3");
+    assertThat(invariant.wrong()).contains("the watch of all groups at n1 is still waiting for revision 3");
   }
 
   @Test
@@ -107,7 +107,7 @@ final class WatchesMatchHistoryTest {
     differing.settled(coordinator, 3);
 
     assertThat(agreeing.wrong()).isNull();
-    assertThat(differing.wrong()).contains("n1 wrote down").contains("group=g,");
+    assertThat(differing.wrong()).contains("n1 recorded").contains("group=g,");
   }
 
   private static HistoryEvent event(long revision, String group) {

@@ -1,4 +1,6 @@
-/** Tests of the simulation, and of everything it simulates. */
+/**
+ * Tests of the simulation and of the code that it runs.
+ */
 @NullMarked
 package io.baton.simulation;
 

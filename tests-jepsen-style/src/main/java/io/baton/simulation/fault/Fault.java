@@ -7,16 +7,14 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * One thing that goes wrong, or that somebody does: what, to whom, and for how long or how much. A
- * value, written as {@code crash n1 for 3s}.
- *
- * @param target a node ({@code n1}, {@code m2}), who plays a part when it strikes ({@code leader},
- *     {@code holder}), or a link ({@code n1>n2} one way, {@code n1-n2} both), whose ends may also
- *     be all coordinators ({@code *}) or all {@code agents}
- * @param amount in the kind's unit
+ * A failure or an operator action, with its target and its duration or amount. The text form looks like {@code crash n1 for 3s}.
+ * @param target a node ({@code n1}, {@code m2}), a role that is resolved when the fault is injected ({@code leader}, {@code holder}), or a link ({@code n1>n2} for one direction, {@code n1-n2} for both). An end of a link can also be all coordinators ({@code *}) or all {@code agents}.
+ * @param amount the duration, TTL or count, in the unit of the fault's kind
  */
 public record Fault(Kind kind, String target, long amount) {
-  /** What the amount means, and the word before it. */
+  /**
+   * The meaning of a fault's amount, and the keyword that precedes the amount in the text form.
+   */
   enum Unit {
     NONE(""),
     MILLIS(" for "),
@@ -34,7 +32,9 @@ public record Fault(Kind kind, String target, long amount) {
     }
   }
 
-  /** Whom a kind can strike. */
+  /**
+   * The type of target that a kind of fault applies to.
+   */
   enum Victims {
     NOBODY,
     PROCESS,
@@ -44,19 +44,25 @@ public record Fault(Kind kind, String target, long amount) {
     AGENT_LINK
   }
 
-  /** What can go wrong. {@code ttls}: the longest it lasts, in TTLs of the scenario. */
+  /**
+   * The kinds of fault. Each has a target type, a unit, and a maximum duration in multiples of the scenario's TTL.
+   */
   public enum Kind {
     PAUSE(Victims.PROCESS, Unit.MILLIS, 3),
     SUSPEND(Victims.PROCESS, Unit.MILLIS, 2),
     CRASH(Victims.PROCESS, Unit.MILLIS, 3),
-    /** The un-synced tail of the log is lost too. */
+    /**
+     * Crashes a coordinator and also discards the unsynced tail of its log.
+     */
     POWER_OFF(Victims.COORDINATOR, Unit.MILLIS, 3),
     CUT(Victims.PEER_LINK, Unit.MILLIS, 2),
     UNPLUG(Victims.AGENT_LINK, Unit.MILLIS, 2),
     RESET(Victims.AGENT, Unit.NONE, 0),
     LAG(Victims.NOBODY, Unit.MILLIS, 1),
     STALL(Victims.COORDINATOR, Unit.MILLIS, 2),
-    /** Two processes share a member's id; the second proves somebody else's death. */
+    /**
+     * Starts a second process with the same member ID. Its proof of death, if any, comes from a different directory.
+     */
     TWIN(Victims.AGENT, Unit.MILLIS, 3),
     SWITCHOVER(Victims.NOBODY, Unit.NONE, 0),
     TTL(Victims.NOBODY, Unit.TTL, 0),
@@ -64,34 +70,56 @@ public record Fault(Kind kind, String target, long amount) {
     RESIGN(Victims.AGENT, Unit.NONE, 0),
     CLOSE(Victims.AGENT, Unit.MILLIS, 3),
     TRANSFER(Victims.NOBODY, Unit.NONE, 0),
-    /** The leader changes at each of the next entries. */
+    /**
+     * Changes the leader after each of the next log entries.
+     */
     DEPOSE(Victims.NOBODY, Unit.TIMES, 0),
-    /** All coordinators at once. */
+    /**
+     * Disrupts all coordinators at once.
+     */
     BLACKOUT(Victims.NOBODY, Unit.MILLIS, 2),
-    /** Its health checks fail. */
+    /**
+     * Makes a member's health checks fail.
+     */
     UNFIT(Victims.AGENT, Unit.MILLIS, 3),
-    /** Everybody's of a group. */
+    /**
+     * Makes the health checks of all members of one group fail.
+     */
     UNFIT_ALL(Victims.NOBODY, Unit.MILLIS, 3),
-    /** It catches up its data. */
+    /**
+     * Makes a member report that it is catching up on its data.
+     */
     CATCH_UP(Victims.AGENT, Unit.MILLIS, 3),
     DRAIN(Victims.AGENT, Unit.MILLIS, 3),
-    /** The host of an agent, with everybody else on it. */
+    /**
+     * Drains an agent's host, including all other members on that host.
+     */
     DRAIN_HOST(Victims.AGENT, Unit.MILLIS, 3),
-    /** An operator pauses a group, or all. */
+    /**
+     * An operator pauses one group or the whole cluster.
+     */
     HOLD_STILL(Victims.NOBODY, Unit.MILLIS, 4),
     FAILOVER(Victims.NOBODY, Unit.NONE, 0),
     REVOKE(Victims.NOBODY, Unit.NONE, 0),
-    /** A group gets another policy. */
+    /**
+     * Changes the policy of a group.
+     */
     POLICY(Victims.NOBODY, Unit.NONE, 0),
-    /** Its machine sleeps, and the clock that counts that can't be read any more. */
+    /**
+     * Suspends an agent's machine and makes the clock that measures suspensions unreadable.
+     */
     LOSE_CLOCK(Victims.AGENT, Unit.MILLIS, 2),
-    /** No thread is to be had for its next callbacks. */
+    /**
+     * Makes thread creation fail for an agent's next callbacks.
+     */
     STARVE(Victims.AGENT, Unit.TIMES, 0),
     /** An operator forces a pending handover, and starts one first if there is none. */
     FORCE(Victims.NOBODY, Unit.NONE, 0),
     /** An operator aborts a pending handover, and starts one first if there is none. */
     ABORT(Victims.NOBODY, Unit.NONE, 0),
-    /** A switchover that does not wait for the holder. */
+    /**
+     * An operator starts a switchover that does not wait for the holder.
+     */
     FORCE_SWITCHOVER(Victims.NOBODY, Unit.NONE, 0),
     /** The service reports that it has failed. */
     FAIL(Victims.AGENT, Unit.NONE, 0);
@@ -127,7 +155,9 @@ public record Fault(Kind kind, String target, long amount) {
       throw new IllegalArgumentException("unknown fault: " + word);
     }
 
-    /** Who can be struck in a scenario, the interesting ones more than once. */
+    /**
+     * Returns the possible targets in a scenario. Important targets are repeated so that they are chosen more often.
+     */
     List<String> targets(Scenario scenario) {
       List<String> coordinators = names("n", scenario.coordinators());
       List<String> agents = names("m", scenario.agents());
@@ -195,10 +225,9 @@ public record Fault(Kind kind, String target, long amount) {
   }
 
   /**
-   * One of this kind.
-   *
-   * @param choice any number: picks the target
-   * @param permille 20 to 1020: of the longest
+   * Creates a fault of the given kind.
+   * @param choice an arbitrary number that selects the target
+   * @param permille the duration in permille of the kind's maximum, from 20 to 1020; it also selects a TTL or count
    */
   static Fault of(Kind kind, Scenario scenario, int choice, int permille) {
     List<String> targets = kind.targets(scenario);
@@ -212,7 +241,9 @@ public record Fault(Kind kind, String target, long amount) {
     return new Fault(kind, targets.get(Math.floorMod(choice, targets.size())), amount);
   }
 
-  /** Milliseconds until it is over. */
+  /**
+   * Returns the duration in milliseconds, or 0 if the fault has no duration.
+   */
   long lasts() {
     return kind.unit == Unit.MILLIS ? amount : 0;
   }

@@ -11,7 +11,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.random.RandomGenerator;
 
-/** Lets the faults of a schedule happen, and mends everything at its end. */
+/**
+ * Injects the faults of a schedule, and repairs the cluster when the schedule ends.
+ */
 public final class FaultInjector {
   private final SimulatedCluster world;
   private final SimScheduler scheduler;
@@ -33,7 +35,9 @@ public final class FaultInjector {
     }
   }
 
-  /** No further fault; what was broken is mended. */
+  /**
+   * Stops injecting faults and repairs all links, disks and processes.
+   */
   public void stop() {
     quiet = true;
     depositions = 0;
@@ -53,7 +57,9 @@ public final class FaultInjector {
     world.administrator().tidyUp();
   }
 
-  /** Mostly quick; sometimes slower than the lease is long. */
+  /**
+   * Returns a random callback duration. It is usually short, but can exceed the lease's TTL.
+   */
   public long callbackNanos() {
     if (quiet || !slowCallbacks || random.nextInt(12) != 0) {
       return (1 + random.nextInt(30)) * SimScheduler.MILLI;
@@ -61,7 +67,9 @@ public final class FaultInjector {
     return random.nextInt(9_000) * SimScheduler.MILLI;
   }
 
-  /** Whether tasks and graceful stops may take many TTLs. */
+  /**
+   * Returns whether tasks and graceful stops may take many TTLs.
+   */
   public boolean allowsSlowWork() {
     return slowCallbacks && !quiet;
   }
@@ -70,7 +78,7 @@ public final class FaultInjector {
     return slowCallbacks && random.nextInt(40) == 0;
   }
 
-  // ------------------------------------------------------------------ the kinds
+  // ------------------------------------------------------------------ fault kinds
 
   private void strike(Fault fault) {
     world.trace("fault", fault::toString);
@@ -113,7 +121,9 @@ public final class FaultInjector {
     }
   }
 
-  /** Sometimes somebody lowers it again at once: the first lowering holds still. */
+  /**
+   * Changes the TTL. Sometimes lowers it again shortly afterwards, before the first change has settled.
+   */
   private void changeTtl(long millis) {
     world.operator().changeTtl(millis);
     if (millis > 1_000 && random.nextInt(3) == 0) {
@@ -122,7 +132,9 @@ public final class FaultInjector {
     }
   }
 
-  /** Somebody asks for something meanwhile, and again. */
+  /**
+   * Schedules leader changes, and sends several switchover commands while they happen.
+   */
   private void depose(long times) {
     depositions += times;
     for (int i = 0; i < 3; i++) {
@@ -141,7 +153,9 @@ public final class FaultInjector {
     }
   }
 
-  /** A process that dies again as soon as it has started, and some of its words arrive later. */
+  /**
+   * Crashes the agent again right after its restart, and delays some of the messages that it has sent.
+   */
   private void crashAgain(SimAgent agent, long nanos) {
     long late = random.nextInt(4_000) * SimScheduler.MILLI;
     scheduler.after(
@@ -163,7 +177,9 @@ public final class FaultInjector {
     scheduler.after(nanos, () -> agent.say(Readiness.READY));
   }
 
-  /** Somebody takes a lease away meanwhile. */
+  /**
+   * Makes all members of a random group unhealthy, and revokes a lease halfway through.
+   */
   private void unfitAll(long nanos) {
     List<String> groups = world.groups();
     String group = groups.get(random.nextInt(groups.size()));
@@ -185,7 +201,9 @@ public final class FaultInjector {
     scheduler.after(nanos, twin::crash);
   }
 
-  /** All processes stand still, all disks stall, or the power is lost; or one is left alone. */
+  /**
+   * Pauses all coordinators, stalls all their disks, or cuts the power to all or all but one of them.
+   */
   private void blackout(long nanos) {
     world.observer().allStruck(scheduler.now() + nanos);
     int how = random.nextInt(4);
@@ -201,7 +219,9 @@ public final class FaultInjector {
     }
   }
 
-  /** An entry was applied for the first time: that may be the leader's last. */
+  /**
+   * Handles the first application of a log entry. Changes the leader if a {@code depose} fault is pending.
+   */
   public void applied() {
     if (depositions > 0) {
       depositions--;
@@ -258,7 +278,7 @@ public final class FaultInjector {
     return found;
   }
 
-  // ------------------------------------------------------------------ who
+  // ------------------------------------------------------------------ target resolution
 
   private SimMachine machine(Fault fault) {
     String name = fault.target();

@@ -4,7 +4,9 @@ import io.baton.simulation.fault.Fault.Kind;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Which faults a scenario has, the frequent ones more than once. */
+/**
+ * The kinds of fault in a scenario. A kind is repeated to make it more frequent.
+ */
 public record FaultMix(List<Kind> kinds) {
   private static final List<Kind> USUAL = List.of(Kind.CRASH, Kind.PAUSE, Kind.CUT, Kind.UNPLUG);
 
@@ -21,7 +23,9 @@ public record FaultMix(List<Kind> kinds) {
           Kind.CLOSE,
           Kind.RESIGN);
 
-  /** Everything. */
+  /**
+   * The default mix of process, disk, network, clock and basic operator faults.
+   */
   public static final FaultMix ALL =
       of(
           USUAL,
@@ -32,16 +36,22 @@ public record FaultMix(List<Kind> kinds) {
           List.of(Kind.RECREATE, Kind.TRANSFER, Kind.DEPOSE, Kind.LOSE_CLOCK, Kind.STARVE),
           List.of(Kind.RESIGN, Kind.CLOSE, Kind.BLACKOUT));
 
-  /** What happens to coordinators, while agents and the way to them are well. */
+  /**
+   * Faults that affect only coordinators. Agents and their links stay healthy.
+   */
   public static final FaultMix COORDINATORS =
       of(
           List.of(Kind.CRASH, Kind.PAUSE, Kind.CUT, Kind.POWER_OFF, Kind.SUSPEND, Kind.STALL),
           List.of(Kind.CRASH, Kind.PAUSE, Kind.STALL, Kind.TRANSFER, Kind.BLACKOUT));
 
-  /** What keeps a leader and all agents from each other. */
+  /**
+   * Faults that separate the leader from all agents.
+   */
   public static final FaultMix LEADERS_LINKS = of(List.of(Kind.UNPLUG, Kind.UNPLUG, Kind.TRANSFER));
 
-  /** Everything, and what operators and the services themselves do to groups of any mode. */
+  /**
+   * Everything in {@link #ALL}, plus operator commands and readiness changes for groups of any mode.
+   */
   public static final FaultMix OPERATED =
       of(
           ALL.kinds,
@@ -53,7 +63,9 @@ public record FaultMix(List<Kind> kinds) {
   public static final FaultMix HANDOVERS =
       of(OPERATED.kinds, PLANNED, PLANNED, PLANNED, PLANNED, List.of(Kind.FAIL, Kind.FAIL));
 
-  /** Whether agents and the way to them have troubles of their own. */
+  /**
+   * Returns whether the mix includes faults that target agents.
+   */
   public boolean strikesAgents() {
     return kinds.stream().anyMatch(kind -> kind.victims() == Fault.Victims.AGENT);
   }

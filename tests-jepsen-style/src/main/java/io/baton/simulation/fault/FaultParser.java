@@ -4,23 +4,29 @@ import java.math.BigDecimal;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/** Reads faults as people and {@link Fault#toString} write them, and nothing else. */
+/**
+ * Parses faults in the format of {@link Fault#toString}, and rejects any other input.
+ */
 final class FaultParser {
   private static final Pattern SECONDS = Pattern.compile("\\d{1,6}(\\.\\d{1,3})?s");
   private static final Pattern COUNT = Pattern.compile("\\d{1,6}");
 
-  /** A longer TTL than that would outlast the calm after the faults. */
+  /**
+   * A longer TTL would outlast the fault-free period at the end of a run.
+   */
   private static final long MAX_TTL_MILLIS = 10_000;
 
   private static final long MIN_TTL_MILLIS = 1_000;
 
   private FaultParser() {}
 
-  /** {@code 12.5s crash n1 for 3s}. */
+  /**
+   * Parses a time followed by a fault, such as {@code 12.5s crash n1 for 3s}.
+   */
   static FaultSchedule.Timed parse(String text) {
     List<String> words = List.of(text.trim().split("\\s+", -1));
     if (words.size() < 2) {
-      throw wrong("not a time and a fault, like 14s switchover", text);
+      throw wrong("expected a time and a fault, such as 14s switchover", text);
     }
     return new FaultSchedule.Timed(
         millis(words.get(0)), parse(words.subList(1, words.size()), text));
@@ -35,13 +41,15 @@ final class FaultParser {
         words.size() == 1 + targets + amounts
             && (amounts == 0 || words.get(words.size() - 2).equals(before));
     if (!fits) {
-      throw wrong("not " + shape(kind, targets), text);
+      throw wrong("expected " + shape(kind, targets), text);
     }
     String target = targets == 0 ? "" : words.get(1);
     return new Fault(kind, target, amount(kind, words.get(words.size() - 1)));
   }
 
-  /** How this kind is written. */
+  /**
+   * Returns the syntax of a kind of fault, for error messages.
+   */
   private static String shape(Fault.Kind kind, int targets) {
     String value =
         switch (kind.unit()) {
@@ -60,17 +68,17 @@ final class FaultParser {
           case TIMES -> count(word);
         };
     if (kind.unit() != Fault.Unit.NONE && amount == 0) {
-      throw wrong(kind.word() + " needs more than 0, not", word);
+      throw wrong(kind.word() + " requires a value greater than 0", word);
     }
     if (kind.unit() == Fault.Unit.TTL && (amount < MIN_TTL_MILLIS || amount > MAX_TTL_MILLIS)) {
-      throw wrong("not a TTL of 1s to 10s", word);
+      throw wrong("the TTL must be between 1s and 10s", word);
     }
     return amount;
   }
 
   private static long millis(String seconds) {
     if (!SECONDS.matcher(seconds).matches()) {
-      throw wrong("not a number of seconds, like 12.5s", seconds);
+      throw wrong("expected a number of seconds, such as 12.5s", seconds);
     }
     return new BigDecimal(seconds.substring(0, seconds.length() - 1))
         .movePointRight(3)
@@ -79,7 +87,7 @@ final class FaultParser {
 
   private static long count(String word) {
     if (!COUNT.matcher(word).matches()) {
-      throw wrong("not a number", word);
+      throw wrong("expected a number", word);
     }
     return Long.parseLong(word);
   }

@@ -9,21 +9,26 @@ import java.util.SplittableRandom;
 import java.util.stream.Collectors;
 
 /**
- * What goes wrong, and when: faults in the order of their times. A value with a text of one line,
- * {@code 12.5s crash n1 for 3s; 14s switchover}, by which it can be played again.
+ * A list of faults, ordered by time. Its one-line text form, such as {@code 12.5s crash n1 for 3s; 14s switchover}, can be parsed to reproduce a run.
  */
 public record FaultSchedule(List<Timed> faults) {
-  /** After the last fault is over, before what is still broken is mended. */
+  /**
+   * The time between the end of the last fault and the repair of any remaining damage.
+   */
   private static final long AFTERMATH_MILLIS = 10_000;
 
-  /** The text of a schedule without faults. */
+  /**
+   * The text form of a schedule without faults.
+   */
   private static final String NOTHING = "nothing";
 
   public FaultSchedule {
     faults = faults.stream().sorted(Comparator.comparingLong(Timed::atMillis)).toList();
   }
 
-  /** A fault at a time since the start. */
+  /**
+   * A fault and its time since the start of the run.
+   */
   record Timed(long atMillis, Fault fault) {
     @Override
     public String toString() {
@@ -31,7 +36,9 @@ public record FaultSchedule(List<Timed> faults) {
     }
   }
 
-  /** The schedule of a seed. Sometimes two faults come together: together they do more. */
+  /**
+   * Generates a schedule from a seed. Some faults are placed close together, because overlapping faults expose more bugs.
+   */
   public static FaultSchedule draw(Scenario scenario, long seed, long millis) {
     SplittableRandom random = new SplittableRandom(seed * 0x9E3779B97F4A7C15L);
     List<Fault.Kind> kinds = scenario.mix().kinds();
@@ -53,7 +60,9 @@ public record FaultSchedule(List<Timed> faults) {
     }
   }
 
-  /** When all is over. */
+  /**
+   * Returns the time at which the fault phase of the run ends.
+   */
   public long endMillis() {
     long end = 0;
     for (Timed each : faults) {
@@ -62,7 +71,9 @@ public record FaultSchedule(List<Timed> faults) {
     return end + AFTERMATH_MILLIS;
   }
 
-  /** The inverse of {@link #toString}. */
+  /**
+   * Parses the format of {@link #toString}.
+   */
   public static FaultSchedule parse(String text) {
     if (text.trim().equals(NOTHING)) {
       return new FaultSchedule(List.of());
@@ -74,7 +85,10 @@ public record FaultSchedule(List<Timed> faults) {
     return new FaultSchedule(parsed);
   }
 
-  /** Itself, if the scenario knows all of its faults. */
+  /**
+   * Validates the faults against a scenario and returns this schedule.
+   * @throws IllegalArgumentException if the scenario does not support a fault's kind or target
+   */
   public FaultSchedule checked(Scenario scenario) {
     faults.forEach(each -> FaultValidation.check(each.fault, scenario));
     return this;

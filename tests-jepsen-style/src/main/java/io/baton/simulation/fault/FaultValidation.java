@@ -3,21 +3,18 @@ package io.baton.simulation.fault;
 import io.baton.simulation.Scenario;
 
 /**
- * Refuses faults that a scenario does not know: they would strike nobody, or break its premises.
+ * Rejects faults that a scenario does not support, because their target does not exist or because they would violate the scenario's assumptions.
  */
 final class FaultValidation {
   private FaultValidation() {}
 
   static void check(Fault fault, Scenario scenario) {
     if (!scenario.mix().kinds().contains(fault.kind())) {
-      throw new IllegalArgumentException("the scenario has no " + fault.kind().word());
+      throw new IllegalArgumentException("the scenario does not support the fault " + fault.kind().word());
     }
     if (!isThere(fault, scenario)) {
       throw new IllegalArgumentException(
-          "the scenario has nothing to "
-              + fault.kind().word()
-              + " of that name: "
-              + fault.target());
+          "invalid target for " + fault.kind().word() + " in this scenario: " + fault.target());
     }
   }
 

@@ -6,8 +6,7 @@ import io.baton.simulation.CoverageCase;
 import io.baton.simulation.SimulatedCluster;
 
 /**
- * The sleep of one process's machine (rule 12). It comes right behind a keepalive or a join, the
- * worst moment: the answer to that one confirms nothing afterwards.
+ * Simulates suspensions of an agent's machine. A suspension starts at the worst moment, right after a keepalive or join is sent. The response to that message must not confirm a lease after the machine resumes (protocol rule 12).
  */
 public final class MachineSuspension {
   private static final long NONE = Long.MAX_VALUE;
@@ -27,28 +26,38 @@ public final class MachineSuspension {
     this.world = world;
   }
 
-  /** How often it has slept. */
+  /**
+   * Returns the number of suspensions so far.
+   */
   public int count() {
     return suspensions;
   }
 
-  /** How many of them were of unknown length. */
+  /**
+   * Returns the number of suspensions whose duration the agent could not measure.
+   */
   public int doubts() {
     return doubts;
   }
 
-  /** How long a belief from before the sleep lasts at the most, by the process's own clock. */
+  /**
+   * Returns the latest time, on the agent's clock, until which a lease from before the suspension may be valid, or {@code Long.MAX_VALUE} if there is no such limit.
+   */
   public long limit() {
     return limit;
   }
 
-  /** To fall asleep for so long, when the next keepalive has been sent, or the next join. */
+  /**
+   * Schedules a suspension of the given duration after the next keepalive or, if {@code whenJoining} is set, after the next join.
+   */
   public void order(long nanos, boolean whenJoining) {
     ordered = nanos;
     afterJoin = whenJoining;
   }
 
-  /** For how long it has to fall asleep now; 0: not at all. */
+  /**
+   * Records an outgoing message. Returns the duration of the suspension that must start now, or 0 if there is none.
+   */
   public long sent(OutboundMessage message) {
     if (message instanceof OutboundMessage.KeepAlive keepAlive) {
       sent = Math.max(sent, keepAlive.number());
@@ -69,21 +78,27 @@ public final class MachineSuspension {
     suspensions++;
   }
 
-  /** It woke, and nobody knows after how long: nothing is to be believed now. */
+  /**
+   * Records the end of a suspension of unknown duration. No lease may be considered valid until it is confirmed again.
+   */
   public void wokenInDoubt(long now) {
     woken();
     doubts++;
     believesUntil(now);
   }
 
-  /** It woke with a belief that lasts till then, which nothing sent earlier confirms any more. */
+  /**
+   * Records the time until which the agent's leases are valid on resuming. Responses to earlier messages must not extend that time.
+   */
   public void believesUntil(long end) {
     unconfirmed = sent;
     unconfirmedJoin = sentJoin;
     limit = end;
   }
 
-  /** A peer has answered what was asked after so many sleeps. */
+  /**
+   * Records a peer's response to a request that was sent after the given number of suspensions. Lifts the limit if there has been no suspension since.
+   */
   public void promised(int sleeps) {
     if (sleeps == suspensions) {
       limit = NONE;

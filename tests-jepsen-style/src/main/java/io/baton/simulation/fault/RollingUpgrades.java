@@ -29,14 +29,9 @@ import java.util.Map;
 import java.util.SplittableRandom;
 
 /**
- * Tracks which release each process runs, and performs rolling upgrades: coordinators and agents
- * are replaced one by one, some are rolled back, and the feature level is raised once every
- * coordinator knows the next one. Agents of all releases are mixed at every level.
- *
- * <p>An old process is today's code that is never shown anything newer: {@code OlderMessages}
- * filters its streams, and {@link OldCoordinatorsStayCompatible} checks its log.
- *
- * <p>It has its own random generator, so a seed plays the same faults under any upgrade plan.
+ * Tracks which release each process runs, and performs rolling upgrades: coordinators and agents are replaced one by one, some are rolled back, and the feature level is raised once every coordinator supports the next one. Agents of all releases are mixed at every level.
+ * <p>An old process runs the current code but is never exposed to newer features: {@code OlderMessages} filters its streams, and {@link OldCoordinatorsStayCompatible} checks its log.
+ * <p>This class has its own random generator, so a seed produces the same faults under any upgrade plan.
  */
 public final class RollingUpgrades {
   private static final long OFTEN = 12 * SimScheduler.SECOND;
@@ -44,13 +39,19 @@ public final class RollingUpgrades {
   public static final long LONGEST_DEMOTE_MILLIS = 25_000;
   private static final long[] DEMOTE_MILLIS = {3_000, 12_000, LONGEST_DEMOTE_MILLIS};
 
-  /** How a world begins, and what becomes of it. */
+  /**
+   * The initial feature level of the cluster, and whether it changes.
+   */
   private enum UpgradePlan {
     /** The cluster stays at the first level. */
     OLD,
-    /** The cluster is founded at a later level, and stays there. */
+    /**
+     * The cluster is bootstrapped at a later level and stays there.
+     */
     NEW,
-    /** The cluster is founded at an older level, and is upgraded in one or two steps. */
+    /**
+     * The cluster is bootstrapped at an older level and is upgraded in one or two steps.
+     */
     UPGRADED
   }
 
@@ -93,26 +94,28 @@ public final class RollingUpgrades {
   }
 
   private UpgradePlan drawPlan(Scenario scenario) {
-    UpgradePlan drawn = UpgradePlan.values()[random.nextInt(UpgradePlan.values().length)];
+    UpgradePlan candidate = UpgradePlan.values()[random.nextInt(UpgradePlan.values().length)];
     if (newest == FeatureLevel.FIRST) {
       return UpgradePlan.OLD;
-    } else if (scenario.usesLocks() || (scenario.isAboutHandovers() && drawn == UpgradePlan.OLD)) {
+    } else if (scenario.usesLocks() || (scenario.isAboutHandovers() && candidate == UpgradePlan.OLD)) {
       return UpgradePlan.NEW;
     } else if (scenario.shapes() == GroupShapes.ANY) {
-      return drawn;
+      return candidate;
     }
-    // An upgrade restarts processes, which some of the plain scenarios promise not to do.
-    return drawn == UpgradePlan.OLD || !hasThirdRelease() ? UpgradePlan.OLD : UpgradePlan.NEW;
+    // An upgrade restarts processes, which some of the plain scenarios must not do.
+    return candidate == UpgradePlan.OLD || !hasThirdRelease() ? UpgradePlan.OLD : UpgradePlan.NEW;
   }
 
   /**
-   * Returns {@code usual} in two of three cases, and otherwise a lower level from {@code least} on.
+   * Returns {@code usual} with probability 2/3, and otherwise a lower level that is at least {@code least}.
    */
   private int mostly(int usual, int least) {
     return usual <= least || random.nextInt(3) > 0 ? usual : random.nextInt(least, usual);
   }
 
-  /** Whether any process may run a release that knows handovers that wait. */
+  /**
+   * Returns whether any process may run a release that supports graceful handovers.
+   */
   private boolean hasThirdRelease() {
     return newest >= FeatureLevel.THIRD;
   }
@@ -121,13 +124,17 @@ public final class RollingUpgrades {
     return understood;
   }
 
-  /** The highest feature level that a process knows. */
+  /**
+   * Returns the highest feature level that a process supports.
+   */
   public int known(String id) {
     return known.computeIfAbsent(
         id, unused -> id.startsWith("m") && hasThirdRelease() ? mostly(newest, oldest) : founded);
   }
 
-  /** The highest feature level that any coordinator has applied. */
+  /**
+   * Returns the highest feature level that any coordinator has applied.
+   */
   public int clusterLevel() {
     return world.coordinators().stream()
         .mapToInt(c -> c.state().cluster().featureLevel())
@@ -135,7 +142,9 @@ public final class RollingUpgrades {
         .orElseThrow();
   }
 
-  /** A new cluster's first commands: it begins at the highest level that its founders know. */
+  /**
+   * Returns the commands that bootstrap a new cluster at the highest level that its initial coordinators support.
+   */
   public List<Command> founding(ClusterCommand.Found found) {
     return founded == FeatureLevel.FIRST ? List.of(found) : List.of(found, raiseTo(founded));
   }
@@ -152,12 +161,16 @@ public final class RollingUpgrades {
     understood.installing(coordinator, known(coordinator.id()), coordinator.state());
   }
 
-  /** Whether an agent says that it comes back when it is closed; an old one can't. */
+  /**
+   * Randomly decides whether an agent announces on close that it will return. An agent at feature level 1 cannot announce this.
+   */
   public boolean comesBack(String agent) {
     return known(agent) > FeatureLevel.FIRST && random.nextInt(3) > 0;
   }
 
-  /** Draws the settings that the cluster's feature level allows for a group. */
+  /**
+   * Adds random settings to a group's spec, limited to those that the cluster's feature level allows.
+   */
   public GroupSpec settings(GroupSpec spec) {
     int level = clusterLevel();
     if (level == FeatureLevel.FIRST) {
@@ -175,7 +188,9 @@ public final class RollingUpgrades {
     return spec.withSettings(said);
   }
 
-  /** Draws a group's {@code demote-deadline}; it can only exceed the TTL usefully at level 3. */
+  /**
+   * Returns a random {@code demote-deadline}. Values above the TTL are only useful, and only chosen, at level 3.
+   */
   public long demoteMillis() {
     return DEMOTE_MILLIS[
         clusterLevel() < FeatureLevel.THIRD ? 0 : random.nextInt(DEMOTE_MILLIS.length)];
@@ -190,7 +205,7 @@ public final class RollingUpgrades {
     };
   }
 
-  // ------------------------------------------------------------------ what changes
+  // ------------------------------------------------------------------ upgrade steps
 
   public void begin() {
     if (plan == UpgradePlan.UPGRADED) {
@@ -211,7 +226,9 @@ public final class RollingUpgrades {
             });
   }
 
-  /** Faults are over: whoever is being replaced comes back, and nobody else goes. */
+  /**
+   * Stops the upgrade when the fault phase ends. A process that is being replaced still restarts.
+   */
   public void stop() {
     over = true;
   }
@@ -243,7 +260,7 @@ public final class RollingUpgrades {
     if (!machine.life().alive()) {
       return;
     }
-    world.trace(id, () -> "is replaced by release " + FeatureLevel.version(level));
+    world.trace(id, () -> "restarts with release " + FeatureLevel.version(level));
     world.covered(CoverageCase.WENT_BACK, level < known(id));
     world.covered(CoverageCase.UPGRADED, level > known(id));
     machine.crash();
@@ -251,7 +268,9 @@ public final class RollingUpgrades {
     world.scheduler().after(random.nextLong(2 * SimScheduler.SECOND), machine::restart);
   }
 
-  /** From now on there is no way back, whether this is heard of or not. */
+  /**
+   * Requests the next feature level. No process is rolled back after this, because the request may take effect even if no response arrives.
+   */
   private void raise() {
     SimCoordinator leader = world.raft().leader();
     if (leader == null
@@ -261,7 +280,7 @@ public final class RollingUpgrades {
     }
     raising = true;
     if (hasThirdRelease() && random.nextBoolean()) {
-      // The raise then finds a handover that began under the old rules.
+      // Start a handover under the old rules, so that it is in progress when the level is raised.
       String group = world.groups().get(random.nextInt(world.groups().size()));
       submit(leader, new OperatorCommand.Switchover(group, 0, "", "", 0));
     }
@@ -273,7 +292,9 @@ public final class RollingUpgrades {
     leader.act(() -> leader.api().submit(request, new Ignored()));
   }
 
-  /** The history shows what came of the command. */
+  /**
+   * Ignores the response; the command's effect is observed in the history.
+   */
   private static final class Ignored implements ResponseHandler<Outcome> {
     @Override
     public void answer(Outcome outcome) {}

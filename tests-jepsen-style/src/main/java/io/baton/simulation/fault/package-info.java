@@ -1,4 +1,6 @@
-/** The faults of a simulation, their schedule, and their injection. */
+/**
+ * Defines, schedules and injects the faults of a simulation.
+ */
 @NullMarked
 package io.baton.simulation.fault;
 

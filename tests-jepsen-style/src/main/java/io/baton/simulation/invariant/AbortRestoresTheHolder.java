@@ -12,18 +12,21 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * After an abort the former holder keeps its lease, or gets a new epoch as soon as it has stopped.
- * The coordinators do not try the same move again until an operator has drained, undrained or
- * changed something.
+ * Checks that after an aborted handover the holder keeps its lease, or gets a new epoch as soon as it has stopped. The coordinators must not retry the move until an operator has drained, undrained or changed something.
  */
 public final class AbortRestoresTheHolder extends Invariant {
   private final Set<SimSlot> pinned = new HashSet<>();
   private final Set<String> unable = new HashSet<>();
 
-  /** A lease whose holder the next event must make the holder again. */
+  /**
+   * The ended lease whose holder must be granted the slot again by the next event, or null if there is none.
+   */
   private @Nullable LeaseHistory owed;
 
-  /** Takes every event; {@code lease} is the one that it is about, as it was before. */
+  /**
+   * Checks a history event.
+   * @param lease the lease that the event refers to, in its state before the event, or null if there is none
+   */
   public void happened(HistoryEvent event, @Nullable LeaseHistory lease, SimulatedCluster world) {
     SimSlot slot = new SimSlot(event.group(), event.slot());
     boolean regained = settle(event, slot, world);
@@ -63,7 +66,7 @@ public final class AbortRestoresTheHolder extends Invariant {
             && event.session() == former.session;
     world.covered(CoverageCase.REGAINED_AFTER_ABORT, regained);
     if (!regained) {
-      violated(former + " has stopped after an abort, and its holder gets no new epoch");
+      violated(former + " stopped after an abort, but its holder was not granted a new epoch");
     }
     return regained;
   }

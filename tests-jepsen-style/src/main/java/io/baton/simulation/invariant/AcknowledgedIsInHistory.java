@@ -13,9 +13,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Promises 3 and 4: what an answer says was done is in history, in the name of who asked for it, at
- * the revision that the answer gives. Each command has an actor of its own, and history is never
- * taken back ({@link ReplicasAgree}), so it is enough to look when the answer comes.
+ * Checks that an acknowledged change is in the history, attributed to the requester, at the revision given in the response (guarantees 3 and 4: no stale responses and no lost acknowledgements).
+ * <p>Each command has a unique actor, and the history is never rewritten (see {@link ReplicasAgree}), so one check when the response arrives is sufficient.
  */
 public final class AcknowledgedIsInHistory extends Invariant {
   private final SimHistory history;
@@ -24,11 +23,13 @@ public final class AcknowledgedIsInHistory extends Invariant {
     this.history = history;
   }
 
-  /** A command was answered; returns whether it has changed something. */
+  /**
+   * Checks the response to a command, and returns whether the command changed anything.
+   */
   public boolean answered(CommandRequest request, Outcome.Applied answer) {
     String wrong = wrong(request, answer);
     if (wrong != null) {
-      violated(request.actor().name() + " was answered " + answer + ", but " + wrong);
+      violated(request.actor().name() + " received the response " + answer + ", but " + wrong);
     }
     return isBy(request, history.event(answer.revision()));
   }
@@ -36,7 +37,7 @@ public final class AcknowledgedIsInHistory extends Invariant {
   private @Nullable String wrong(CommandRequest request, Outcome.Applied answer) {
     RequestId id = request.id();
     if (id != null && answer.revision() < id.baseRevision()) {
-      return "it knew revision " + id.baseRevision() + " when it asked";
+      return "it had already seen revision " + id.baseRevision() + " when it sent the request";
     }
     Command command = request.command();
     if (command instanceof GroupCommand.CreateGroup create) {
@@ -83,11 +84,13 @@ public final class AcknowledgedIsInHistory extends Invariant {
     return Set.of();
   }
 
-  /** The first of its events is what it asked for; without events there was nothing to do. */
+  /**
+   * Checks that the command's first event has one of the expected types. A command without events had nothing to change, which is valid.
+   */
   private @Nullable String done(
       CommandRequest request, Set<HistoryEvent.Type> wanted, Outcome.Applied answer) {
     HistoryEvent first = first(request, answer);
-    return first == null || wanted.contains(first.type()) ? null : "it begins with " + first;
+    return first == null || wanted.contains(first.type()) ? null : "the command's first event is " + first;
   }
 
   private @Nullable HistoryEvent first(CommandRequest request, Outcome.Applied answer) {
@@ -104,15 +107,17 @@ public final class AcknowledgedIsInHistory extends Invariant {
   private @Nullable String stored(
       CommandRequest request, String group, GroupSpec spec, Outcome.Applied answer) {
     if (!(answer.result() instanceof Outcome.GroupStored stored)) {
-      return "it stores a group";
+      return "the result should be GroupStored";
     }
     HistoryEvent event = history.event(stored.specRevision());
     return isBy(request, event) && isSpec(event, group, spec)
         ? lastIsBy(request, answer)
-        : "there history has " + event;
+        : "the history contains " + event;
   }
 
-  /** Nothing was to be done: somebody else has made the spec what it was to be. */
+  /**
+   * Returns whether the update was a no-op because another command had already stored the requested spec.
+   */
   private boolean isThereAlready(
       CommandRequest request, GroupCommand.UpdateGroup update, Outcome.Applied answer) {
     if (!(answer.result() instanceof Outcome.GroupStored stored)) {
@@ -137,12 +142,12 @@ public final class AcknowledgedIsInHistory extends Invariant {
             && event.type() == HistoryEvent.Type.GROUP_DELETED
             && event.group().equals(delete.group())
         ? lastIsBy(request, answer)
-        : "there history has " + history.event(answer.revision());
+        : "the history contains " + history.event(answer.revision());
   }
 
   private @Nullable String revoked(CommandRequest request, String group, Outcome.Applied answer) {
     if (!(answer.result() instanceof Outcome.HandoverBegun begun)) {
-      return "it begins a handover";
+      return "the result should be HandoverBegun";
     }
     HistoryEvent event = history.event(begun.revokedRevision());
     return event != null
@@ -154,13 +159,15 @@ public final class AcknowledgedIsInHistory extends Invariant {
             && event.member().equals(begun.from())
             && event.epoch() == begun.epoch()
         ? lastIsBy(request, answer)
-        : "there history has " + event;
+        : "the history contains " + event;
   }
 
-  /** What follows from a command by itself counts as its own. */
+  /**
+   * Checks that the event at the response's revision belongs to the command. Automatic consequences of a command are attributed to its actor.
+   */
   private @Nullable String lastIsBy(CommandRequest request, Outcome.Applied answer) {
     HistoryEvent last = history.event(answer.revision());
-    return isBy(request, last) ? null : "there history has " + last;
+    return isBy(request, last) ? null : "the history contains " + last;
   }
 
   private static boolean isBy(CommandRequest request, @Nullable HistoryEvent event) {

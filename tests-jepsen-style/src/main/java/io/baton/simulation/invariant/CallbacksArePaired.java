@@ -8,8 +8,7 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * In one process onActive and onPassive alternate for each slot; and a holder that said that it
- * stopped has no callback running (rule 16).
+ * Checks that {@code onActive} and {@code onPassive} alternate for each slot within a process. Also checks that a holder has no callback running once it has reported a stop, because that report frees the slot (protocol rule 16).
  */
 public final class CallbacksArePaired extends Invariant {
   private record SlotOfProcess(SimProcess process, SimSlot slot) {}
@@ -18,22 +17,24 @@ public final class CallbacksArePaired extends Invariant {
 
   public void started(SimAgent agent, SimSlot slot) {
     if (!active.add(new SlotOfProcess(agent.life(), slot))) {
-      violated(agent.id() + " gets onActive twice in a row");
+      violated(agent.id() + " received onActive twice in a row");
     }
   }
 
-  /** A lease has ended since its holder said that it stopped. */
+  /**
+   * Checks a lease that ended because its holder reported that it had stopped.
+   */
   public void handedOn(long epoch, List<SimAgent> agents) {
     for (SimAgent agent : agents) {
       if (agent.isBusyWith(epoch)) {
-        violated(agent.id() + " said that it stopped epoch " + epoch + ", and has not");
+        violated(agent.id() + " reported that epoch " + epoch + " had stopped, but its callbacks have not finished");
       }
     }
   }
 
   public void ended(SimAgent agent, SimSlot slot) {
     if (!active.remove(new SlotOfProcess(agent.life(), slot))) {
-      violated(agent.id() + " gets onPassive without onActive");
+      violated(agent.id() + " received onPassive without onActive");
     }
   }
 }

@@ -5,8 +5,7 @@ import io.baton.simulation.node.LeaseWork;
 import io.baton.simulation.node.SimAgent;
 
 /**
- * A closing agent reports no stop, and does not end its session, while work is still running. If it
- * gives up, its leases therefore last until their TTL has run out.
+ * Checks that a closing agent neither reports a stop nor ends its session while work is still running. If the close times out, the agent's leases therefore last until their TTL expires.
  */
 public final class CloseReportsNoFalseStop extends Invariant {
   public void sent(SimAgent agent, OutboundMessage message) {

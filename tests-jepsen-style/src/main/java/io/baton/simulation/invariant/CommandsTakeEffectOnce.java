@@ -10,22 +10,23 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Rule 4: a command that is asked again under its id changes nothing again, and gets the first
- * answer.
+ * Checks that a command retried with the same request ID has no further effect and receives the original response (protocol rule 4).
  */
 public final class CommandsTakeEffectOnce extends Invariant {
   private final Map<String, Long> changed = new HashMap<>();
   private final Set<String> done = new HashSet<>();
   private final Map<String, Outcome.Applied> answers = new HashMap<>();
 
-  /** The answer to a command, or to a repetition of it; returns whether it is a repeated one. */
+  /**
+   * Checks a response to a command or to one of its retries. Returns whether the command had already received a successful response.
+   */
   public boolean answered(String actor, Outcome outcome) {
     if (outcome instanceof Outcome.Rejected rejected && done.contains(actor)) {
-      violated(actor + " has changed something, and is refused: " + rejected.message());
+      violated(actor + " was rejected although its command took effect: " + rejected.message());
     }
     Outcome.Applied first = answers.get(actor);
     if (first != null && !first.equals(outcome)) {
-      violated(actor + " was answered " + first + ", and then " + outcome);
+      violated(actor + " received the response " + first + ", and then " + outcome);
     }
     if (outcome instanceof Outcome.Applied applied) {
       answers.putIfAbsent(actor, applied);
@@ -33,7 +34,9 @@ public final class CommandsTakeEffectOnce extends Invariant {
     return first != null;
   }
 
-  /** Of an event whose actor is one command's own name. */
+  /**
+   * Checks a history event. Only events of operator commands count, since each of those has a unique actor.
+   */
   public void happened(HistoryEvent event) {
     if (!event.actor().name().startsWith(SimOperator.NAME)) {
       return;

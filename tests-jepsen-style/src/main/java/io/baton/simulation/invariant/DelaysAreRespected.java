@@ -18,15 +18,17 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A wait that the state machine began is not over before its time, whoever leads meanwhile; nobody
- * gets a slot within its lock delay; and within the cool-down after a failover nothing is moved
- * that could stay.
+ * Checks that configured delays are respected. A delay that the state machine started must not end early, even across leader changes. A slot must not be granted during its lock delay, and no optional move may start during the cool-down after a failover.
  */
 public final class DelaysAreRespected extends Invariant {
-  /** Clocks run up to half a percent fast. */
+  /**
+   * The tolerance for clocks, which run up to 0.5% fast.
+   */
   private static final double FAST = 0.99;
 
-  /** When the change of a revision was first applied. */
+  /**
+   * The time at which each revision was first applied.
+   */
   private final Map<Long, Long> happenedAt = new HashMap<>();
 
   private final Map<SimSlot, Long> freeFrom = new HashMap<>();
@@ -34,15 +36,21 @@ public final class DelaysAreRespected extends Invariant {
   private final Map<SimSlot, Long> lost = new HashMap<>();
   private final PendingHandovers unfinished = new PendingHandovers();
 
-  /** Who lost first what is on its way: whoever fails before it is active passes that on. */
+  /**
+   * The member that originally lost each slot that is being handed over. If a successor fails before it becomes active, the loss is still attributed to that member.
+   */
   private final Map<SimSlot, Loss> losses = new HashMap<>();
 
   private record Loss(String member, long epoch) {}
 
-  /** By group and member: the revision at which the first of what it lost was granted anew. */
+  /**
+   * The revision at which a slot that a member lost was last granted again after a failure, by group and member.
+   */
   private final Map<String, Map<String, Long>> failures = new HashMap<>();
 
-  /** A leader puts a command into a round. */
+  /**
+   * Checks a command that a leader adds to a round.
+   */
   public void proposed(Command command, ClusterState state, SimulatedCluster world) {
     if (command instanceof LeaderCommand.WaitOver over && world.withinDrift()) {
       for (PendingDelay wait : state.waits()) {
@@ -58,14 +66,13 @@ public final class DelaysAreRespected extends Invariant {
     long waited = world.scheduler().now() - begun;
     world.covered(CoverageCase.WAIT_OVER);
     if (waited < wait.millis() * SimScheduler.MILLI * FAST) {
-      violated(wait + " is to be over after " + waited / SimScheduler.MILLI + " ms");
+      violated("the leader proposed to end " + wait + " after only " + waited / SimScheduler.MILLI + " ms");
     }
   }
 
   /**
-   * A change that was applied for the first time anywhere.
-   *
-   * @param spec of the event's group
+   * Checks a history event when it is first applied.
+   * @param spec the spec of the event's group
    */
   public void happened(HistoryEvent event, GroupSpec spec, SimulatedCluster world) {
     long now = world.scheduler().now();
@@ -104,7 +111,7 @@ public final class DelaysAreRespected extends Invariant {
     Long from = freeFrom.remove(slot);
     world.covered(CoverageCase.GRANTED_AFTER_LOCK_DELAY, from != null);
     if (from != null && now < from && world.withinDrift()) {
-      violated(slot + " is granted " + (from - now) / SimScheduler.MILLI + " ms too soon");
+      violated(slot + " was granted " + (from - now) / SimScheduler.MILLI + " ms before the end of its lock delay");
     }
     String previous = event.details().getOrDefault("previous", "");
     if (!previous.isEmpty()) {
@@ -117,15 +124,15 @@ public final class DelaysAreRespected extends Invariant {
     }
   }
 
-  /** A handover that goes on counts no more than it did. */
+  /**
+   * Returns whether a grant can start a new cool-down. A grant that continues an unfinished handover cannot.
+   */
   private static boolean mayBegin(PendingHandovers.@Nullable Why before) {
     return before == null || before == PendingHandovers.Why.FREE;
   }
 
   /**
-   * Whoever loses several slots, at once or one after the other, fails once. When that is over is
-   * not looked at: what is lost later may belong to it, or begin another, whose cool-down may be
-   * shorter since the spec has changed.
+   * Starts the cool-down after a failure. A member that loses several slots, at once or in sequence, fails only once. This check does not track when that failure ends: a later loss may belong to it, or may be a new failure with a shorter cool-down if the spec has changed. In that case the earlier end is used.
    */
   private void failed(HistoryEvent event, SimSlot slot, long until) {
     Loss loss = losses.getOrDefault(slot, new Loss("", Long.MAX_VALUE));
@@ -154,12 +161,7 @@ public final class DelaysAreRespected extends Invariant {
     world.covered(CoverageCase.MOVED_AFTER_COOL_DOWN, couldWait && from > 0);
     if (couldWait && world.scheduler().now() < from && world.withinDrift()) {
       violated(
-          event.member()
-              + " has to go ("
-              + event.cause()
-              + ") "
-              + (from - world.scheduler().now()) / SimScheduler.MILLI
-              + " ms before the cool-down is over");
+          "the lease of " + event.member() + " was moved (" + event.cause() + ") " + (from - world.scheduler().now()) / SimScheduler.MILLI + " ms before the end of the cool-down");
     }
   }
 

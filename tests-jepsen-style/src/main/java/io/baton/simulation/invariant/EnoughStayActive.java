@@ -15,10 +15,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * No lease is taken that could stay if the group is left with fewer actives than min_active by it,
- * and than it would have had: neither at once, where nobody can follow, nor in the end, where who
- * follows is missing in another slot then. Told from history alone; how far data are is not in it,
- * so somebody may be taken for a candidate who lags.
+ * Checks that an optional move does not leave a group with fewer active members than {@code min_active}, and fewer than it would otherwise have had. This can happen immediately, if there is no successor, or eventually, if the successor is needed for another slot.
+ * <p>The check uses only the history. The history does not contain replication positions, so a lagging member may be counted as a candidate.
  */
 public final class EnoughStayActive extends Invariant {
   private final Map<String, ToldGroup> groups = new HashMap<>();
@@ -28,7 +26,9 @@ public final class EnoughStayActive extends Invariant {
 
   private record Held(long session, boolean started, boolean revoked) {}
 
-  /** A group as history has told of it. */
+  /**
+   * The state of a group, reconstructed from the history.
+   */
   private static final class ToldGroup {
     final Map<String, Present> members = new HashMap<>();
     final Set<String> drained = new HashSet<>();
@@ -36,10 +36,9 @@ public final class EnoughStayActive extends Invariant {
   }
 
   /**
-   * A change that was applied for the first time anywhere.
-   *
-   * @param spec of the event's group
-   * @param host of the event's member; empty: not known
+   * Checks a history event when it is first applied.
+   * @param spec the spec of the event's group
+   * @param host the host of the event's member, or empty if it is unknown
    */
   public void happened(HistoryEvent event, GroupSpec spec, String host, SimulatedCluster world) {
     ToldGroup group = groups.computeIfAbsent(event.group(), name -> new ToldGroup());
@@ -82,7 +81,9 @@ public final class EnoughStayActive extends Invariant {
     return event.details().getOrDefault("readiness", "");
   }
 
-  /** A slot is shared out anew among those who go on, or since its holder is to have none. */
+  /**
+   * Returns whether a move with this cause is optional. A rebalance counts only if the holder is configured to have no slots; otherwise it merely redistributes slots among members that stay active.
+   */
   private static boolean couldStay(@Nullable Cause cause, boolean unwanted) {
     return cause == Cause.DRAINED
         || cause == Cause.UNHEALTHY
@@ -103,7 +104,7 @@ public final class EnoughStayActive extends Invariant {
       int others = sharing(group, spec, taken);
       world.covered(CoverageCase.TAKEN_FROM_FEW, others == few);
       if (others < few) {
-        tooFew(event, others + " others share the slots", few);
+        tooFew(event, others + " other members share the slots", few);
       }
       return;
     }
@@ -117,17 +118,16 @@ public final class EnoughStayActive extends Invariant {
     int inTheEnd = left + Math.min(candidates, stays ? free + 1 : 0);
     world.covered(CoverageCase.TAKEN_FROM_FEW, actives <= few && spec.mode() == GroupMode.N_ACTIVE);
     if (atOnce < Math.min(few, actives)) {
-      tooFew(event, atOnce + " are left", few);
+      tooFew(event, atOnce + " members remain active", few);
     }
     if (inTheEnd < Math.min(few, actives + Math.min(candidates, free))) {
-      tooFew(event, inTheEnd + " are left once " + candidates + " have followed", few);
+      tooFew(event, inTheEnd + " members remain active after " + candidates + " candidates take over", few);
     }
   }
 
   private void tooFew(HistoryEvent event, String left, int few) {
     violated(
-        "%s slot %d is taken from %s (%s), though only %s and %d have to be"
-            .formatted(event.group(), event.slot(), event.member(), event.cause(), left, few));
+        "%s slot %d was taken from %s (%s), although only %s and min_active is %d".formatted(event.group(), event.slot(), event.member(), event.cause(), left, few));
   }
 
   private static boolean isActive(Held lease) {

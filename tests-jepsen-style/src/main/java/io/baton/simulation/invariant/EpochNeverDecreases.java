@@ -3,8 +3,7 @@ package io.baton.simulation.invariant;
 import io.baton.coordinator.state.model.HistoryEvent;
 
 /**
- * Promise 2: every grant has a larger epoch than all before it, in every group and across
- * deletions.
+ * Checks that every grant has a higher epoch than all earlier grants, across groups and group deletions (guarantee 2).
  */
 public final class EpochNeverDecreases extends Invariant {
   private long highest;

@@ -7,8 +7,7 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Promise 2, whatever clocks and processes do: no resource that checks epochs, one a slot, accepts
- * a write of an older epoch than one it has seen, and under one epoch only one process writes.
+ * Checks fencing (guarantee 2), which must hold regardless of clock drift and process pauses. The fenced resource of a slot never accepts a write with an epoch lower than one it has seen, and only one process writes under each epoch.
  */
 public final class FenceHolds extends Invariant {
   private final Map<SimSlot, Long> highest = new HashMap<>();
@@ -21,7 +20,7 @@ public final class FenceHolds extends Invariant {
     }
     SimProcess other = writers.putIfAbsent(epoch, writer);
     if (other != null && other != writer) {
-      violated(by.id() + " wrote under epoch " + epoch + ", which is another process's");
+      violated(by.id() + " wrote under epoch " + epoch + ", which belongs to another process");
     }
   }
 }

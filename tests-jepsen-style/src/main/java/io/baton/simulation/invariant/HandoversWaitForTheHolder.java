@@ -15,19 +15,21 @@ import java.util.HashSet;
 import java.util.Set;
 
 /**
- * A planned move of a started lease does not revoke it before {@code demote-deadline}, unless an
- * operator forces it, the holder is unhealthy, or its agent does not handle release requests. At
- * the deadline, the group's {@code on-demote-deadline} policy applies.
+ * Checks that a planned move does not revoke a started lease before {@code demote-deadline}, unless an operator forces it, the holder is unhealthy, or its agent does not handle release requests. At the deadline, the group's {@code on-demote-deadline} policy must apply.
  */
 public final class HandoversWaitForTheHolder extends Invariant {
-  /** Clocks run up to half a percent fast. */
+  /**
+   * The tolerance for clocks, which run up to 0.5% fast.
+   */
   private static final double FAST = 0.99;
 
   private final Set<String> forcingActors = new HashSet<>();
   private final Set<Long> forcedLater = new HashSet<>();
   private final Set<String> unhealthy = new HashSet<>();
 
-  /** An operator sends a command under an actor name of its own. */
+  /**
+   * Records a command that an operator sends. Each command has a unique actor name.
+   */
   public void ordered(String actor, Command command) {
     if (command instanceof OperatorCommand.ForceHandover
         || (command instanceof OperatorCommand.Switchover switchover && switchover.force())) {
@@ -35,7 +37,9 @@ public final class HandoversWaitForTheHolder extends Invariant {
     }
   }
 
-  /** A member joined, or its readiness changed. */
+  /**
+   * Records a member's readiness when it joins or its readiness changes.
+   */
   public void readinessChanged(HistoryEvent event) {
     String member = event.group() + "/" + event.member();
     if ("UNHEALTHY".equals(event.details().get("readiness"))) {
@@ -45,14 +49,19 @@ public final class HandoversWaitForTheHolder extends Invariant {
     }
   }
 
-  /** A switchover waits for a candidate. */
+  /**
+   * Records a switchover that is waiting for a candidate.
+   */
   public void planned(HistoryEvent event) {
     if (isForced(event)) {
       forcedLater.add(event.epoch());
     }
   }
 
-  /** {@code obeysRequests}: the coordinators know that the holder handles release requests. */
+  /**
+   * Checks a revocation.
+   * @param obeysRequests whether the coordinators have recorded that the holder handles release requests
+   */
   public void revoked(
       HistoryEvent event,
       LeaseHistory lease,
@@ -97,7 +106,7 @@ public final class HandoversWaitForTheHolder extends Invariant {
       LeaseHistory lease, GroupSpec spec, OnDemoteDeadline applied, SimulatedCluster world) {
     long waited = (world.scheduler().now() - lease.changedAt) / SimScheduler.MILLI;
     if (waited < spec.demoteMillis() * FAST && world.withinDrift()) {
-      violated("%s is out of time after %d of %d ms".formatted(lease, waited, spec.demoteMillis()));
+      violated("the release of %s timed out after only %d of %d ms".formatted(lease, waited, spec.demoteMillis()));
     }
     if (applied != OnDemoteDeadline.of(spec)) {
       violated(

@@ -6,17 +6,20 @@ import io.baton.simulation.node.SimAgent;
 import io.baton.simulation.platform.SimScheduler;
 
 /**
- * Promise 5, and rules 6, 9 and 10, where agents and the way to them are well: the loss of one
- * coordinator ends no activity and expires nobody, and trouble with all of them, or a leader that
- * hears no agent, expires nobody who was not given time to return.
+ * Checks that coordinator failures do not cost healthy members their leases (guarantee 5, and protocol rules 6, 9 and 10). It applies only to scenarios in which agents and their links are healthy.
+ * <p>The loss of one coordinator must not deactivate or expire any member. After an outage of all coordinators, or a partition between the leader and all agents, no member may be expired before it has had time to reconnect.
  */
 public final class HealthyMembersKeepLeases extends Invariant {
-  /** After trouble with all coordinators, agents are given that long to be active again. */
+  /**
+   * The time that agents have to become active again after an outage of all coordinators.
+   */
   private static final long RECOVERY = 20 * SimScheduler.SECOND;
 
   private final boolean promised;
 
-  /** So long nobody is expired after it: a little less than what a new leader grants. */
+  /**
+   * The time after an outage during which no member may be expired. It is slightly shorter than a new leader's grace period.
+   */
   private static final long GRACE = 3 * SimScheduler.SECOND / 2;
 
   private long allStruckUntil = -RECOVERY;
@@ -29,12 +32,16 @@ public final class HealthyMembersKeepLeases extends Invariant {
     allStruckUntil = Math.max(allStruckUntil, untilNanos);
   }
 
-  /** Who returns to a leader that hears again is given no time, but as long as it does not. */
+  /**
+   * Records a partition between the leader and all agents. No member may be expired during the partition, but there is no grace period after it.
+   */
   public void leaderUnheard(long untilNanos) {
     allStruck(untilNanos - GRACE);
   }
 
-  /** Whom the leader loses now it may expire, for a while. */
+  /**
+   * Allows the leader to expire sessions for a limited time, starting now.
+   */
   public void mayExpire(long now) {
     allStruckUntil = now - GRACE;
   }
@@ -43,14 +50,14 @@ public final class HealthyMembersKeepLeases extends Invariant {
     boolean expired = event.cause() == io.baton.coordinator.state.model.Cause.SESSION_EXPIRED;
     boolean returning = now > allStruckUntil + GRACE && now < allStruckUntil + RECOVERY;
     if (promised && expired && !returning && event.type() == HistoryEvent.Type.MEMBER_GONE) {
-      violated(event.member() + " is expired, though it and the way to it are well");
+      violated(event.member() + " was expired although the member and its links were healthy");
     }
   }
 
   public void ended(SimAgent agent, Cause cause, long now) {
     if (promised && now > allStruckUntil + RECOVERY) {
       violated(
-          agent.id() + " is active no more (" + cause + "), though only a coordinator was lost");
+          agent.id() + " stopped being active (" + cause + "), although only a coordinator was lost");
     }
   }
 }

@@ -12,27 +12,30 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * The drain of a host takes no lease while one that was drained from that host is on its way in
- * another group: until it has ended, and where it passes to somebody by that drain, until that one
- * is active or has failed. What unhealthy members hold is taken at once. Told from history alone.
+ * Checks that a host drain moves one group at a time. The drain must not take a lease while another group's lease is still moving off the same host. A move lasts until the lease has ended and, if the drain passes the slot to a successor, until the successor is active or has failed. Leases of unhealthy members are taken immediately. The check uses only the history.
  */
 public final class HostsDrainSequentially extends Invariant {
   private final Set<String> drainedThemselves = new HashSet<>();
   private final Set<String> unhealthy = new HashSet<>();
 
-  /** From which host. */
+  /**
+   * The source host of each slot that is being moved.
+   */
   private final Map<SimSlot, String> onTheWay = new HashMap<>();
 
-  /** From which host, of slots that nobody holds. */
+  /**
+   * The source host of each drained slot that currently has no holder.
+   */
   private final Map<SimSlot, String> free = new HashMap<>();
 
-  /** By host: the group that left it last since it was drained. */
+  /**
+   * The group that most recently left each host during the host's current drain.
+   */
   private final Map<String, String> last = new HashMap<>();
 
   /**
-   * A change that was applied for the first time anywhere.
-   *
-   * @param host of the event's member; empty: not known
+   * Checks a history event when it is first applied.
+   * @param host the host of the event's member, or empty if it is unknown
    */
   public void happened(HistoryEvent event, String host, SimulatedCluster world) {
     SimSlot slot = new SimSlot(event.group(), event.slot());
@@ -78,7 +81,7 @@ public final class HostsDrainSequentially extends Invariant {
       onTheWay.forEach(
           (other, from) -> {
             if (from.equals(host) && !other.group().equals(event.group())) {
-              violated(slot + " has to leave " + host + " while " + other + " is on its way");
+              violated(slot + " was moved off " + host + " while " + other + " was still moving off that host");
             }
           });
       String before = last.put(host, event.group());

@@ -3,24 +3,30 @@ package io.baton.simulation.invariant;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Something that is true at every instant. It is told what happens, and remembers what was wrong.
+ * A property that must hold at every instant of a run. Subclasses receive events and record violations.
  */
 public abstract class Invariant {
   private @Nullable String wrong;
 
-  /** Remembers the first thing that was wrong. */
+  /**
+   * Records a violation. Only the first one is kept.
+   */
   final void violated(String how) {
     if (wrong == null) {
       wrong = how;
     }
   }
 
-  /** What was wrong, or null. */
+  /**
+   * Returns the description of the first violation, or null if there is none.
+   */
   public final @Nullable String wrong() {
     return wrong;
   }
 
-  /** The name under which a violation is reported. */
+  /**
+   * Returns the name under which a violation is reported.
+   */
   public final String title() {
     return getClass().getSimpleName();
   }

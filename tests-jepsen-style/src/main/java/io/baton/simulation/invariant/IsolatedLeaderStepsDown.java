@@ -8,28 +8,31 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Rule 10: a ready leader that commits nothing, because no majority answers it, leads no longer
- * than one maximum election timeout, and not until Raft by itself gives up, which takes up to two.
+ * Checks that a ready leader that cannot commit, because no majority responds, steps down within one maximum election timeout (protocol rule 10). Raft alone would take up to two.
  */
 public final class IsolatedLeaderStepsDown extends Invariant {
   /**
-   * From the last answer, or from the last commit where the leader's own disk was later than the
-   * answers: two ticks until a round is on its way (no tick adds one that had one already), the
-   * election timeout that it must be old, and a tick until that is seen; by a slow clock.
+   * The time allowed for the step-down. It is measured from the last response of a majority, or from the last commit if the leader's own disk was slower than the responses. It consists of two ticks until a round is in flight (a tick that already had a round does not add one), the election timeout that the round must exceed, one tick to detect that, and a margin for a slow clock.
    */
   private static final long BOUND = (2 * 100 + 600 + 100 + 20) * SimScheduler.MILLI;
 
-  /** Who has just stepped down does not do it again before. */
+  /**
+   * The minimum interval between two step-downs of the same coordinator.
+   */
   private static final long ONCE_A = SimScheduler.SECOND;
 
   private final Map<SimCoordinator, Long> ableSince = new HashMap<>();
 
-  /** A leader became ready. */
+  /**
+   * Records that a leader has become ready.
+   */
   public void ready(SimCoordinator leader, long now) {
     ableSince.put(leader, now + ONCE_A - BOUND);
   }
 
-  /** Looks at one coordinator, again and again. */
+  /**
+   * Checks one coordinator. Called periodically.
+   */
   public void look(SimCoordinator each, SimulatedCluster world) {
     long now = world.scheduler().now();
     if (!each.life().running() || !each.isReady() || each.state().sessions().isEmpty()) {
@@ -41,10 +44,7 @@ public final class IsolatedLeaderStepsDown extends Invariant {
     world.covered(CoverageCase.DEAF_LEADER, deaf > BOUND / 2);
     if (deaf > BOUND && world.withinDrift()) {
       violated(
-          each.id()
-              + " still leads, though no majority has answered for "
-              + deaf / SimScheduler.MILLI
-              + " ms");
+          each.id() + " is still the leader, although no majority has responded for " + deaf / SimScheduler.MILLI + " ms");
     }
   }
 }

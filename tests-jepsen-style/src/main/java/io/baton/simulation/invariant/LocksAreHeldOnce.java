@@ -9,13 +9,14 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Promises 1 and 2, of locks: no more agents believe that they hold one than each of them permits,
- * by their own clocks, running or not; and who holds one alone has the greatest epoch so far.
+ * Checks mutual exclusion and fencing (guarantees 1 and 2) for locks. The number of valid claims on a lock must not exceed the permits of any of those claims. Each agent determines validity by its own clock, even while it is paused. An exclusive holder must have the highest epoch so far.
  */
 public final class LocksAreHeldOnce extends Invariant {
   private final Map<String, Long> highest = new HashMap<>();
 
-  /** Looks at one agent, which has just done something: only so can a belief begin or grow. */
+  /**
+   * Checks an agent that has just processed an input. Only then can a claim become valid or be extended.
+   */
   public void look(SimAgent agent, SimulatedCluster world) {
     for (LockClaim ours : agent.locks().beliefs()) {
       String lock = ours.terms().name() + " of " + agent.group();
@@ -31,9 +32,9 @@ public final class LocksAreHeldOnce extends Invariant {
         continue;
       }
       if (all.stream().anyMatch(each -> each.terms().permits() < all.size())) {
-        violated(lock + " is held under " + all.stream().map(LockClaim::epoch).toList());
+        violated(lock + " has too many holders, with epochs " + all.stream().map(LockClaim::epoch).toList());
       } else if (ours.terms().permits() == 1 && ours.epoch() < newest) {
-        violated(agent.id() + " holds " + lock + " under " + ours.epoch() + ", after " + newest);
+        violated(agent.id() + " holds " + lock + " under epoch " + ours.epoch() + ", after it was held under epoch " + newest);
       }
     }
   }

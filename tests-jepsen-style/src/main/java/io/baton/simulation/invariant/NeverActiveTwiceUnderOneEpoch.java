@@ -5,7 +5,9 @@ import io.baton.simulation.node.SimAgent;
 import java.util.HashSet;
 import java.util.Set;
 
-/** Rule 13: a grant is started once, whatever is repeated, reordered or restarted. */
+/**
+ * Checks that each grant is started at most once, despite duplicated or reordered messages and restarts (protocol rule 13).
+ */
 public final class NeverActiveTwiceUnderOneEpoch extends Invariant {
   private final Set<Long> started = new HashSet<>();
 

@@ -11,7 +11,9 @@ import java.util.HashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Rule 9: a leader that has just become ready gives the living time to reconnect. */
+/**
+ * Checks that a new leader gives live agents time to reconnect before it expires their sessions (protocol rule 9).
+ */
 public final class NewLeaderGivesGrace extends Invariant {
   private static final double CLOCKS_DIFFER = 0.97;
 
@@ -26,7 +28,8 @@ public final class NewLeaderGivesGrace extends Invariant {
       LeaderCommand.Expire expiry,
       @Nullable Group group,
       SimulatedCluster world) {
-    // One that was decided under an earlier spec had that one's grace, and apply rejects it.
+    // An expiry that was decided under an earlier spec used that spec's grace period, and is
+    // rejected when it is applied.
     if (group == null || group.info().specRevision() != expiry.specRevision()) {
       return;
     }
@@ -36,12 +39,7 @@ public final class NewLeaderGivesGrace extends Invariant {
     world.covered(CoverageCase.EXPIRED_AFTER_GRACE, led < 2 * ttl);
     if (led < grace * CLOCKS_DIFFER && world.withinDrift()) {
       violated(
-          leader.id()
-              + " wants to expire session "
-              + expiry.session()
-              + " when it has led for "
-              + led / SimScheduler.MILLI
-              + " ms");
+          leader.id() + " proposed to expire session " + expiry.session() + " only " + led / SimScheduler.MILLI + " ms after it became leader");
     }
   }
 }

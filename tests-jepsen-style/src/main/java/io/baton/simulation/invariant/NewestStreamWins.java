@@ -7,18 +7,20 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Rule 13: while it leads, a coordinator never goes back to an older stream of a session, and no
- * agent takes a lease for lost that is ordered still.
+ * Checks that only the newest stream of a session counts (protocol rule 13). Within a term, a leader never returns to an older stream, and an agent never treats a lease as lost while it is still assigned.
  */
 public final class NewestStreamWins extends Invariant {
   private record Ends(SimProcess coordinator, long term, SimProcess agent, long session) {}
 
   private final Map<Ends, Long> newest = new HashMap<>();
 
-  /** An agent ended its activity since an order, or a set, did not name it any more. */
+  /**
+   * Checks an agent that has stopped being active.
+   * @param stands whether the agent treated the lease as lost although it is neither ended nor revoked
+   */
   public void lost(SimAgent agent, long epoch, boolean stands) {
     if (stands) {
-      violated(agent.id() + " takes epoch " + epoch + " for lost, which it still holds");
+      violated(agent.id() + " treats epoch " + epoch + " as lost, but still holds it");
     }
   }
 
@@ -33,13 +35,7 @@ public final class NewestStreamWins extends Invariant {
         newest.put(new Ends(coordinatorLife, coordinator.raft().term(), life, session), number);
     if (before != null && before > number) {
       violated(
-          coordinator.id()
-              + " welcomes stream "
-              + number
-              + " of "
-              + agent.id()
-              + " after stream "
-              + before);
+          coordinator.id() + " accepted stream " + number + " of " + agent.id() + " after stream " + before);
     }
   }
 }

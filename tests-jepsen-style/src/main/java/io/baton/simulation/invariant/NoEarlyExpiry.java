@@ -15,13 +15,13 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Rules 6, 7 and 18: a leader wants nobody expired before the TTL, and nobody superseded before two
- * keepalive intervals, have passed since its own note of the last renewal; time in which its
- * process did not run or its rounds did not come back does not count. A verdict that a renewal or
- * another spec has overtaken was right when it was made, and {@code apply} refuses it.
+ * Checks that a leader does not propose an expiry or a takeover too early (protocol rules 6, 7 and 18). An expiry requires the TTL to have passed since the leader applied the session's last renewal, and a takeover requires two keepalive intervals. Time during which the leader was paused or could not commit does not count.
+ * <p>A proposal that a renewal or a spec change has since overtaken is not checked. It was correct when it was decided, and it is rejected when it is applied.
  */
 public final class NoEarlyExpiry extends Invariant {
-  /** Clocks run up to half a percent fast, and an interval has no drift bound of its own. */
+  /**
+   * The tolerance for clocks, which run up to 0.5% fast. The keepalive interval has no drift bound of its own.
+   */
   private static final double FAST = 0.99;
 
   private final TrueRenewalTimes notes;
@@ -34,9 +34,8 @@ public final class NoEarlyExpiry extends Invariant {
   }
 
   /**
-   * A leader puts a command into a round.
-   *
-   * @param readyAt when it became ready
+   * Checks a command that a leader adds to a round.
+   * @param readyAt the time at which the leader became ready
    */
   public void proposed(
       SimCoordinator leader,
@@ -74,7 +73,9 @@ public final class NoEarlyExpiry extends Invariant {
     }
   }
 
-  /** A takeover doesn't say by which spec its leader waited. */
+  /**
+   * Returns whether the group's spec may have changed since this leader's last takeover. A takeover does not record which spec determined the leader's wait.
+   */
   private boolean isNewSpec(SimCoordinator leader, Group group) {
     long revision = group.info().specRevision();
     Long before = specs.put(leader.id() + " " + group.info().name(), revision);
@@ -99,15 +100,7 @@ public final class NoEarlyExpiry extends Invariant {
     long counted = Math.min(now - note.at() - lost, now - notBefore);
     if (counted < due * FAST) {
       violated(
-          leader.id()
-              + " wants session "
-              + session
-              + " "
-              + what
-              + " after "
-              + counted / SimScheduler.MILLI
-              + " ms that count, not "
-              + due / SimScheduler.MILLI);
+          leader.id() + " proposed that session " + session + " be " + what + " after " + counted / SimScheduler.MILLI + " ms of lease time, but must wait " + due / SimScheduler.MILLI + " ms");
     }
   }
 }

@@ -1,8 +1,7 @@
 package io.baton.simulation.invariant;
 
 /**
- * Promises 3 and 4: what was answered is in every later answer. A read sees at least the newest
- * revision answered before.
+ * Checks that a read sees at least the newest revision that was acknowledged before the read began (guarantees 3 and 4: no stale responses and no lost acknowledgements).
  */
 public final class NothingAcknowledgedIsLost extends Invariant {
   private long newest;
@@ -15,10 +14,13 @@ public final class NothingAcknowledgedIsLost extends Invariant {
     newest = Math.max(newest, revision);
   }
 
-  /** A read that began when {@code atLeast} was the newest answer. */
+  /**
+   * Checks the result of a read.
+   * @param atLeast the newest acknowledged revision when the read began
+   */
   public void read(String by, long atLeast, long revision) {
     if (revision < atLeast) {
-      violated(by + " read revision " + revision + " although " + atLeast + " had been answered");
+      violated(by + " read revision " + revision + " although revision " + atLeast + " had been acknowledged");
     }
     answered(revision);
   }

@@ -7,9 +7,14 @@ import io.baton.simulation.SimulatedCluster;
 import io.baton.simulation.tracking.LeaseHistory;
 import io.baton.simulation.tracking.LeaseMoveClassifier;
 
-/** An agent from before feature level 3 gets a revocation: it would not see a release request. */
+/**
+ * Checks that an agent from before feature level 3 receives a revocation, because it would ignore a release request.
+ */
 public final class OldAgentsAreRevoked extends Invariant {
-  /** A move begins; {@code agentLevel} is the feature level that the holder's release knows. */
+  /**
+   * Checks the start of a move.
+   * @param agentLevel the feature level that the holder's version supports
+   */
   public void moved(
       HistoryEvent event,
       LeaseHistory lease,

@@ -8,26 +8,30 @@ import io.baton.coordinator.state.command.Round;
 import io.baton.simulation.node.SimCoordinator;
 
 /**
- * A coordinator of an older version meets nothing that it doesn't know: it would decide without it,
- * and so differently.
+ * Checks that an older coordinator never receives a round, command or snapshot from a feature level that it does not support. It would ignore the new data and diverge from the other replicas.
  */
 public final class OldCoordinatorsStayCompatible extends Invariant {
-  /** A coordinator that knows feature levels up to {@code known} is about to apply a round. */
+  /**
+   * Checks a round that a coordinator is about to apply.
+   * @param known the highest feature level that the coordinator supports
+   */
   public void applying(SimCoordinator coordinator, int known, Round round) {
     if (round.level() > known) {
-      violated(coordinator.id() + " knows level " + known + " and met a round of " + round.level());
+      violated(coordinator.id() + " supports level " + known + " but received a round of level " + round.level());
     }
     for (CommandRequest request : round.requests()) {
       if (levelOf(request.command()) > known) {
-        violated(coordinator.id() + " knows level " + known + " and met " + request.command());
+        violated(coordinator.id() + " supports level " + known + " but received " + request.command());
       }
     }
   }
 
-  /** The same with another's snapshot. */
+  /**
+   * Checks a snapshot that a coordinator has received from the leader.
+   */
   public void installing(SimCoordinator coordinator, int known, ClusterState state) {
     if (state.cluster().featureLevel() > known) {
-      violated(coordinator.id() + " knows level " + known + " and was sent a newer state");
+      violated(coordinator.id() + " supports level " + known + " but received a snapshot of a higher level");
     }
   }
 

@@ -7,13 +7,14 @@ import io.baton.simulation.node.SimAgent;
 import java.util.List;
 
 /**
- * Promise 1: at most one agent believes that it is active for a slot, by its own clock, running or
- * not. Where clocks drift beyond the bound nothing is promised, and overlaps are only counted.
+ * Checks that at most one agent considers itself active for a slot (guarantee 1). Each agent decides by its own clock, even while it is paused. If the guarantee does not apply, for example because clocks drift beyond the bound, overlaps are only counted.
  */
 public final class OneHolderPerSlot extends Invariant {
   private long lastOverlap;
 
-  /** Looks at one agent, which has just done something: only so can a belief begin or grow. */
+  /**
+   * Checks an agent that has just processed an input. Only then can a lease become valid or be extended.
+   */
   public void look(SimAgent agent, SimulatedCluster world) {
     List<LeaseLifecycle> ours = agent.beliefs();
     if (ours.isEmpty()) {

@@ -4,14 +4,12 @@ import io.baton.agent.internal.protocol.LeaseLifecycle;
 import io.baton.simulation.node.SimAgent;
 
 /**
- * Rule 12: after a suspension was noticed nobody believes for longer than before, until a keepalive
- * that was sent since is acknowledged.
+ * Checks that an agent that has detected a suspension does not extend its leases until a keepalive sent after the suspension is acknowledged (protocol rule 12).
  */
 public final class OnlyLaterKeepalivesConfirm extends Invariant {
   /**
-   * Looks at an agent that has just done something.
-   *
-   * @param limit by its own clock, or {@code Long.MAX_VALUE} where no suspension is unconfirmed
+   * Checks an agent that has just processed an input.
+   * @param limit the latest allowed end of its leases on its own clock, or {@code Long.MAX_VALUE} if no suspension awaits confirmation
    */
   public void look(SimAgent agent, long limit) {
     if (limit == Long.MAX_VALUE) {
@@ -20,9 +18,7 @@ public final class OnlyLaterKeepalivesConfirm extends Invariant {
     for (LeaseLifecycle tenure : agent.beliefs()) {
       if (agent.endOf(tenure) > limit) {
         violated(
-            agent.id()
-                + " believes for longer after a suspension, though no keepalive was confirmed"
-                + " since");
+            agent.id() + " extended a lease after a suspension, although no later keepalive was acknowledged");
       }
     }
   }

@@ -17,15 +17,16 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * With hold-if-peers-agree: who has promised starts nothing meanwhile, and an active relies on
- * nothing else. Both are counted in true time, from when a promise was given.
+ * Checks the promises of {@code hold-if-peers-agree}. A peer must not become active while its promise lasts, and the active member may rely only on promises that were really given. A promise is measured in true time, from the moment it was given.
  */
 public final class PeersKeepPromises extends Invariant {
   private final Map<SimProcess, Long> boundUntil = new HashMap<>();
   private final Map<String, Long> promisedUntil = new HashMap<>();
   private final Map<Long, List<Peer>> peers = new HashMap<>();
 
-  /** A change that was applied for the first time anywhere. */
+  /**
+   * Updates the peer lists from a history event when it is first applied.
+   */
   public void happened(HistoryEvent event, @Nullable PeerAgreement agreement) {
     if (event.type() == HistoryEvent.Type.PEERS_ACKNOWLEDGED) {
       peers.put(
@@ -40,7 +41,9 @@ public final class PeersKeepPromises extends Invariant {
     }
   }
 
-  /** Who takes a dead process's place on a list is bound by its word as well. */
+  /**
+   * Transfers the promises of dead processes to their successors in the peer list, and returns the new list.
+   */
   private List<Peer> succeeded(long epoch, List<Peer> before, List<Peer> after) {
     for (Peer next : after) {
       for (Peer dead : before) {
@@ -53,7 +56,9 @@ public final class PeersKeepPromises extends Invariant {
     return after;
   }
 
-  /** A process has answered. */
+  /**
+   * Records a peer's response to a promise request.
+   */
   public void answered(
       SimProcess peer, PromiseRequest ask, PromiseResponse promise, SimulatedCluster world) {
     world.covered(promise.millis() > 0 ? CoverageCase.PEER_PROMISED : CoverageCase.PEER_REFUSED);
@@ -72,15 +77,19 @@ public final class PeersKeepPromises extends Invariant {
     return epoch + " " + member + " " + incarnation;
   }
 
-  /** An activity begins. */
+  /**
+   * Checks an agent that is becoming active.
+   */
   public void started(SimAgent agent, LeaseLifecycle tenure, SimulatedCluster world) {
     if (world.withinDrift()
         && world.scheduler().now() < boundUntil.getOrDefault(agent.life(), 0L)) {
-      violated(agent.id() + " starts epoch " + tenure.epoch() + ", and has promised not to");
+      violated(agent.id() + " started epoch " + tenure.epoch() + " although it had promised not to become active");
     }
   }
 
-  /** Whether all whom the active of that epoch is known to ask have promised so much. */
+  /**
+   * Returns whether all acknowledged peers of the epoch's holder have given promises that last until the given time.
+   */
   boolean carry(long epoch, long until) {
     List<Peer> all = peers.getOrDefault(epoch, List.of());
     return !all.isEmpty()

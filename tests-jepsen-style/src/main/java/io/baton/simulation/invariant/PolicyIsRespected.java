@@ -15,10 +15,8 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * What operators ordered and the group's spec says is kept by every grant, as history tells of
- * them: nobody who is drained gets a lease, except back after an aborted handover; while a group is
- * paused, flaps or waits for an operator nobody gets a lease that another lost, unless an operator
- * says so; and no process holds two leases of a group but where slots are shared out.
+ * Checks, from the history, that every grant respects the operators' commands and the group's spec:
+ * <ul> <li>A drained member gets no lease, except when it regains its slot after an aborted handover. <li>While a group is paused, flapping or waiting for an operator, no member gets a slot that another member lost, unless an operator approves it. <li>A process holds at most one lease per group, unless the group is sharded. </ul>
  */
 public final class PolicyIsRespected extends Invariant {
   private final Set<String> drained = new HashSet<>();
@@ -29,10 +27,9 @@ public final class PolicyIsRespected extends Invariant {
   private final Map<SimSlot, Long> holders = new HashMap<>();
 
   /**
-   * A change that was applied for the first time anywhere.
-   *
-   * @param spec of the event's group
-   * @param host of the event's member
+   * Checks a history event when it is first applied.
+   * @param spec the spec of the event's group
+   * @param host the host of the event's member
    */
   public void happened(HistoryEvent event, GroupSpec spec, String host, SimulatedCluster world) {
     String group = event.group();
@@ -70,20 +67,20 @@ public final class PolicyIsRespected extends Invariant {
     boolean regained =
         event.cause() == Cause.HANDOVER_ABORTED && to.equals(event.details().get("previous"));
     if (!regained && (drained.contains(slot.group() + "/" + to) || drainedHosts.contains(host))) {
-      violated(slot + " is granted to " + to + ", which is drained");
+      violated(slot + " was granted to " + to + ", which is drained");
     }
     boolean second =
         holders.entrySet().stream()
             .anyMatch(
                 e -> e.getKey().group().equals(slot.group()) && e.getValue() == event.session());
     if (spec.mode() != GroupMode.SHARDED && second) {
-      violated(slot + " is granted to " + to + ", which holds another slot");
+      violated(slot + " was granted to " + to + ", which holds another slot");
     }
     String reason = reasonToWait(event, slot, spec);
     boolean approved = unfinished.isApproved(slot);
     boolean goesOn = unfinished.before(slot) == PendingHandovers.Why.UNDER_WAY;
     if (!approved && !goesOn && !reason.isEmpty()) {
-      violated(slot + " is granted to " + to + " by itself (" + event.cause() + "), " + reason);
+      violated(slot + " was granted to " + to + " automatically (" + event.cause() + "), " + reason);
     }
     world.covered(CoverageCase.GRANTED_BY_OPERATOR, approved);
     world.covered(
@@ -91,7 +88,9 @@ public final class PolicyIsRespected extends Invariant {
     holders.put(slot, event.session());
   }
 
-  /** Why only an operator, or nobody, may let this grant happen; empty: nothing. */
+  /**
+   * Returns the reason why this grant must not happen automatically, or an empty string if it may.
+   */
   private String reasonToWait(HistoryEvent event, SimSlot slot, GroupSpec spec) {
     Cause cause = event.cause();
     if (cause == null || cause.isHandover() || spec.mode() == GroupMode.ALL_ACTIVE) {
@@ -99,16 +98,16 @@ public final class PolicyIsRespected extends Invariant {
     }
     boolean lost = cause != Cause.FREE_SLOT;
     if (lost && flapping.contains(slot.group())) {
-      return "though its group flaps";
+      return "although the group is flapping";
     }
     if (event.member().equals(event.details().get("previous"))) {
       return "";
     }
     if (paused.contains("") || paused.contains(slot.group())) {
-      return "though it is paused";
+      return "although automatic failover is paused";
     }
     return lost && spec.failover().kind() != FailoverPolicy.Kind.AUTOMATIC
-        ? "though failover is " + spec.failover().kind()
+        ? "although the failover policy is " + spec.failover().kind()
         : "";
   }
 }

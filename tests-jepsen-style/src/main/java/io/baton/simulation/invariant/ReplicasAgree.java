@@ -11,8 +11,7 @@ import java.util.Map;
 import java.util.Objects;
 
 /**
- * Coordinators that have applied the same entries have the same state, renewal numbers included,
- * and have written down the same history.
+ * Checks that coordinators that have applied the same entries have the same state, including renewal numbers, and the same history.
  */
 public final class ReplicasAgree extends Invariant {
   private static final int EVERY = 128;
@@ -20,14 +19,19 @@ public final class ReplicasAgree extends Invariant {
   private final SimHistory history;
   private final Map<Long, List<Entity>> images = new HashMap<>();
 
-  /** What was written down before it began is everybody's. */
+  /**
+   * The revision at the start of the run. The history up to it is seeded identically on all coordinators.
+   */
   private long begun;
 
   public ReplicasAgree(SimHistory history) {
     this.history = history;
   }
 
-  /** A coordinator has applied an entry; it was at revision {@code before}. */
+  /**
+   * Checks a coordinator that has applied an entry.
+   * @param before the coordinator's revision before the entry
+   */
   public void applied(SimCoordinator coordinator, long before) {
     if (begun == 0) {
       begun = before;
@@ -47,7 +51,9 @@ public final class ReplicasAgree extends Invariant {
     images.remove(index - 1_000L * EVERY);
   }
 
-  /** All is over: nothing up to {@code revision} may be missing anywhere that is to be kept. */
+  /**
+   * Checks at the end of the run that the coordinator has all retained events up to {@code revision}.
+   */
   public void settled(SimCoordinator coordinator, long revision) {
     long floor = coordinator.state().revision() - StateLimits.EVENTS_KEPT;
     compare(coordinator, Math.max(begun, floor), revision);
@@ -60,7 +66,7 @@ public final class ReplicasAgree extends Invariant {
       HistoryEvent own = place < events.size() ? events.get(place) : null;
       HistoryEvent first = history.event(at);
       if (!Objects.equals(own, first)) {
-        violated(coordinator.id() + " wrote down " + own + ", the first one " + first);
+        violated(coordinator.id() + " recorded " + own + ", but the first coordinator recorded " + first);
       }
     }
   }

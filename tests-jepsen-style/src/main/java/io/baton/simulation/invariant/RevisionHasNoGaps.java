@@ -3,14 +3,18 @@ package io.baton.simulation.invariant;
 import io.baton.coordinator.state.model.HistoryEvent;
 import java.util.List;
 
-/** Every watcher of all sees every event once and in order, wherever it watches (promise 6). */
+/**
+ * Checks that a watch of all groups receives every event exactly once and in order, on any coordinator (guarantee 6).
+ */
 public final class RevisionHasNoGaps extends Invariant {
-  /** Returns the position after the events. */
+  /**
+   * Checks a batch of events, and returns the next expected revision.
+   */
   public long delivered(long next, List<HistoryEvent> events) {
     long expected = next;
     for (HistoryEvent event : events) {
       if (event.revision() != expected) {
-        violated("a watcher at revision " + expected + " was given " + event.revision());
+        violated("a watcher expected revision " + expected + " but received " + event.revision());
       }
       expected = event.revision() + 1;
     }

@@ -15,14 +15,14 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Once all is well, nobody's part of a sharded group is a whole slot off its share by weight. Who
- * is to have no slots has none, but for as many as {@code min_active} needs: these keep what they
- * had, and the rest is shared.
+ * Checks that, once the cluster has settled, each member of a sharded group is less than one slot away from its weighted share. Members with a negative priority hold no slots, except for as many members as {@code min_active} requires. Those keep their slots, and the remaining slots are shared.
  */
 public final class SharesAreFair {
   private SharesAreFair() {}
 
-  /** Who has too much or too little; null: nobody, or nothing of the kind is promised. */
+  /**
+   * Returns a description of a member with too many or too few slots, or null if the shares are fair or the group does not guarantee fair shares.
+   */
   public static @Nullable String wrong(Group group) {
     GroupSpec spec = group.info().spec();
     Preference preference = spec.preference();
@@ -47,7 +47,7 @@ public final class SharesAreFair {
     }
     unwanted.removeIf(member -> !held.containsKey(member.id()));
     if (!wanted.isEmpty() && unwanted.size() > Math.max(0, spec.minActive() - wanted.size())) {
-      return unwanted.get(0).id() + " is to have no slots, and " + spec.minActive() + " go on";
+      return unwanted.get(0).id() + " holds slots despite its negative priority, although min_active is only " + spec.minActive();
     }
     int shared = group.slots().size();
     for (Member member : unwanted) {
@@ -63,7 +63,7 @@ public final class SharesAreFair {
       double share = shared * preference.weight(member) / weights;
       int has = held.getOrDefault(member.id(), 0);
       if (Math.abs(has - share) >= 1) {
-        return member.id() + " has " + has + " slots, and its share is " + share;
+        return member.id() + " has " + has + " slots, but its share is " + share;
       }
     }
     return null;

@@ -24,29 +24,17 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Promise 7, with bounds: while a leader and a majority are well, nothing keeps a slot without an
- * active for longer than the rules allow.
- *
- * <ul>
- *   <li>No lease, a READY member, and nothing that holds the slot back: a grant is decided in the
- *       round that frees the slot (rule 17).
- *   <li>Its holder is silent: TTL plus the drift bound since the leader's own note (rule 7), but
- *       not before the grace of a new leader is over; no second TTL (rule 9).
- *   <li>Its holder is heard, and is not active: it has the time for a promotion, then it must have
- *       said that it lapsed (rules 14 and 17).
- *   <li>It is being released: the bound for a silent holder applies unchanged, so a death during a
- *       request costs no second TTL. {@link ReleasesEndInTime} bounds a holder that is heard.
- *   <li>It is revoked: TTL plus the drift bound since the revocation, whatever callbacks do (rule
- *       16).
- * </ul>
+ * Checks progress (guarantee 7) with time bounds. While the leader and a majority are healthy, a slot may lack an active member only for a limited time, which depends on its state:
+ * <ul> <li>The slot has no lease, a member is READY, and nothing blocks a grant: the grant is decided in the round that frees the slot (protocol rule 17). <li>The holder is silent: the TTL plus the drift bound, from when the leader applied the last renewal (protocol rule 7). A new leader may wait until its grace period ends, but not for a second TTL (protocol rule 9). <li>The holder is connected but not active: the promotion timeout, after which the holder must have reported a lapse (protocol rules 14 and 17). <li>The lease is being released: the bound for a silent holder applies unchanged, so a crash during a request does not cost a second TTL. {@link ReleasesEndInTime} bounds a connected holder. <li>The lease is revoked: the TTL plus the drift bound, from the revocation, regardless of the holder's callbacks (protocol rule 16). </ul>
  */
 public final class SlotIsFilledInTime extends Invariant {
-  /** The coordinator's drift bound, and a clock that is half a percent slow. */
+  /**
+   * The factor for the coordinator's drift bound and for a clock that runs 0.5% slow.
+   */
   private static final double EXPIRY = 1.010 / 0.995;
 
   /**
-   * For what else there is: ticks of 100 ms, rounds on slow disks and links and the lease clock
-   * that stands meanwhile, a leader that doubts itself for an election timeout.
+   * The allowance for all other delays: ticks of 100 ms, rounds on slow disks and links during which the lease clock stops, and a leader that defers a mass expiry for one election timeout.
    */
   private static final long SLACK = 1_500 * SimScheduler.MILLI;
 
@@ -62,7 +50,9 @@ public final class SlotIsFilledInTime extends Invariant {
     this.notes = notes;
   }
 
-  /** A change that was applied for the first time anywhere. */
+  /**
+   * Records a history event when it is first applied.
+   */
   public void happened(HistoryEvent event, long now) {
     switch (event.type()) {
       case LEASE_GRANTED -> grantedAt.put(event.epoch(), now);
@@ -77,7 +67,9 @@ public final class SlotIsFilledInTime extends Invariant {
     }
   }
 
-  /** Looks at a group, again and again. */
+  /**
+   * Checks one group. Called periodically.
+   */
   public void look(String name, HealthTracker health, SimulatedCluster world) {
     long now = world.scheduler().now();
     SimCoordinator leader = health.leader();
@@ -117,13 +109,7 @@ public final class SlotIsFilledInTime extends Invariant {
     long due = lease == null ? begun + SLACK : due(lease, group, begun, leader, health);
     if (now > due) {
       violated(
-          name
-              + " has had no active for "
-              + (now - begun) / SimScheduler.MILLI
-              + " ms, which was to end "
-              + (now - due) / SimScheduler.MILLI
-              + " ms ago: "
-              + slot);
+          name + " has had no active member for " + (now - begun) / SimScheduler.MILLI + " ms, which exceeds the bound by " + (now - due) / SimScheduler.MILLI + " ms: " + slot);
     }
     world.covered(
         CoverageCase.SILENT_HOLDER_TIMED,
@@ -131,7 +117,9 @@ public final class SlotIsFilledInTime extends Invariant {
             && now - notes.of(leader, lease.session()).at() > expiry(group.info().spec()));
   }
 
-  /** Where each has a slot of its own. */
+  /**
+   * Checks a member of a group in which every member gets its own slot.
+   */
   private void look(
       Member member, Group group, SimCoordinator leader, HealthTracker health, long now) {
     String name = member.group() + "/" + member.id();
@@ -141,7 +129,7 @@ public final class SlotIsFilledInTime extends Invariant {
     }
     long begun = Math.max(servedAt.computeIfAbsent(name, n -> now), health.wellSince());
     if (now > begun + SLACK) {
-      violated(name + " is ready, and has had no slot for " + (now - begun) / SimScheduler.MILLI);
+      violated(name + " is ready, but has had no slot for " + (now - begun) / SimScheduler.MILLI + " ms");
     }
   }
 
@@ -181,7 +169,9 @@ public final class SlotIsFilledInTime extends Invariant {
     return Math.max(due, granted) + SLACK;
   }
 
-  /** One callback a group runs at a time: a holder of many slots is called for them in turns. */
+  /**
+   * Returns the number of slots that the lease's holder has in the group. A group runs one callback at a time, so the holder is promoted for its slots one after another.
+   */
   private static int turns(Group group, Lease lease) {
     int turns = 0;
     for (Slot slot : group.slots().values()) {
@@ -191,7 +181,9 @@ public final class SlotIsFilledInTime extends Invariant {
     return turns;
   }
 
-  /** What a member has promised it keeps before it begins. */
+  /**
+   * Returns how long a member may have to wait for its promise to a peer to expire before it can become active.
+   */
   private static long promises(GroupSpec spec) {
     boolean agree =
         spec.failover().onCoordinatorLoss() == FailoverPolicy.CoordinatorLoss.HOLD_IF_PEERS_AGREE;

@@ -3,9 +3,13 @@ package io.baton.simulation.invariant;
 import io.baton.simulation.node.LeaseWork;
 import io.baton.simulation.node.SimAgent;
 
-/** Once onPassive has begun, the lease is never valid again, even if the handover is aborted. */
+/**
+ * Checks that a lease never becomes valid again once {@code onPassive} has begun, even if the handover is aborted.
+ */
 public final class StoppedEpochIsNeverRevived extends Invariant {
-  /** Checks an agent that has just acted. */
+  /**
+   * Checks an agent that has just processed an input.
+   */
   public void look(SimAgent agent, LeaseWork work) {
     if (work.onPassiveBegan && work.tenure.isHeldAt(agent.nanos())) {
       violated(agent.id() + " holds epoch " + work.epoch() + " again after onPassive has begun");

@@ -8,9 +8,7 @@ import io.baton.simulation.platform.SimScheduler;
 import io.baton.simulation.tracking.LeaseHistory;
 
 /**
- * Work that is stopping never overlaps a successor. For as long as {@code Lease.remainingToStop()}
- * lets it run, its lease cannot end and nobody else starts the slot. {@link ValidLeaseIsCovered}
- * checks the same for the time before onPassive is due.
+ * Checks that work that is stopping never overlaps with a successor. For as long as {@code Lease.remainingToStop()} lets the work run, its lease cannot end and no other member starts the slot. {@link ValidLeaseIsCovered} checks the same for the time before {@code onPassive} is due.
  */
 public final class StoppingWorkIsCovered extends Invariant {
   private final ValidLeaseIsCovered leases;
@@ -19,23 +17,22 @@ public final class StoppingWorkIsCovered extends Invariant {
     this.leases = leases;
   }
 
-  /** Checks an agent that has just acted, or whose lease has just ended. */
+  /**
+   * Checks an agent that has just processed an input, or whose lease has just ended.
+   */
   public void look(SimAgent agent, LeaseWork work, LeaseHistory lease, SimulatedCluster world) {
     if (mayStillRun(agent, work, lease, world)) {
       long until = agent.trueStopOf(work.tenure);
       if (!leases.covers(work.epoch(), until)) {
         violated(
-            "%s may stop until %d ms, but %s %s"
-                .formatted(
-                    agent.id(),
-                    until / SimScheduler.MILLI,
-                    lease,
-                    lease.ended ? "has ended" : "may end earlier"));
+            "%s may keep stopping until %d ms, but %s %s".formatted(agent.id(), until / SimScheduler.MILLI, lease, lease.ended ? "has ended" : "may end earlier"));
       }
     }
   }
 
-  /** Another process calls onActive for the slot of this work. */
+  /**
+   * Checks the work when another process calls {@code onActive} for the same slot.
+   */
   public void succeeded(
       SimAgent agent,
       LeaseWork work,

@@ -10,14 +10,14 @@ import java.util.HashSet;
 import java.util.Set;
 
 /**
- * While the coordinators renew a lease that is being released, and their acknowledgements arrive,
- * the agent neither freezes the lease nor interrupts its work. The agent may cut its own release
- * short: a resignation at {@code demote-deadline}, and a close shortly before its timeout.
+ * Checks that the agent neither freezes a lease that is being released nor interrupts its work, as long as the coordinators renew the lease and their acknowledgements arrive. The agent may cut its own release short: a resignation at {@code demote-deadline}, and a close shortly before its timeout.
  */
 public final class StoppingWorkIsLeftAlone extends Invariant {
   private final Set<Long> frozen = new HashSet<>();
 
-  /** Checks an agent that has just acted. */
+  /**
+   * Checks an agent that has just processed an input.
+   */
   public void look(SimAgent agent, LeaseWork work, LeaseHistory lease) {
     LeaseLifecycle tenure = work.tenure;
     if (!tenure.isReleaseRequested()) {
@@ -43,7 +43,9 @@ public final class StoppingWorkIsLeftAlone extends Invariant {
     }
   }
 
-  /** The promote deadline applies until a lease has started. */
+  /**
+   * Returns whether the work is still entitled to finish undisturbed. A lease that has not started is subject to the promote deadline instead.
+   */
   private static boolean hasTime(SimAgent agent, LeaseWork work, LeaseHistory lease) {
     return lease.stands()
         && lease.started
@@ -52,7 +54,9 @@ public final class StoppingWorkIsLeftAlone extends Invariant {
         && agent.nanos() - work.tenure.demoteNanos() < work.resignedAt;
   }
 
-  /** Callbacks run one at a time, and a lease that is no longer renewed cannot wait. */
+  /**
+   * Returns whether the agent has unfinished work under a lease that is no longer renewed. Callbacks run one at a time, and such a lease cannot wait.
+   */
   private static boolean blocksFrozenLease(SimAgent agent) {
     return agent.work().unfinished().stream().anyMatch(other -> !other.tenure.isRenewed());
   }

@@ -15,17 +15,20 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What promise 1 rests on (rules 7, 8, 11 and 16), so that a hole is seen before two agents fall
- * into it: nobody believes in a lease that has ended, every belief ends before the earliest instant
- * at which any coordinator might end its lease, and none does so earlier.
+ * Checks the conditions that guarantee 1 (at most one holder) depends on, so that a bug is detected even if two agents never happen to overlap (protocol rules 7, 8, 11 and 16):
+ * <ul> <li>No agent considers a lease valid after it has ended. <li>An agent's deadline is before the earliest time at which any coordinator could end the lease. <li>No coordinator ends a lease before that time. </ul>
  */
 public final class ValidLeaseIsCovered extends Invariant {
-  /** What a lease's end waits for. */
+  /**
+   * The data that determines the earliest time at which a lease can end.
+   */
   private static final class Cover {
     private final String group;
     private final long session;
 
-    /** When its revocation was first applied; later renewals don't count. */
+    /**
+     * The time at which the revocation was first applied. Later renewals do not extend the lease.
+     */
     private long revokedAt = Long.MAX_VALUE;
 
     private Cover(String group, long session) {
@@ -34,7 +37,9 @@ public final class ValidLeaseIsCovered extends Invariant {
     }
   }
 
-  /** When a session's last renewal was first applied. */
+  /**
+   * The time at which each session's last renewal was first applied.
+   */
   private final Map<Long, Long> renewedAt = new HashMap<>();
 
   private final PeersKeepPromises peers;
@@ -46,12 +51,16 @@ public final class ValidLeaseIsCovered extends Invariant {
     this.peers = peers;
   }
 
-  /** A keepalive or a join was applied for the first time anywhere. */
+  /**
+   * Records that a keepalive or join was applied for the first time.
+   */
   public void renewed(long session, long now) {
     renewedAt.put(session, now);
   }
 
-  /** A change that was applied for the first time anywhere. */
+  /**
+   * Checks a history event when it is first applied.
+   */
   public void happened(HistoryEvent event, SimulatedCluster world, SimCoordinator by) {
     long now = world.scheduler().now();
     switch (event.type()) {
@@ -72,7 +81,9 @@ public final class ValidLeaseIsCovered extends Invariant {
     }
   }
 
-  /** Rule 7: nobody is expired before its TTL has passed since its last renewal. */
+  /**
+   * Checks that a member is not expired before the TTL has passed since its last renewal (protocol rule 7).
+   */
   private void gone(HistoryEvent event, SimulatedCluster world) {
     if (event.cause() == Cause.SESSION_EXPIRED) {
       Cover cover = new Cover(event.group(), event.session());
@@ -83,14 +94,7 @@ public final class ValidLeaseIsCovered extends Invariant {
   private void tooSoon(HistoryEvent event, long covered, SimulatedCluster world) {
     if (world.promisesOneHolder(event.group()) && world.scheduler().now() < covered) {
       violated(
-          event.member()
-              + ": "
-              + event.type()
-              + ", "
-              + event.cause()
-              + ", though it counts on it until "
-              + covered / SimScheduler.MILLI
-              + " ms");
+          event.member() + ": " + event.type() + " (" + event.cause() + ") came too early; the member may rely on its session until " + covered / SimScheduler.MILLI + " ms");
     }
   }
 
@@ -105,7 +109,7 @@ public final class ValidLeaseIsCovered extends Invariant {
         if (tenure.epoch() == event.epoch()
             && world.promisesOneHolder(event.group())
             && !peers.carry(tenure.epoch(), agent.trueEndOf(tenure))) {
-          violated(agent.id() + " still believes in " + tenure + ", ended: " + event.cause());
+          violated(agent.id() + " still considers " + tenure + " valid, although it has ended: " + event.cause());
         }
       }
     }
@@ -118,19 +122,25 @@ public final class ValidLeaseIsCovered extends Invariant {
     }
   }
 
-  /** Whether a lease has neither ended nor been revoked. */
+  /**
+   * Returns whether a lease has neither ended nor been revoked.
+   */
   public boolean stands(long epoch) {
     Cover cover = covers.get(epoch);
     return cover != null && cover.revokedAt == Long.MAX_VALUE;
   }
 
-  /** Whether the lease, or the promises of the holder's peers, last until the given true time. */
+  /**
+   * Returns whether the lease, or the promises of the holder's peers, last until the given true time.
+   */
   boolean covers(long epoch, long until) {
     Cover cover = covers.get(epoch);
     return (cover != null && until <= coveredUntil(cover)) || peers.carry(epoch, until);
   }
 
-  /** Looks at one agent, which has just done something. */
+  /**
+   * Checks an agent that has just processed an input.
+   */
   public void look(SimAgent agent, SimulatedCluster world) {
     for (LeaseLifecycle tenure : agent.beliefs()) {
       if (world.promisesOneHolder(tenure.group())) {
@@ -148,20 +158,13 @@ public final class ValidLeaseIsCovered extends Invariant {
       return;
     }
     if (cover == null) {
-      violated(agent.id() + " believes in epoch " + tenure.epoch() + ", which has ended");
+      violated(agent.id() + " considers epoch " + tenure.epoch() + " valid, although it has ended");
       return;
     }
     long covered = coveredUntil(cover);
     if (until > covered) {
       violated(
-          agent.id()
-              + " believes in epoch "
-              + tenure.epoch()
-              + " until "
-              + until / SimScheduler.MILLI
-              + " ms, but its lease may end at "
-              + covered / SimScheduler.MILLI
-              + " ms");
+          agent.id() + " considers epoch " + tenure.epoch() + " valid until " + until / SimScheduler.MILLI + " ms, but its lease may end at " + covered / SimScheduler.MILLI + " ms");
     }
   }
 

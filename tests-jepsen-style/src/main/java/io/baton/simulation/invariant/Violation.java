@@ -4,8 +4,7 @@ import io.baton.simulation.ReplayCommand;
 import io.baton.simulation.platform.SimScheduler;
 
 /**
- * A promise was broken. The message names the invariant, the seed and the command that plays
- * exactly that again.
+ * Reports that an invariant was violated. The message includes the invariant, the seed and the command that reproduces the run. {@code scripts/mutants} parses its beginning, "NAME broken at".
  */
 public final class Violation extends RuntimeException {
   private static final long serialVersionUID = 1;
@@ -14,20 +13,14 @@ public final class Violation extends RuntimeException {
 
   public Violation(InvariantFailure broken, ReplayCommand replay) {
     super(
-        broken.invariant()
-            + " broken at "
-            + broken.atNanos() / SimScheduler.MILLI
-            + " ms of seed "
-            + replay.seed()
-            + ": "
-            + broken.getMessage()
-            + "\n  play it again: "
-            + replay,
+        broken.invariant() + " broken at " + broken.atNanos() / SimScheduler.MILLI + " ms of seed " + replay.seed() + ": " + broken.getMessage() + "\n  to reproduce: " + replay,
         broken);
     this.invariant = broken.invariant();
   }
 
-  /** The name of the promise. */
+  /**
+   * Returns the name of the violated invariant.
+   */
   public String invariant() {
     return invariant;
   }

@@ -7,8 +7,7 @@ import java.util.List;
 import java.util.Objects;
 
 /**
- * Promise 6: a watch is told what history says, all of it that was asked for, and to the end;
- * COMPACTED is only what history is allowed to forget.
+ * Checks that a watch receives exactly the events of the history that it subscribed to, up to the end of the run (guarantee 6). A watch may receive COMPACTED only for events that are outside the retained history.
  */
 public final class WatchesMatchHistory extends Invariant {
   private final SimHistory history;
@@ -18,11 +17,9 @@ public final class WatchesMatchHistory extends Invariant {
   }
 
   /**
-   * A watch was told of changes, and that there are no others from {@code next} up to {@code
-   * revision}.
-   *
-   * @param group empty: it watches all
-   * @return how many changes were passed over, being others'
+   * Checks a delivery, which must contain all matching events from {@code next} up to {@code revision}.
+   * @param group the watched group, or empty for all groups
+   * @return the number of events that were skipped because they belong to other groups
    */
   public long delivered(String group, long next, List<HistoryEvent> events, long revision) {
     int told = 0;
@@ -35,34 +32,36 @@ public final class WatchesMatchHistory extends Invariant {
           || told == events.size()
           || !Objects.equals(event, events.get(told++))) {
         violated(
-            "a watch at revision " + next + " was told " + events + " where history has " + event);
+            "a watch at revision " + next + " received " + events + ", but the history contains " + event);
         return passedOver;
       }
     }
     if (told < events.size()) {
-      violated("a watch up to revision " + revision + " was also told " + events.get(told));
+      violated("a watch up to revision " + revision + " received the extra event " + events.get(told));
     }
     return passedOver;
   }
 
-  /** A watch at {@code next} was told that what it wants is gone, by who has applied a revision. */
+  /**
+   * Checks a COMPACTED response.
+   * @param next the revision that the watch requested
+   * @param floor the revision up to which the history was reported as compacted
+   * @param applied the revision that the responding coordinator has applied
+   */
   public void compacted(long next, long floor, long applied) {
     long allowed = Math.max(0, applied - StateLimits.EVENTS_KEPT);
     if (floor != allowed || next > floor) {
       violated(
-          "a watch at revision "
-              + next
-              + " was told that history is gone up to "
-              + floor
-              + ", which may be up to "
-              + allowed);
+          "a watch at revision " + next + " received COMPACTED up to revision " + floor + ", but the history should be compacted up to revision " + allowed);
     }
   }
 
-  /** All is over, and a watch has long been ready for everything up to {@code revision}. */
+  /**
+   * Checks at the end of the run that a watch has received everything up to {@code revision}.
+   */
   public void settled(String watcher, long next, long revision) {
     if (next <= revision) {
-      violated(watcher + " still waits for revision " + next + " of " + revision);
+      violated(watcher + " is still waiting for revision " + next + " of " + revision);
     }
   }
 }

@@ -2,18 +2,24 @@ package io.baton.simulation.node;
 
 import io.baton.simulation.platform.SimScheduler;
 
-/** The threads that a process gets for its callbacks: now and then there is none. */
+/**
+ * Simulates thread creation for an agent's callbacks, which can be made to fail.
+ */
 public final class CallbackThreads {
   private static final long PAUSE_NANOS = 10 * SimScheduler.MILLI;
 
   private long refusals;
 
-  /** Gives none, so many times. */
+  /**
+   * Makes the given number of further attempts to create a thread fail.
+   */
   public void refuse(long times) {
     refusals += times;
   }
 
-  /** Takes one; fails as the JVM does where there is none. */
+  /**
+   * Acquires a thread, or throws {@link OutOfMemoryError} as the JVM does when it cannot create one.
+   */
   void take() {
     if (refusals > 0) {
       refusals--;
@@ -22,10 +28,8 @@ public final class CallbackThreads {
   }
 
   /**
-   * Does something that may take one, as an agent's engine does it: what fails is left to the next
-   * tick.
-   *
-   * @return how long that may wait
+   * Runs an action that may need a thread. As in the real agent, an action that fails is left to the next tick.
+   * @return the maximum delay until that tick in nanoseconds, or {@code Long.MAX_VALUE} if the action succeeded
    */
   static long attempt(Runnable action) {
     try {

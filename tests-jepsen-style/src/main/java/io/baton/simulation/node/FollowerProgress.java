@@ -3,12 +3,18 @@ package io.baton.simulation.node;
 import io.baton.simulation.platform.SimScheduler;
 import java.util.Arrays;
 
-/** What a leader knows of the others' logs, by their indices, and when it heard of each. */
+/**
+ * Tracks, on the leader, each follower's log position and the time of its last response. Followers are identified by their coordinator index.
+ */
 final class FollowerProgress {
-  /** Who has been silent for that long is sent no entries, only questions. */
+  /**
+   * A follower that has not responded for this long receives only heartbeats, without entries.
+   */
   private static final long SILENT = 300 * SimScheduler.MILLI;
 
-  /** A leader gives up only after twice the election timeout. */
+  /**
+   * A leader steps down if no majority has responded for this long, which is twice the election timeout.
+   */
   private static final long UNHEARD = 1_200 * SimScheduler.MILLI;
 
   private final int self;
@@ -25,7 +31,9 @@ final class FollowerProgress {
     sentAt = new long[count];
   }
 
-  /** A new leader takes all for caught up, until they say what they have. */
+  /**
+   * Resets the progress for a new leader, which assumes that all followers are up to date until they respond.
+   */
   void begin(long last, long now) {
     Arrays.fill(next, last + 1);
     Arrays.fill(match, -1);
@@ -37,12 +45,16 @@ final class FollowerProgress {
     return next.length / 2 + 1;
   }
 
-  /** The first entry to send next. */
+  /**
+   * Returns the index of the next entry to send to the follower.
+   */
   long next(int peer) {
     return next[peer];
   }
 
-  /** The last entry that it has synced, as far as is known; -1: nothing is. */
+  /**
+   * Returns the index of the last entry that the follower is known to have synced, or -1 if it is unknown.
+   */
   long match(int peer) {
     return match[peer];
   }
@@ -56,13 +68,17 @@ final class FollowerProgress {
     heardAt[peer] = now;
   }
 
-  /** It has taken what it was sent. */
+  /**
+   * Records that the follower has accepted an append request.
+   */
   void took(int peer, long onDisk, long inMemory) {
     match[peer] = Math.max(match[peer], onDisk);
     next[peer] = Math.max(next[peer], inMemory + 1);
   }
 
-  /** It misses something before what it was sent. */
+  /**
+   * Rewinds the next index after the follower has rejected an append request because it lacks earlier entries.
+   */
   void goBack(int peer, long last) {
     next[peer] = Math.max(1, last + 1);
   }
@@ -79,7 +95,9 @@ final class FollowerProgress {
     return now - sentAt[peer] >= pause;
   }
 
-  /** Whether a majority, the leader among them, is still there. */
+  /**
+   * Returns whether a majority, including the leader, has responded recently.
+   */
   boolean answer(long now) {
     int answering = 1;
     for (int i = 0; i < next.length; i++) {
@@ -88,7 +106,9 @@ final class FollowerProgress {
     return answering >= majority();
   }
 
-  /** When a majority, the leader among them, was last heard of. */
+  /**
+   * Returns the latest time since which a majority, including the leader, has responded.
+   */
   long majorityHeardAt(long now) {
     long[] times = heardAt.clone();
     times[self] = now;
@@ -96,7 +116,9 @@ final class FollowerProgress {
     return times[times.length - majority()];
   }
 
-  /** The last entry that a majority has synced, given what the leader has. */
+  /**
+   * Returns the index of the last entry that a majority has synced, given the leader's own synced index.
+   */
   long synced(long own) {
     long[] matches = match.clone();
     matches[self] = own;

@@ -9,7 +9,9 @@ import io.baton.simulation.platform.SimScheduler;
 import java.util.List;
 import java.util.random.RandomGenerator;
 
-/** An operator who forces and aborts planned handovers. Does nothing below feature level 3. */
+/**
+ * Simulates an operator who forces and aborts planned handovers. Does nothing below feature level 3.
+ */
 public final class HandoverOperator {
   private static final int LONGEST_DELAY_MILLIS = 5_000;
 
@@ -49,9 +51,7 @@ public final class HandoverOperator {
   }
 
   /**
-   * A periodic look at a group. The operator sometimes loses patience with a release. Once the
-   * faults are over, it unpins the leases of aborted handovers, so that the group can become
-   * balanced.
+   * Reviews a group periodically, and occasionally forces or aborts a pending release. Once the faults have ended, unpins the leases of aborted handovers so that the group can rebalance.
    */
   void review(Group group) {
     for (Lease lease : group.leases().toList()) {

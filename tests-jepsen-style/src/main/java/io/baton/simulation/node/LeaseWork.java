@@ -3,8 +3,7 @@ package io.baton.simulation.node;
 import io.baton.agent.internal.protocol.LeaseLifecycle;
 
 /**
- * What a simulated service really does under one lease, regardless of what its agent reports. Only
- * {@link SimWork} changes it.
+ * Records what a simulated service actually does under one lease, regardless of what its agent reports. Only {@link SimWork} modifies it.
  */
 public final class LeaseWork {
   public final LeaseLifecycle tenure;
@@ -24,7 +23,9 @@ public final class LeaseWork {
     this.tenure = tenure;
   }
 
-  /** Whether the service itself gave the lease up, by resigning or by closing its agent. */
+  /**
+   * Returns whether the service itself gave up the lease, by resigning or by closing its agent.
+   */
   public boolean isGivenUp() {
     return agentClosing || resignedAt != Long.MAX_VALUE;
   }

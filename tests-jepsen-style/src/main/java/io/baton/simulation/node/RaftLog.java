@@ -4,8 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * One coordinator's log, with what must outlive its process: entries, of which those up to {@link
- * #flushed} are on the disk, the term and the vote.
+ * The persistent Raft state of one coordinator: its log entries, term and vote. It survives process restarts. The entries up to {@link #flushed} are on disk.
  */
 final class RaftLog {
   private static final int BATCH = 64;
@@ -25,7 +24,9 @@ final class RaftLog {
     return term;
   }
 
-  /** Enters a term; a vote of an older one is void. */
+  /**
+   * Advances to a later term and clears the vote. Does nothing if the term is not later.
+   */
   void enter(long next) {
     if (next > term) {
       term = next;
@@ -33,7 +34,9 @@ final class RaftLog {
     }
   }
 
-  /** Votes, unless it has voted for somebody else in this term. */
+  /**
+   * Votes for the candidate unless a vote was already cast in this term. Returns whether the candidate has the vote.
+   */
   boolean vote(int candidate) {
     if (votedFor == -1) {
       votedFor = candidate;
@@ -43,7 +46,9 @@ final class RaftLog {
 
   // ------------------------------------------------------------------ entries
 
-  /** The last entry that only a snapshot has. */
+  /**
+   * Returns the index of the last entry that exists only in a snapshot.
+   */
   long base() {
     return base;
   }
@@ -64,7 +69,9 @@ final class RaftLog {
     return entries.get((int) (index - base - 1));
   }
 
-  /** Some entries from an index on. */
+  /**
+   * Returns a batch of entries, starting at the given index.
+   */
   List<LogEntry> from(long index) {
     int first = (int) (index - base - 1);
     int end = Math.min(entries.size(), first + BATCH);
@@ -75,12 +82,16 @@ final class RaftLog {
     entries.add(entry);
   }
 
-  /** Whether it has that very entry; a snapshot is taken at its word. */
+  /**
+   * Returns whether the log contains an entry with this index and term. Entries covered by the snapshot are assumed to match.
+   */
   boolean has(long index, long indexTerm) {
     return index <= base || (index <= last() && term(index) == indexTerm);
   }
 
-  /** Takes an entry of a leader's unless it has it; says whether others gave way. */
+  /**
+   * Appends an entry from the leader unless the log already contains it. Returns whether conflicting entries were removed.
+   */
   boolean take(LogEntry entry) {
     if (has(entry.index(), entry.term())) {
       return false;
@@ -93,14 +104,18 @@ final class RaftLog {
     return overwrites;
   }
 
-  /** Takes back what comes after an index: another leader has something else there. */
+  /**
+   * Removes all entries after the given index.
+   */
   void truncateAfter(long index) {
     entries.subList((int) (index - base), entries.size()).clear();
     flushed = Math.min(flushed, index);
     syncing = Math.min(syncing, index);
   }
 
-  /** Forgets what a snapshot has, but for a few entries. */
+  /**
+   * Discards the entries up to the given index, which a snapshot must cover.
+   */
   void purge(long upTo) {
     if (upTo > base) {
       baseTerm = term(upTo);
@@ -109,7 +124,9 @@ final class RaftLog {
     }
   }
 
-  /** Begins anew after an installed snapshot. */
+  /**
+   * Empties the log after a snapshot has been installed.
+   */
   void reset(long index, long indexTerm) {
     entries.clear();
     base = index;
@@ -120,7 +137,9 @@ final class RaftLog {
 
   // ------------------------------------------------------------------ the disk
 
-  /** The last entry on the disk now. */
+  /**
+   * Returns the index of the last entry that is on disk at the given time.
+   */
   long flushed(long now) {
     if (now >= syncedAt) {
       flushed = Math.max(flushed, Math.min(syncing, last()));
@@ -130,23 +149,31 @@ final class RaftLog {
     return flushed;
   }
 
-  /** Whether a sync is under way. */
+  /**
+   * Returns whether a sync is in progress.
+   */
   boolean syncing() {
     return syncedAt != Long.MAX_VALUE;
   }
 
-  /** When the sync that is under way ends. */
+  /**
+   * Returns the time at which the current sync completes.
+   */
   long syncedAt() {
     return syncedAt;
   }
 
-  /** A sync of all entries begins. */
+  /**
+   * Starts a sync of all entries, which completes at the given time.
+   */
   void sync(long doneAt) {
     syncing = last();
     syncedAt = doneAt;
   }
 
-  /** The process is gone: the page cache still has what was not synced, unless power is lost. */
+  /**
+   * Handles a process crash. Unsynced entries survive in the page cache unless power was lost.
+   */
   void afterCrash(boolean powerLost, long now) {
     long onDisk = flushed(now);
     if (powerLost) {

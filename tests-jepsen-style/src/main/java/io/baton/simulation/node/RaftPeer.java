@@ -18,21 +18,22 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One coordinator's part in consensus, for one life of its process: Raft as Ratis plays it. Entries
- * are appended at once and on the disk a little later; an entry is committed when a majority has
- * synced it, and a leader counts none that its own disk has not. A candidate asks before it
- * campaigns, and needs a log as long as those of a majority. Long, since the rules of Raft can only
- * be read side by side.
+ * A Raft node that models the behavior of Ratis, for one run of a coordinator process.
+ * <p>Entries are appended immediately and reach the disk slightly later. An entry is committed when a majority has synced it, but never before the leader itself has. A candidate runs a pre-vote before each election, and needs a log that is at least as up to date as those of a majority.
  */
 public final class RaftPeer {
   private static final long ELECTION_MIN = 300 * SimScheduler.MILLI;
   private static final long ELECTION_SPREAD = 300 * SimScheduler.MILLI;
   private static final long HEARTBEAT = 120 * SimScheduler.MILLI;
 
-  /** Who syncs for longer than that says meanwhile that it is there. */
+  /**
+   * A follower whose sync takes longer than this sends an interim response to show that it is alive.
+   */
   private static final long SLOW_SYNC = 20 * SimScheduler.MILLI;
 
-  /** An entry of its own that is not applied, and when it was proposed. */
+  /**
+   * An entry that this node proposed and has not yet applied, with the time of the proposal.
+   */
   private record Own(LogEntry entry, long at) {}
 
   private enum RaftRole {
@@ -63,7 +64,7 @@ public final class RaftPeer {
   private long ballot;
   private int votes;
 
-  RaftPeer(SimulatedCluster world, SimCoordinator host, RaftLog log, SimDisk disk, long applied) {
+  RaftPeer(SimulatedCluster world, SimCoordinator host, RaftLog log, SimDisk disk, long appliedIndex) {
     this.world = world;
     this.scheduler = world.scheduler();
     this.random = world.random();
@@ -71,8 +72,8 @@ public final class RaftPeer {
     this.life = host.life();
     this.log = log;
     this.disk = disk;
-    this.commit = applied;
-    this.verified = applied;
+    this.commit = appliedIndex;
+    this.verified = appliedIndex;
     this.followers = new FollowerProgress(world.coordinatorCount(), host.index());
     this.election = new Alarm(scheduler, () -> life.run(this::electionDue));
     this.heartbeat = new Alarm(scheduler, () -> life.run(this::beat));
@@ -116,7 +117,9 @@ public final class RaftPeer {
 
   // ------------------------------------------------------------------ proposals
 
-  /** Appends a round, or says after a while that it did not. */
+  /**
+   * Appends a round if this node is the leader. Otherwise, reports the proposal as failed after a delay.
+   */
   void propose(Round round) {
     if (role != RaftRole.LEADER) {
       fail(round.id());
@@ -148,7 +151,9 @@ public final class RaftPeer {
     return log.flushed(scheduler.now());
   }
 
-  /** Begins to sync what is not on the disk, unless a sync is under way, and goes on after it. */
+  /**
+   * Starts syncing the unsynced entries, unless a sync is in progress. A follower also schedules {@link #synced} for its completion.
+   */
   private void sync() {
     if (flushed() < log.last() && !log.syncing()) {
       log.sync(disk.doneAt());
@@ -229,7 +234,9 @@ public final class RaftPeer {
     }
   }
 
-  /** Whether an answer to a leader is to be ignored; one of a later term ends the leadership. */
+  /**
+   * Returns whether the leader must ignore a response with this term. A later term also makes the leader step down.
+   */
   private boolean stale(long term) {
     if (term > log.term()) {
       follow(term, null);
@@ -251,7 +258,9 @@ public final class RaftPeer {
     }
   }
 
-  /** What was applied can't fail any more. */
+  /**
+   * Stops tracking the proposals up to the given index, which have been applied and can no longer fail.
+   */
   void applied(long index) {
     while (!own.isEmpty() && own.peek().entry.index() <= index) {
       own.remove();
@@ -286,7 +295,9 @@ public final class RaftPeer {
     }
   }
 
-  /** Whether it is the leader of this term, or of a later one that begins hereby. */
+  /**
+   * Returns whether the sender is the leader of the current term or a later one, and follows the sender if so. Rejects the request otherwise.
+   */
   private boolean obey(SimCoordinator from, long term) {
     if (term < log.term()) {
       long current = log.term();
@@ -300,7 +311,9 @@ public final class RaftPeer {
     return true;
   }
 
-  /** Like the leader, it counts nothing that its own disk has not. */
+  /**
+   * Advances the follower's commit index. As on the leader, it never passes the entries on the local disk.
+   */
   private void commitKnown() {
     long known = Math.min(committedThere, Math.min(verified, flushed()));
     if (known > commit) {
@@ -345,7 +358,9 @@ public final class RaftPeer {
     }
   }
 
-  /** First only a question: who could not win must not disturb a leader that is well. */
+  /**
+   * Starts a pre-vote or an election. The pre-vote keeps a node that cannot win from disrupting a healthy leader.
+   */
   private void campaign(boolean question) {
     if (!question) {
       log.enter(log.term() + 1);
@@ -410,7 +425,9 @@ public final class RaftPeer {
     heartbeat.set(now + HEARTBEAT);
   }
 
-  /** Follows in a term, at first perhaps nobody. */
+  /**
+   * Becomes a follower in the given term. The leader is null if it is not yet known.
+   */
   private void follow(long term, @Nullable SimCoordinator to) {
     boolean led = role == RaftRole.LEADER;
     if (term > log.term() || to != null) {
@@ -433,7 +450,7 @@ public final class RaftPeer {
   private static RoundId idOf(LogEntry entry) {
     Round round = entry.round();
     if (round == null) {
-      throw new IllegalStateException("nobody waits for " + entry);
+      throw new IllegalStateException("a pending proposal has no round: " + entry);
     }
     return round.id();
   }
@@ -445,7 +462,9 @@ public final class RaftPeer {
     }
   }
 
-  /** Gives leadership up; the others are quicker to want it. */
+  /**
+   * Steps down, and delays this node's next election so that another node is likely to win.
+   */
   public void stepDown() {
     if (role == RaftRole.LEADER) {
       follow(log.term(), null);
@@ -453,7 +472,9 @@ public final class RaftPeer {
     }
   }
 
-  /** Asks the most caught-up of the others that answer to lead. */
+  /**
+   * Transfers leadership to the most up-to-date follower that is responding.
+   */
   public void transfer() {
     SimCoordinator best = null;
     for (SimCoordinator each : world.coordinators()) {
@@ -474,20 +495,24 @@ public final class RaftPeer {
     }
   }
 
-  // ------------------------------------------------------------------ looks
+  // ------------------------------------------------------------------ queries
 
-  /** The age of the oldest round that it proposed and that was not applied; 0: there is none. */
+  /**
+   * Returns the age in nanoseconds of the oldest round that this node proposed and has not applied, or 0 if there is none.
+   */
   public long oldestInFlight() {
     Own oldest = own.peek();
     return oldest == null ? 0 : scheduler.now() - oldest.at;
   }
 
-  /** When, as a leader, it last had an answer of a majority or committed anything. */
+  /**
+   * Returns the last time at which this leader had responses from a majority or committed an entry.
+   */
   public long lastSuccessAt() {
     return Math.max(followers.majorityHeardAt(scheduler.now()), committedAt);
   }
 
-  LogStatus status(long applied) {
+  LogStatus status(long appliedIndex) {
     List<LogStatus.LogCopy> peers = new ArrayList<>();
     for (SimCoordinator each : world.coordinators()) {
       if (each != host) {
@@ -507,7 +532,7 @@ public final class RaftPeer {
         LogStatus.RaftRole.valueOf(role.name()),
         log.term(),
         leader == null ? "" : leader.id(),
-        applied,
+        appliedIndex,
         commit,
         flushed(),
         peers);

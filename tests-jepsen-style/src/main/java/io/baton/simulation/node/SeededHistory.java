@@ -12,8 +12,7 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A history of nearly as many events as are kept, so that compaction is at work in every run and
- * not only after hours.
+ * Provides an initial history that is close to the retention limit, so that compaction occurs in every run rather than only after hours.
  */
 public final class SeededHistory {
   private static final long EVENTS = StateLimits.EVENTS_KEPT - 60L;
@@ -22,12 +21,16 @@ public final class SeededHistory {
 
   private SeededHistory() {}
 
-  /** What every coordinator's disk holds when the world begins. */
+  /**
+   * Returns the snapshot that every coordinator starts from.
+   */
   static SimCoordinator.Snapshot snapshot() {
     return SNAPSHOT;
   }
 
-  /** Its events, from revision 1 on. */
+  /**
+   * Returns the initial events, starting at revision 1.
+   */
   public static List<HistoryEvent> events() {
     return HISTORY;
   }

@@ -19,8 +19,7 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Who runs the groups: drains and pauses, takes leases away, and looks now and then whether a group
- * waits for a decision.
+ * Simulates the administrator of the groups, who drains members and hosts, pauses groups, revokes leases, and periodically checks whether a group is waiting for a decision.
  */
 public final class SimAdministrator {
   private static final long LOOKS_EVERY = 7 * SimScheduler.SECOND;
@@ -39,7 +38,9 @@ public final class SimAdministrator {
     return handovers;
   }
 
-  /** Begins to look after the groups. */
+  /**
+   * Starts the periodic review of the groups.
+   */
   public void begin() {
     world
         .scheduler()
@@ -80,19 +81,23 @@ public final class SimAdministrator {
     }
   }
 
-  /** Somebody went to the machine, and looked. */
+  /**
+   * Returns whether the holder's process is really dead, as an operator would verify on the machine.
+   */
   private boolean isDead(Peer holder) {
     return world.agents().stream().noneMatch(agent -> agent.isAlive(holder.incarnation()));
   }
 
-  /** What one of the coordinators knows, the newest or not. */
+  /**
+   * Returns the state of a random coordinator, which may be stale, or null if that coordinator is not running.
+   */
   private @Nullable ClusterState someState() {
     List<SimCoordinator> all = world.coordinators();
     SimCoordinator one = all.get(random.nextInt(all.size()));
     return one.life().running() ? one.state() : null;
   }
 
-  // ------------------------------------------------------------------ what it does when told
+  // ------------------------------------------------------------------ actions triggered by faults
 
   public void drain(SimAgent agent, long nanos) {
     drain(agent, true);
@@ -114,7 +119,9 @@ public final class SimAdministrator {
     world.operator().insist(new OperatorCommand.DrainHost(host, drained));
   }
 
-  /** Sometimes it ends by itself. */
+  /**
+   * Pauses a random group or the whole cluster. The pause either expires on its own or is ended by a resume command.
+   */
   public void pause(long nanos) {
     String group = random.nextInt(3) == 0 ? "" : anyGroup();
     boolean byItself = random.nextBoolean();
@@ -129,7 +136,9 @@ public final class SimAdministrator {
     world.operator().insist(new OperatorCommand.Resume(group));
   }
 
-  /** Whatever the slot's state is; mostly there is nothing to fail over from. */
+  /**
+   * Requests a failover of a random slot regardless of its state. Usually the slot needs none.
+   */
   public void failover() {
     String group = anyGroup();
     String to = random.nextBoolean() ? "" : anyMember();
@@ -141,7 +150,9 @@ public final class SimAdministrator {
     world.operator().insist(new OperatorCommand.Revoke(group, anySlot(group), ""));
   }
 
-  /** Sometimes to one who can't take it yet, and for as long as somebody has patience. */
+  /**
+   * Requests a switchover of a random slot. Sometimes names a target, which may not be ready yet, and a time to wait for it.
+   */
   public void switchover(boolean force) {
     String group = anyGroup();
     boolean named = random.nextBoolean();
@@ -159,7 +170,9 @@ public final class SimAdministrator {
                 force && world.versions().clusterLevel() >= FeatureLevel.THIRD));
   }
 
-  /** Nothing is drained or paused any more. */
+  /**
+   * Undrains all members and hosts, and resumes all groups.
+   */
   public void tidyUp() {
     for (SimAgent each : world.agents()) {
       if (!each.host().isEmpty()) {

@@ -40,8 +40,7 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A node of a service: the real {@link AgentCore}, with simulated streams, clock, process and
- * callbacks. Long, since it stands in for the whole runtime of an agent.
+ * A simulated service node. It runs the real {@link AgentCore} and replaces the rest of the agent's runtime with simulated streams, clock, process and callbacks.
  */
 public final class SimAgent implements SimMachine {
   /** The longest close timeout of any agent. */
@@ -77,11 +76,10 @@ public final class SimAgent implements SimMachine {
   private boolean together;
 
   /**
-   * The member it runs.
-   *
-   * @param directory where it keeps the proof that its predecessors are dead; empty: nowhere
-   * @param together one callback for several slots, from the beginning
-   * @param resyncs it has to catch up when its membership has ended
+   * The configuration of the member that an agent runs.
+   * @param directory the directory that stores the proof that earlier incarnations are dead, or empty if there is none
+   * @param together whether the member initially uses one callback for several slots
+   * @param resyncs whether the member must catch up after its membership has ended
    */
   public record Seating(
       String group,
@@ -189,7 +187,9 @@ public final class SimAgent implements SimMachine {
         new SimEffects());
   }
 
-  /** A twin's directory is sometimes a copy, which names the one that lives. */
+  /**
+   * Returns the incarnations that this agent claims are dead. A twin sometimes has a copied directory, which lists the live original.
+   */
   private List<String> provenDead() {
     List<String> proven = new ArrayList<>(dead);
     if (world.isTwin(this) && random.nextBoolean()) {
@@ -209,14 +209,18 @@ public final class SimAgent implements SimMachine {
     return new AgentInstant(clock.nanos(), slumber.count(), slumber.doubts());
   }
 
-  // ------------------------------------------------------------------ looks
+  // ------------------------------------------------------------------ queries
 
-  /** What it says it is active for, if asked now: by its clock, whether it runs or not. */
+  /**
+   * Returns the leases that this agent currently considers valid by its own clock, even if its process is paused.
+   */
   public List<LeaseLifecycle> beliefs() {
     return life.alive() ? service.beliefs() : List.of();
   }
 
-  /** Whether it runs a release that knows feature level 3. */
+  /**
+   * Returns whether this agent runs a release that supports feature level 3.
+   */
   public boolean handlesReleaseRequests() {
     return world.versions().known(id) >= FeatureLevel.THIRD;
   }
@@ -225,7 +229,9 @@ public final class SimAgent implements SimMachine {
     return work;
   }
 
-  /** Whether it is releasing a lease gracefully. */
+  /**
+   * Returns whether this agent is releasing a lease gracefully.
+   */
   public boolean isReleasing() {
     return life.alive()
         && work.unfinished().stream().anyMatch(each -> each.tenure.isReleaseRequested());
@@ -235,23 +241,31 @@ public final class SimAgent implements SimMachine {
     return closingSince != Long.MAX_VALUE;
   }
 
-  /** Whether four fifths of its close timeout may have passed. */
+  /**
+   * Returns whether four fifths of the close timeout may have passed.
+   */
   public boolean isNearCloseTimeout() {
     long timeout = closeTimeout == CoreConfig.DEFAULT_CLOSE ? SHORTEST_DEFAULT_CLOSE : closeTimeout;
     return nanos() - timeout / 5 * 4 >= closingSince;
   }
 
-  /** The time by its own clock. */
+  /**
+   * Returns the current time on this agent's clock.
+   */
   public long nanos() {
     return clock.nanos();
   }
 
-  /** A lower bound for how long its leases are confirmed, by its own clock. */
+  /**
+   * Returns a lower bound for the time until which this agent's leases are confirmed, on its own clock.
+   */
   public long confirmedUntil() {
     return confirmations.until();
   }
 
-  /** The true time until which the work of a tenure may run. */
+  /**
+   * Returns the true time until which the work under a lease may run.
+   */
   public long trueStopOf(LeaseLifecycle tenure) {
     return clock.trueTimeOf(nanos() + tenure.remainingToStopAt(nanos()));
   }
@@ -260,18 +274,24 @@ public final class SimAgent implements SimMachine {
     return locks;
   }
 
-  /** When a belief ends, by its own clock. */
+  /**
+   * Returns the time at which a lease stops being valid, on this agent's clock.
+   */
   public long endOf(LeaseLifecycle tenure) {
     long now = clock.nanos();
     return now + tenure.remainingAt(now);
   }
 
-  /** The true time at which a belief ends. */
+  /**
+   * Returns the true time at which a lease stops being valid for this agent.
+   */
   public long trueEndOf(LeaseLifecycle tenure) {
     return clock.trueTimeOf(endOf(tenure));
   }
 
-  /** How long it may believe before a suspension is confirmed, by its own clock. */
+  /**
+   * Returns the time, on this agent's clock, beyond which no lease may be valid until it is confirmed after a suspension.
+   */
   public long unconfirmedLimit() {
     return slumber.limit();
   }
@@ -280,17 +300,23 @@ public final class SimAgent implements SimMachine {
     return beliefs().stream().anyMatch(tenure -> tenure.epoch() == epoch);
   }
 
-  /** Whether a callback of that epoch runs, or has still to. */
+  /**
+   * Returns whether a callback for the epoch is running or still has to run.
+   */
   public boolean isBusyWith(long epoch) {
     return life.alive() && service.isBusyWith(epoch);
   }
 
-  /** The session it goes by; 0: none. */
+  /**
+   * Returns the agent's current session ID, or 0 if it has none.
+   */
   public long session() {
     return core.session();
   }
 
-  /** Whether it runs, and orders flow from there. */
+  /**
+   * Returns whether this agent is running and has a working stream to the coordinator.
+   */
   public boolean isConnectedTo(SimCoordinator coordinator) {
     SimNetwork.Stream current = stream;
     return life.running()
@@ -342,7 +368,8 @@ public final class SimAgent implements SimMachine {
             refused(answer.refused());
           }
         });
-    // Afterwards, because an acknowledgement does not save a lease whose deadline has just passed.
+    // This runs afterwards because an acknowledgement cannot save a lease whose deadline has just
+    // passed.
     by.run(
         () -> {
           if (number == streamNumber) {
@@ -351,7 +378,9 @@ public final class SimAgent implements SimMachine {
         });
   }
 
-  /** A group that is sharded now has no use for its listener: whoever runs it starts it anew. */
+  /**
+   * Handles a rejected join. If the group has become sharded and rejects a single-slot listener, restarts the service with a multi-slot listener, as its operator would.
+   */
   private void refused(InboundMessage.JoinRefused why) {
     if (together || why.reason() != InboundMessage.JoinRefused.Reason.INVALID) {
       return;
@@ -377,7 +406,9 @@ public final class SimAgent implements SimMachine {
     act(by, () -> core.leaderHint(reading(), hint));
   }
 
-  /** Another member asks; nobody answers for a process that is gone. */
+  /**
+   * Handles a promise request from a peer. A dead process does not respond.
+   */
   public void asked(PromiseRequest ask, Consumer<PromiseResponse> answer) {
     SimProcess mine = life;
     act(
@@ -389,7 +420,9 @@ public final class SimAgent implements SimMachine {
         });
   }
 
-  /** Whether that start of its process lives. */
+  /**
+   * Returns whether the given incarnation of this agent is still running.
+   */
   boolean isAlive(String someIncarnation) {
     return life.alive() && !closed && incarnation.equals(someIncarnation);
   }
@@ -403,7 +436,9 @@ public final class SimAgent implements SimMachine {
         });
   }
 
-  /** Calls {@code Agent.fail}, if its release has that method. */
+  /**
+   * Calls {@code Agent.fail}, if this agent's release has that method.
+   */
   public void fail() {
     if (handlesReleaseRequests()) {
       act(
@@ -415,18 +450,22 @@ public final class SimAgent implements SimMachine {
     }
   }
 
-  /** The service says whether it can take a lease. */
+  /**
+   * Reports whether the service is ready to take a lease.
+   */
   public void say(Readiness readiness) {
     act(life, () -> core.setReadiness(reading(), seating.group, readiness, "simulated"));
   }
 
-  /** The service says how far it is. */
+  /**
+   * Reports the service's replication progress.
+   */
   void say(MemberProgress progress) {
     act(life, () -> core.setProgress(reading(), seating.group, progress));
   }
 
-  void claim(LockClaim.Terms terms, Consumer<LockClaim> asked) {
-    act(life, () -> asked.accept(core.claim(reading(), seating.group, terms, () -> {})));
+  void claim(LockClaim.Terms terms, Consumer<LockClaim> onClaimed) {
+    act(life, () -> onClaimed.accept(core.claim(reading(), seating.group, terms, () -> {})));
   }
 
   void release(LockClaim claim) {
@@ -443,7 +482,9 @@ public final class SimAgent implements SimMachine {
         });
   }
 
-  /** Restarts it now, or as soon as a graceful close that is still in progress is over. */
+  /**
+   * Restarts the agent now, or as soon as a graceful close in progress has finished.
+   */
   public void restartWhenClosed() {
     restartsWhenClosed = isClosing() && handlesReleaseRequests();
     restart();
@@ -461,8 +502,7 @@ public final class SimAgent implements SimMachine {
   }
 
   /**
-   * The machine sleeps, when a keepalive has just been sent, or the join of a new process: that
-   * confirms nothing afterwards.
+   * Suspends the machine right after the next keepalive, or after the join of a restarted process. The response to that message must not confirm any lease afterwards.
    */
   @Override
   public void suspend(long nanos) {
@@ -474,7 +514,9 @@ public final class SimAgent implements SimMachine {
     slumber.order(nanos, joining);
   }
 
-  /** Nothing runs, and the agent notices when it wakes. */
+  /**
+   * Pauses the process for the duration of a suspension, which the agent detects when it resumes.
+   */
   private void sleep(long nanos) {
     world.covered(CoverageCase.SUSPENDED_HOLDER, !beliefs().isEmpty());
     life.pause(nanos);
@@ -495,7 +537,9 @@ public final class SimAgent implements SimMachine {
     }
   }
 
-  /** As long a sleep, of which the process learns only that there may have been one. */
+  /**
+   * Suspends the machine so that the agent cannot measure the duration, and can only detect that a suspension may have occurred.
+   */
   public void loseClock(long nanos) {
     SimProcess mine = life;
     scheduler.after(
@@ -527,7 +571,9 @@ public final class SimAgent implements SimMachine {
     }
   }
 
-  /** Starts a new process of the same member. */
+  /**
+   * Starts a new process for the same member, unless the current one is still running.
+   */
   @Override
   public void restart() {
     if (life.alive() && !closed) {
@@ -639,7 +685,7 @@ public final class SimAgent implements SimMachine {
 
     @Override
     public void admissionChanged(LeaseLifecycle tenure) {
-      world.trace(id, () -> tenure + (tenure.isReleaseRequested() ? " is released" : " resumes"));
+      world.trace(id, () -> tenure + (tenure.isReleaseRequested() ? " is being released" : " resumes"));
       work.admissionChanged(tenure);
     }
 

@@ -9,8 +9,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The callbacks of one process, one at a time: they take their time, fail, and most of them mind an
- * interrupt. As in the real runtime, onPassive does not return before the tasks in flight have.
+ * Simulates the callbacks of one process, which run one at a time. A callback takes a random time, can fail, and usually responds to an interrupt. As in the real runtime, {@code onPassive} does not return before the tasks in flight have finished.
  */
 final class SimCallbacks {
   private final SimulatedCluster world;
@@ -23,19 +22,24 @@ final class SimCallbacks {
 
   private record Running(List<LeaseLifecycle> tenures, CallbackType which, long number) {}
 
-  /** Is told how one ended; a call goes by its first tenure. */
+  /**
+   * Receives the result of each callback. A call is identified by its first lease.
+   */
   interface Listener {
-    /** With an error, or without. */
+    /**
+     * Reports that a callback has returned. The error is null on success.
+     */
     void returned(LeaseLifecycle first, CallbackType which, @Nullable String error);
 
-    /** onPassive threw a {@code ForcedStopException}. */
+    /**
+     * Reports that {@code onPassive} threw a {@code ForcedStopException}.
+     */
     void stoppedByForce(LeaseLifecycle first);
   }
 
   /**
-   * None yet.
-   *
-   * @param process does something as that process, when it runs
+   * Creates an instance with no callback running.
+   * @param process runs an action in the agent's process, as soon as that is not paused
    */
   SimCallbacks(
       SimulatedCluster world, SimWork work, Consumer<Runnable> process, Listener listener) {
@@ -54,7 +58,9 @@ final class SimCallbacks {
     world.scheduler().after(nanos, () -> end(call, fails ? "simulated" : null));
   }
 
-  /** Interrupts the tenure's call, or a graceful stop that the tenure is waiting for. */
+  /**
+   * Interrupts the lease's callback, or a graceful stop that the lease is waiting for.
+   */
   void interrupt(LeaseLifecycle tenure) {
     Running call = running;
     if (call == null

@@ -29,13 +29,14 @@ import java.util.UUID;
 import java.util.random.RandomGenerator;
 
 /**
- * A coordinator: the real {@link CoordinatorCore}, on a simulated process, log and disk. Long,
- * since it stands in for all of a coordinator's adapters.
+ * A simulated coordinator. It runs the real {@link CoordinatorCore} and replaces all of its adapters with a simulated process, log and disk.
  */
 public final class SimCoordinator implements SimMachine {
   private static final int SNAPSHOT_EVERY = 150;
 
-  /** Entries that a snapshot has and the log keeps, for those who are only a little behind. */
+  /**
+   * The number of entries that the log keeps after a snapshot, so that slightly lagging followers can catch up without the snapshot.
+   */
   private static final int KEPT = 20;
 
   private final SimulatedCluster world;
@@ -58,10 +59,14 @@ public final class SimCoordinator implements SimMachine {
   private long readyIndex;
   private long readyTerm;
 
-  /** What the disk holds beside the log. */
+  /**
+   * The latest snapshot on disk.
+   */
   private Snapshot snapshot;
 
-  /** The state at an entry, and the history up to it. */
+  /**
+   * The state at a log index, and the history up to that index.
+   */
   record Snapshot(long index, long term, List<Entity> image, InMemoryStore store) {}
 
   public SimCoordinator(SimulatedCluster world, int index, DriftingClock clock) {
@@ -128,7 +133,9 @@ public final class SimCoordinator implements SimMachine {
     return wire;
   }
 
-  /** The first look at the time. */
+  /**
+   * Schedules the first tick.
+   */
   public void begin() {
     replan();
   }
@@ -173,12 +180,16 @@ public final class SimCoordinator implements SimMachine {
     replan();
   }
 
-  /** Whatever happens meanwhile, it ticks again when it was to. */
+  /**
+   * Schedules the next tick. A tick that is already scheduled is never postponed.
+   */
   private void replan() {
     ticks.setEarlier(clock.trueTimeOf(node.nextTickNanos()));
   }
 
-  /** Runs something against the node, as an adapter would. */
+  /**
+   * Runs an action against the core, as an adapter would.
+   */
   public void act(Runnable action) {
     life.run(
         () -> {
@@ -187,7 +198,9 @@ public final class SimCoordinator implements SimMachine {
         });
   }
 
-  /** At once, and at every change. */
+  /**
+   * Sends a leader hint to all agents now and whenever the leader changes.
+   */
   private void tellWhoLeads() {
     SimProcess mine = life;
     node.leaders(
@@ -199,7 +212,9 @@ public final class SimCoordinator implements SimMachine {
 
   // ------------------------------------------------------------------ the log
 
-  /** Applies what is committed, sometimes a little late. */
+  /**
+   * Applies the committed entries, occasionally after a short delay.
+   */
   void applySoon() {
     if (applying || random.nextInt(16) != 0) {
       applyCommitted();
@@ -217,7 +232,9 @@ public final class SimCoordinator implements SimMachine {
                 }));
   }
 
-  /** Applies what is committed, one entry at a time. */
+  /**
+   * Applies the committed entries one at a time.
+   */
   void applyCommitted() {
     if (applying) {
       return;
@@ -258,7 +275,9 @@ public final class SimCoordinator implements SimMachine {
     }
   }
 
-  /** It leads, and may answer once it has applied this entry of its own term. */
+  /**
+   * Records that this coordinator is the leader, and becomes ready once it has applied the given entry of its own term.
+   */
   void readyAt(long entry, long term) {
     readyIndex = entry;
     readyTerm = term;
@@ -269,25 +288,33 @@ public final class SimCoordinator implements SimMachine {
     replan();
   }
 
-  /** Its term is over. */
+  /**
+   * Handles the loss of leadership.
+   */
   void renounce() {
     readyIndex = 0;
     node.notLeader();
     replan();
   }
 
-  /** Whether it leads and may answer. */
+  /**
+   * Returns whether this coordinator is the leader and is ready to serve requests.
+   */
   public boolean isReady() {
     return life.alive() && readyIndex != 0 && applied >= readyIndex && raft.leads();
   }
 
-  /** A proposal was not taken. */
+  /**
+   * Handles a failed proposal.
+   */
   void failed(RoundId round) {
     node.proposalFailed(round);
     replan();
   }
 
-  /** Another's snapshot takes the place of entries that this one never saw. */
+  /**
+   * Installs the leader's snapshot in place of entries that this coordinator never received.
+   */
   void install(Snapshot installed) {
     long before = state.revision();
     snapshot = installed;
@@ -309,7 +336,9 @@ public final class SimCoordinator implements SimMachine {
     life.pause(nanos);
   }
 
-  /** The machine sleeps, and its monotonic clock with it; one that is off does not. */
+  /**
+   * Suspends the machine, which also stops its monotonic clock. Does nothing if the process is not alive.
+   */
   @Override
   public void suspend(long nanos) {
     if (!life.alive()) {
@@ -332,7 +361,9 @@ public final class SimCoordinator implements SimMachine {
     crash(false);
   }
 
-  /** Ends the process; without power, what was not synced is gone too. */
+  /**
+   * Kills the process. If power is lost, the unsynced log entries are lost too.
+   */
   public void crash(boolean powerLost) {
     if (!life.alive()) {
       return;
@@ -345,7 +376,9 @@ public final class SimCoordinator implements SimMachine {
     world.network().coordinatorDied(this);
   }
 
-  /** Starts again from its snapshot; the log is replayed from there. */
+  /**
+   * Restarts from the latest snapshot. The log is replayed from there.
+   */
   @Override
   public void restart() {
     if (life.alive()) {
@@ -368,7 +401,9 @@ public final class SimCoordinator implements SimMachine {
     world.operator().restarted(this);
   }
 
-  /** The log port of one process. */
+  /**
+   * The {@link ReplicatedLog} implementation for one run of the process.
+   */
   private final class SimLog implements ReplicatedLog {
     private final SimProcess mine = life;
 

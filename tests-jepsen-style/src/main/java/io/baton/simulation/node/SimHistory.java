@@ -5,9 +5,13 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Every change of the cluster, as the first coordinator to apply it wrote it down. */
+/**
+ * The reference history of the cluster: every event as recorded by the first coordinator that applied it.
+ */
 public final class SimHistory {
-  /** What was there before, from revision 1 on, without a gap; {@code events} follow. */
+  /**
+   * The events that predate the run, from revision 1 without gaps. They are followed by {@code events}.
+   */
   private final List<HistoryEvent> past;
 
   private final List<HistoryEvent> events = new ArrayList<>();
@@ -16,12 +20,16 @@ public final class SimHistory {
     this.past = past;
   }
 
-  /** The revision of the last change. */
+  /**
+   * Returns the revision of the last event.
+   */
   public long newest() {
     return past.size() + (long) events.size();
   }
 
-  /** Takes in what this coordinator knows and nobody knew before. */
+  /**
+   * Appends the events that the coordinator has applied and that are not yet in this history.
+   */
   public void learn(SimCoordinator from) {
     if (from.state().revision() > newest()) {
       append(from.events(newest() + 1));
@@ -32,7 +40,9 @@ public final class SimHistory {
     events.addAll(more);
   }
 
-  /** The change at a revision; null: there was none yet. */
+  /**
+   * Returns the event at a revision, or null if there is none.
+   */
   public @Nullable HistoryEvent event(long revision) {
     if (revision < 1 || revision > newest()) {
       return null;

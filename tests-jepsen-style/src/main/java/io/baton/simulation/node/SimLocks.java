@@ -10,7 +10,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.random.RandomGenerator;
 
-/** The locks that the service in one process wants: it asks now and then, and lets go later. */
+/**
+ * Simulates the lock usage of one service process, which acquires and releases locks at random intervals.
+ */
 public final class SimLocks {
   private static final int MOST = 3;
 
@@ -27,14 +29,18 @@ public final class SimLocks {
     this.clock = clock;
   }
 
-  /** What it says it holds, if asked now: by its clock, whether it runs or not. */
+  /**
+   * Returns the claims that the process currently considers valid by its own clock, even if it is paused.
+   */
   public List<LockClaim> beliefs() {
     return claims.isEmpty() || !life.alive()
         ? List.of()
         : claims.stream().filter(claim -> claim.isValidAt(clock.nanos())).toList();
   }
 
-  /** Goes on until faults stop, or its process does. */
+  /**
+   * Requests locks periodically until the faults end or the process dies.
+   */
   void keepAsking() {
     later(
         world.random().nextInt(1_500),
@@ -59,7 +65,9 @@ public final class SimLocks {
         random.nextBoolean());
   }
 
-  /** Some are held for longer than a TTL. */
+  /**
+   * Tracks a new claim and schedules its release. Some locks are held for longer than a TTL.
+   */
   private void asked(LockClaim claim) {
     claims.add(claim);
     later(

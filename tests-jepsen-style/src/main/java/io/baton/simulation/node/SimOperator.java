@@ -31,12 +31,11 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * People and their tools: commands, pinned readers that never stop asking, and watchers that
- * resume.
+ * Simulates the clients of the cluster: operators who send commands, readers that continuously query one coordinator each, and watchers that resume after failures.
  */
 public final class SimOperator {
   /**
-   * How the names of all its actors begin: one a command, so that its effects can be told apart.
+   * The prefix of all actor names. Each command has a unique actor, so that its effects can be identified.
    */
   public static final String NAME = "operator-";
 
@@ -83,7 +82,9 @@ public final class SimOperator {
     watchOld();
   }
 
-  /** A coordinator came back; who watched it goes on where it was. */
+  /**
+   * Resumes the watches on a coordinator that has restarted.
+   */
   void restarted(SimCoordinator coordinator) {
     for (SimWatcher each : watchers) {
       if (each.watches(coordinator)) {
@@ -93,12 +94,16 @@ public final class SimOperator {
     }
   }
 
-  /** All is over; who watches for ever has long been able to see everything up to a revision. */
+  /**
+   * Checks at the end of the run that all permanent watchers have received everything up to the revision.
+   */
   public void settled(long revision) {
     watchers.forEach(each -> each.settled(revision));
   }
 
-  /** Somebody who begins long ago, where history may not reach back to. */
+  /**
+   * Periodically starts a watch from an old revision, which may already be compacted.
+   */
   private void watchOld() {
     scheduler.after(
         OLD_WATCH_EVERY,
@@ -171,7 +176,9 @@ public final class SimOperator {
     insist(new GroupCommand.DeleteGroup(group, 0), outcome -> createWhenFree(group));
   }
 
-  /** Drains a member, and undrains it as soon as that is answered. */
+  /**
+   * Drains a member, and undrains it as soon as the response arrives.
+   */
   void drainAndUndrain(String group, String member) {
     insist(
         new OperatorCommand.DrainMember(group, member, true),
@@ -192,12 +199,16 @@ public final class SimOperator {
     return world.groups().get(random.nextInt(world.groups().size()));
   }
 
-  /** As below; the answer is of no interest. */
+  /**
+   * Sends a command with retries, and ignores the response.
+   */
   public void insist(Command command) {
     insist(command, outcome -> {});
   }
 
-  /** Asks coordinator after coordinator, with one request id, until one has an answer. */
+  /**
+   * Sends a command to random coordinators, with the same request ID, until one of them responds.
+   */
   private void insist(Command command, Consumer<Outcome> then) {
     long number = ++sequence;
     unanswered.add(number);
@@ -230,7 +241,9 @@ public final class SimOperator {
     }
   }
 
-  /** A command that is asked until it is answered, under one request id. */
+  /**
+   * A command that is retried with the same request ID until it receives a response.
+   */
   private static final class Asked {
     private final CommandRequest request;
     private final Consumer<Outcome> then;
@@ -248,7 +261,9 @@ public final class SimOperator {
     }
   }
 
-  /** One try of a command, at one coordinator. */
+  /**
+   * One attempt to send a command to one coordinator.
+   */
   private final class Try implements ResponseHandler<Outcome> {
     private final Asked asked;
     private final SimCoordinator at;
@@ -260,7 +275,9 @@ public final class SimOperator {
       this.number = number;
     }
 
-    /** A rejection that comes when this try was given up says nothing about another. */
+    /**
+     * Handles a response. A rejection of an abandoned attempt is ignored, because another attempt may still succeed.
+     */
     @Override
     public void answer(Outcome outcome) {
       boolean givenUp = number < asked.attempts || asked.answered;
@@ -296,7 +313,9 @@ public final class SimOperator {
 
   // ------------------------------------------------------------------ reads
 
-  /** Open loop: a reader that waits for answers would not see a stale one. */
+  /**
+   * Reads periodically without waiting for responses. A reader that waited could miss a stale response.
+   */
   private void readLoop(SimCoordinator pinned) {
     scheduler.after(
         (200 + random.nextInt(400)) * SimScheduler.MILLI,

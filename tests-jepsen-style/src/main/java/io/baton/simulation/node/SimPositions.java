@@ -7,8 +7,7 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * How far the members of the last group are with their data: who is active leads, others follow. Of
- * the others nothing is said, so that other rules choose.
+ * Simulates the replication positions of the members of the last group: active members advance, and the others trail behind. Members of other groups report no position, so that other failover rules decide there.
  */
 public final class SimPositions {
   private static final long EVERY = SimScheduler.SECOND / 2;

@@ -5,7 +5,9 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Looks at consensus from above: who leads, and that what was committed stays. */
+/**
+ * A global view of the simulated Raft cluster. Identifies the leader, and verifies that committed entries never change.
+ */
 public final class SimRaft {
   private final SimulatedCluster world;
   private final List<LogEntry> committed = new ArrayList<>();
@@ -14,7 +16,9 @@ public final class SimRaft {
     this.world = world;
   }
 
-  /** The leader of the latest term whose process lives; it may be paused or cut off. */
+  /**
+   * Returns the live leader with the highest term, or null if there is none. The leader may be paused or partitioned.
+   */
   public @Nullable SimCoordinator leader() {
     SimCoordinator latest = null;
     for (SimCoordinator each : world.coordinators()) {
@@ -27,9 +31,8 @@ public final class SimRaft {
   }
 
   /**
-   * Checks an entry that is about to be applied against what others applied there.
-   *
-   * @return whether it is the first of all
+   * Verifies that an entry about to be applied matches the entry that other coordinators applied at that index.
+   * @return whether this is the first time that any coordinator applies the entry
    */
   boolean applies(LogEntry entry) {
     if (entry.index() == committed.size() + 1L) {
@@ -37,7 +40,7 @@ public final class SimRaft {
       return true;
     }
     if (entry.index() > committed.size() || !committed.get((int) entry.index() - 1).equals(entry)) {
-      throw new IllegalStateException("the simulated log is wrong at " + entry.index());
+      throw new IllegalStateException("the simulated log is inconsistent at index " + entry.index());
     }
     return false;
   }

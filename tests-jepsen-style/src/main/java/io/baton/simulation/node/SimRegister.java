@@ -1,10 +1,14 @@
 package io.baton.simulation.node;
 
-/** A resource that fences: it refuses a writer whose epoch is older than one it has seen. */
+/**
+ * A fenced resource, which rejects a write whose epoch is lower than one it has already seen.
+ */
 public final class SimRegister {
   private long highest;
 
-  /** Whether the write was accepted. */
+  /**
+   * Attempts a write, and returns whether it was accepted.
+   */
   public boolean write(long epoch) {
     if (epoch < highest) {
       return false;

@@ -9,9 +9,13 @@ import io.baton.simulation.platform.SimScheduler;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The service in one node: what it is active for, by its own clock, and what it writes. */
+/**
+ * The simulated service on one node. Tracks the leases that the service holds, and writes to their fenced resources.
+ */
 final class SimService {
-  /** Tenures whose validity is still looked at, though they have ended. */
+  /**
+   * The number of ended leases that are kept, so that the invariants would detect one becoming valid again.
+   */
   private static final int REMEMBERED = 3;
 
   private final SimulatedCluster world;
@@ -25,9 +29,11 @@ final class SimService {
     this.clock = clock;
   }
 
-  // ------------------------------------------------------------------ looks
+  // ------------------------------------------------------------------ queries
 
-  /** What it says it is active for, if asked now. */
+  /**
+   * Returns the leases that are currently valid by the service's own clock.
+   */
   List<LeaseLifecycle> beliefs() {
     if (held.isEmpty()) {
       return held;
@@ -42,7 +48,9 @@ final class SimService {
     return valid;
   }
 
-  /** Whether a callback of that epoch runs, or has still to. */
+  /**
+   * Returns whether a callback for the epoch is running or still has to run.
+   */
   boolean isBusyWith(long epoch) {
     for (LeaseLifecycle tenure : held) {
       if (tenure.epoch() == epoch) {
@@ -52,14 +60,18 @@ final class SimService {
     return false;
   }
 
-  /** Whether that grant was ever started. */
+  /**
+   * Returns whether the service has started the given lease.
+   */
   boolean started(LeaseLifecycle tenure) {
     return held.contains(tenure);
   }
 
-  // ------------------------------------------------------------------ its life
+  // ------------------------------------------------------------------ lifecycle
 
-  /** Begins with a new grant. */
+  /**
+   * Starts work under a new lease.
+   */
   void begin(LeaseLifecycle tenure) {
     forgetOldest();
     held.add(tenure);
@@ -76,12 +88,16 @@ final class SimService {
     }
   }
 
-  /** The process is gone. */
+  /**
+   * Discards all leases after the process has died.
+   */
   void forget() {
     held.clear();
   }
 
-  /** Writes now and then, for as long as this process lives and holds; now and then slowly. */
+  /**
+   * Writes at random intervals for as long as the process is alive and holds the lease.
+   */
   void keepWriting(SimProcess mine, LeaseLifecycle tenure) {
     long pause = (150 + world.random().nextInt(400)) * SimScheduler.MILLI;
     world
@@ -100,7 +116,9 @@ final class SimService {
                     }));
   }
 
-  /** Between the look at the lease and the write anything may happen. */
+  /**
+   * Performs a write, occasionally after a long delay. Anything can happen between the lease check and the write.
+   */
   private void write(SimProcess mine, LeaseLifecycle tenure) {
     boolean slow = world.random().nextInt(30) == 0;
     long delay = slow ? (long) (world.random().nextDouble() * 6 * SimScheduler.SECOND) : 100_000;

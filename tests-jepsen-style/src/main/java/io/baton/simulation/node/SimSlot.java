@@ -2,7 +2,9 @@ package io.baton.simulation.node;
 
 import io.baton.agent.internal.protocol.LeaseLifecycle;
 
-/** A slot of a group; there is one resource for each. */
+/**
+ * Identifies a slot of a group. Each slot has one fenced resource.
+ */
 public record SimSlot(String group, int slot) {
   public static SimSlot of(LeaseLifecycle tenure) {
     return new SimSlot(tenure.group(), tenure.slot());

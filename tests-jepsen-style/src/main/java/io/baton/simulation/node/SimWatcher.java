@@ -11,8 +11,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Watches one coordinator, sometimes more slowly than it delivers; after its death it resumes where
- * it was.
+ * A watch client of one coordinator. It can apply backpressure, and resumes from its last revision after the coordinator restarts.
  */
 final class SimWatcher implements CoordinatorApi.WatchSink {
   private final SimulatedCluster world;
@@ -25,17 +24,28 @@ final class SimWatcher implements CoordinatorApi.WatchSink {
   private long next;
   private boolean busy;
 
-  /** How it watches. */
+  /**
+   * The behavior of a watcher.
+   */
   enum Manner {
-    /** It takes everything at once, for ever. */
+    /**
+     * Accepts every delivery immediately, until the end of the run.
+     */
     STEADY,
-    /** It sometimes needs a pause, for ever. */
+    /**
+     * Pauses occasionally, and watches until the end of the run.
+     */
     SLOW,
-    /** It is content when it has seen what is there, or that it can't. */
+    /**
+     * Stops once it has caught up or has received COMPACTED.
+     */
     PASSING
   }
 
-  /** {@code group}: empty for all. */
+  /**
+   * Creates a watcher.
+   * @param group the group to watch, or empty for all groups
+   */
   SimWatcher(
       SimulatedCluster world, SimCoordinator coordinator, String group, long from, Manner manner) {
     this.world = world;
@@ -58,9 +68,11 @@ final class SimWatcher implements CoordinatorApi.WatchSink {
     }
   }
 
-  /** It has had time enough for everything up to a revision. */
+  /**
+   * Checks at the end of the run that this watcher has received everything up to the revision.
+   */
   void settled(long revision) {
-    String name = "the watch of " + (group.isEmpty() ? "all" : group) + " at " + coordinator.id();
+    String name = "the watch of " + (group.isEmpty() ? "all groups" : group) + " at " + coordinator.id();
     world.watches().settled(name, next, revision);
   }
 

@@ -13,8 +13,7 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The work of one process's service, from onActive to the return of onPassive. With an agent that
- * handles release requests, a request may find a task in flight, and a stop may take many TTLs.
+ * Simulates the work of one service process, from {@code onActive} until {@code onPassive} returns. If the agent handles release requests, a request may find a task in flight, and a stop may take many TTLs.
  */
 public final class SimWork {
   private static final int LONGEST_MILLIS = 30_000;
@@ -25,7 +24,10 @@ public final class SimWork {
   private final Runnable taskReturned;
   private final Map<Long, LeaseWork> unfinished = new LinkedHashMap<>();
 
-  /** {@code taskReturned} runs, in the agent's process, after each task. */
+  /**
+   * Creates an instance without any work.
+   * @param taskReturned runs in the agent's process after each task
+   */
   SimWork(SimulatedCluster world, SimAgent agent, Runnable taskReturned) {
     this.world = world;
     this.agent = agent;
@@ -33,7 +35,9 @@ public final class SimWork {
     this.taskReturned = taskReturned;
   }
 
-  /** The work of every lease whose onPassive has not returned. */
+  /**
+   * Returns the work of every lease whose {@code onPassive} has not returned.
+   */
   public Collection<LeaseWork> unfinished() {
     return unfinished.values();
   }
@@ -58,7 +62,9 @@ public final class SimWork {
 
   // ------------------------------------------------------------------ tasks
 
-  /** A release begins, and may find a task in flight; or it is withdrawn. */
+  /**
+   * Handles the start or withdrawal of a release. A release that starts may find a task in flight.
+   */
   void admissionChanged(LeaseLifecycle tenure) {
     LeaseWork work = of(tenure);
     world.covered(CoverageCase.RESUMED_AFTER_ABORT, !tenure.isReleaseRequested());
@@ -75,7 +81,9 @@ public final class SimWork {
     return work != null && work.taskRunning;
   }
 
-  /** Most tasks obey an interrupt. */
+  /**
+   * Interrupts the lease's task, if there is one. Most tasks respond to the interrupt.
+   */
   void interruptTask(LeaseLifecycle tenure) {
     if (hasTask(tenure)) {
       interrupted(tenure);
@@ -107,12 +115,16 @@ public final class SimWork {
         : world.faults().callbackNanos();
   }
 
-  /** Draws whether an onPassive that was not interrupted had to stop the service by force. */
+  /**
+   * Randomly decides whether an {@code onPassive} call that was not interrupted had to stop the service by force.
+   */
   boolean stopsByForce() {
     return agent.handlesReleaseRequests() && world.faults().callbackFails();
   }
 
-  /** A task or the onPassive of this lease was interrupted. */
+  /**
+   * Records that a task or the {@code onPassive} call of this lease was interrupted.
+   */
   void interrupted(LeaseLifecycle tenure) {
     LeaseWork work = of(tenure);
     work.cutShort = true;

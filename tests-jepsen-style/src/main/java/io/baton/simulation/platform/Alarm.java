@@ -1,8 +1,7 @@
 package io.baton.simulation.platform;
 
 /**
- * One wake-up that is moved again and again. A later one costs nothing: the earlier task finds that
- * it is not time yet and waits on.
+ * A timer that can be rescheduled cheaply. Postponing it schedules no new task: the existing task runs, finds that it is too early, and reschedules itself.
  */
 public final class Alarm {
   private static final long NEVER = Long.MAX_VALUE;
@@ -17,7 +16,9 @@ public final class Alarm {
     this.action = action;
   }
 
-  /** Moves the wake-up; {@code Long.MAX_VALUE}: there is none. */
+  /**
+   * Sets the time at which the alarm fires. {@code Long.MAX_VALUE} cancels it.
+   */
   public void set(long time) {
     due = time;
     if (time < pending) {
@@ -27,7 +28,9 @@ public final class Alarm {
     }
   }
 
-  /** Moves the wake-up to an earlier time, never to a later one. */
+  /**
+   * Sets the time at which the alarm fires, unless it is already set to fire earlier.
+   */
   public void setEarlier(long time) {
     if (time < due) {
       set(time);

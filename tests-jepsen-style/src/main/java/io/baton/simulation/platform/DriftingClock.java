@@ -1,6 +1,8 @@
 package io.baton.simulation.platform;
 
-/** A machine's monotonic clock: it starts anywhere and runs a little fast or slow. */
+/**
+ * The monotonic clock of a machine. It has an arbitrary origin and runs slightly fast or slow.
+ */
 public final class DriftingClock {
   private final SimScheduler scheduler;
   private final double rate;
@@ -12,17 +14,23 @@ public final class DriftingClock {
     this.rate = rate;
   }
 
-  /** What the clock shows now. */
+  /**
+   * Returns the current reading of the clock.
+   */
   public long nanos() {
     return origin + (long) (scheduler.now() * rate);
   }
 
-  /** The true time at which the clock will show {@code local}, or soon after. */
+  /**
+   * Returns the true time at which the clock reaches {@code local}, rounded up.
+   */
   public long trueTimeOf(long local) {
     return (long) Math.ceil((local - origin) / rate) + 1;
   }
 
-  /** The machine has slept for so long, and the clock with it. */
+  /**
+   * Adjusts the clock for a machine suspension of the given duration, during which the clock did not advance.
+   */
   public void slept(long nanos) {
     origin -= (long) (nanos * rate);
   }

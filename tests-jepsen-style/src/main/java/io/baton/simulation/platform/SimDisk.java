@@ -2,7 +2,9 @@ package io.baton.simulation.platform;
 
 import java.util.random.RandomGenerator;
 
-/** How long a sync takes on one machine. */
+/**
+ * Simulates the sync latency of one machine's disk.
+ */
 public final class SimDisk {
   private final SimScheduler scheduler;
   private final RandomGenerator random;
@@ -14,12 +16,16 @@ public final class SimDisk {
     this.random = random;
   }
 
-  /** No sync ends for a while. */
+  /**
+   * Prevents syncs from completing for the given duration.
+   */
   public void stall(long nanos) {
     stalledUntil = Math.max(stalledUntil, scheduler.now() + nanos);
   }
 
-  /** From now on every sync is quick. */
+  /**
+   * Ends any stall and makes all later syncs fast.
+   */
   public void mend() {
     stalledUntil = 0;
     spikes = false;
@@ -29,7 +35,9 @@ public final class SimDisk {
     return scheduler.now() < stalledUntil;
   }
 
-  /** When a sync that begins now ends; some take much longer than most. */
+  /**
+   * Returns the time at which a sync that starts now completes. A few syncs take much longer than usual.
+   */
   public long doneAt() {
     long usual = 100_000L + random.nextInt(1_200_000);
     if (spikes && random.nextInt(200) == 0) {

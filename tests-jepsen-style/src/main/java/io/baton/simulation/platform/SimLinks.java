@@ -3,12 +3,12 @@ package io.baton.simulation.platform;
 import java.util.random.RandomGenerator;
 
 /**
- * Every directed link between nodes: whether it is cut, and how long a message takes. A cut
- * swallows what is sent meanwhile, or holds it back until the link is whole, as retransmission
- * does.
+ * Simulates the partitions and latency of every directed link between nodes. A cut link either drops messages, or delays them until the link is restored, as retransmission would.
  */
 public final class SimLinks {
-  /** There is no arrival. */
+  /**
+   * The arrival time of a message that is dropped.
+   */
   public static final long LOST = -1;
 
   private final SimScheduler scheduler;
@@ -19,7 +19,10 @@ public final class SimLinks {
   private boolean spikes;
   private long lagUntil;
 
-  /** {@code spikes}: a single message may take long at any time. */
+  /**
+   * Creates the links between the given number of nodes.
+   * @param spikes whether any message can be hit by a random latency spike
+   */
   public SimLinks(SimScheduler scheduler, RandomGenerator random, int nodes, boolean spikes) {
     this.spikes = spikes;
     this.scheduler = scheduler;
@@ -34,17 +37,23 @@ public final class SimLinks {
     holds[from][to] = hold;
   }
 
-  /** For a while everything may take long. */
+  /**
+   * Raises the latency of all links for the given duration.
+   */
   public void lag(long nanos) {
     lagUntil = Math.max(lagUntil, scheduler.now() + nanos);
   }
 
-  /** Whether a single message may take long at any time. */
+  /**
+   * Returns whether any message can be hit by a random latency spike.
+   */
   boolean spikes() {
     return spikes;
   }
 
-  /** All links are whole again, and quick. */
+  /**
+   * Restores all links and ends lag and latency spikes.
+   */
   public void mend() {
     for (long[] row : cutUntil) {
       java.util.Arrays.fill(row, 0);
@@ -57,7 +66,9 @@ public final class SimLinks {
     return scheduler.now() < cutUntil[from][to];
   }
 
-  /** Whether one direction or the other is cut. */
+  /**
+   * Returns whether the link between two nodes is cut in either direction.
+   */
   public boolean cutBetween(int one, int other) {
     return isCut(one, other) || isCut(other, one);
   }
@@ -66,7 +77,9 @@ public final class SimLinks {
     return scheduler.now() < lagUntil;
   }
 
-  /** When a message that is sent now arrives, or {@link #LOST}. */
+  /**
+   * Returns the arrival time of a message that is sent now, or {@link #LOST}.
+   */
   long arrival(int from, int to) {
     if (!isCut(from, to)) {
       return scheduler.now() + delay();
@@ -74,7 +87,9 @@ public final class SimLinks {
     return holds[from][to] ? cutUntil[from][to] + delay() : LOST;
   }
 
-  /** As {@link #arrival}, and never before what was sent earlier on this link. */
+  /**
+   * Like {@link #arrival}, but preserves the order of the messages on the link.
+   */
   public long arrivalInOrder(int from, int to) {
     long at = arrival(from, to);
     if (at != LOST) {

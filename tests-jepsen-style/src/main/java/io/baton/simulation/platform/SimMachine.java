@@ -1,18 +1,28 @@
 package io.baton.simulation.platform;
 
-/** What a fault can do to a process and the machine under it. */
+/**
+ * The operations that faults can apply to a process and its machine.
+ */
 public interface SimMachine {
   SimProcess life();
 
-  /** The process stands still. */
+  /**
+   * Pauses the process.
+   */
   void pause(long nanos);
 
-  /** The machine sleeps. */
+  /**
+   * Suspends the machine.
+   */
   void suspend(long nanos);
 
-  /** The process ends at once. */
+  /**
+   * Kills the process immediately.
+   */
   void crash();
 
-  /** The process starts again, if it has ended. */
+  /**
+   * Restarts the process if it has exited.
+   */
   void restart();
 }

@@ -20,11 +20,8 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Streams between agents and coordinators. Within a stream messages keep their order; between
- * streams they don't, and what was sent on a stream may arrive after it was closed and another
- * opened. A stream that lost a message delivers nothing after it; one that has to send a message
- * again is held up for seconds, and the others on its link are not. Hints, on connections of their
- * own, are lost, doubled and late.
+ * Simulates the streams between agents and coordinators.
+ * <p>Messages are ordered within a stream but not across streams, so a message can arrive after its stream was closed and another was opened. A stream that loses a message delivers nothing further in that direction. A retransmission delays one stream for seconds, without affecting other streams on the same link. Leader hints use separate connections and can be lost, duplicated or delayed.
  */
 public final class SimNetwork {
   private static final int YOUNG = 4;
@@ -43,13 +40,17 @@ public final class SimNetwork {
     this.links = world.links();
   }
 
-  /** Until a message of a stream gets through; its first ones meet more trouble. */
+  /**
+   * Returns a random retransmission delay for a message, usually 0. The first messages of a stream are delayed more often.
+   */
   private long holdUp(int sent) {
     boolean trouble = links.spikes() && random.nextInt(sent < YOUNG ? 50 : 3_000) == 0;
     return trouble ? (long) (random.nextDouble() * LONGEST_HOLD_UP) : 0;
   }
 
-  /** Opens a stream; a dead coordinator refuses at once, a cut link never answers. */
+  /**
+   * Opens a stream. A dead coordinator refuses the connection immediately; over a cut link there is no response.
+   */
   public Stream open(SimAgent agent, SimCoordinator to, long number, OutboundMessage.Open open) {
     Stream stream = new Stream(agent, to, number);
     streams.add(stream);
@@ -62,7 +63,9 @@ public final class SimNetwork {
     return stream;
   }
 
-  /** Breaks every stream of an agent: a connection reset. */
+  /**
+   * Resets all streams of an agent.
+   */
   public void reset(SimAgent agent) {
     for (Stream stream : List.copyOf(streams)) {
       if (stream.agent == agent) {
@@ -71,7 +74,9 @@ public final class SimNetwork {
     }
   }
 
-  /** What an agent says on its present streams from now on is long on its way. */
+  /**
+   * Delays the messages that an agent sends on its current streams for the given duration.
+   */
   public void holdUp(SimAgent agent, long nanos) {
     long until = scheduler.now() + nanos;
     streams.stream().filter(s -> s.agent == agent).forEach(s -> s.holdUp(until));
@@ -85,7 +90,9 @@ public final class SimNetwork {
     }
   }
 
-  /** What its last process sent may arrive still, after its successor's first words. */
+  /**
+   * Handles the death of an agent. Its messages may still arrive, even after the first messages of its successor.
+   */
   public void agentDied(SimAgent agent) {
     if (random.nextBoolean()) {
       reset(agent);
@@ -95,8 +102,10 @@ public final class SimNetwork {
     }
   }
 
-  /** A hint on the idle connection that every agent keeps to every coordinator. */
-  public void hint(SimProcess from, SimCoordinator coordinator, SimAgent agent, byte[] hint) {
+  /**
+   * Sends a leader hint on the idle connection that every agent keeps to every coordinator.
+   */
+  public void hint(SimProcess from, SimCoordinator coordinator, SimAgent agent, byte[] encodedHint) {
     SimProcess to = agent.life();
     if (!from.alive() || !to.alive()) {
       return;
@@ -105,20 +114,22 @@ public final class SimNetwork {
     for (int i = 0; i < copies; i++) {
       long at = links.arrival(coordinator.index(), agent.index());
       if (at != SimLinks.LOST) {
-        scheduler.at(at, () -> to.run(() -> agent.hinted(to, WireRoundTrip.agentHearsHint(hint))));
+        scheduler.at(at, () -> to.run(() -> agent.hinted(to, WireRoundTrip.agentHearsHint(encodedHint))));
       }
     }
   }
 
-  /** One member asks another: the question may be lost, or the answer, and either may be late. */
-  public void ask(SimAgent from, SimAgent to, PromiseRequest ask, LongConsumer promised) {
+  /**
+   * Sends a promise request from one member to another. The request and the response can each be lost or delayed.
+   */
+  public void ask(SimAgent from, SimAgent to, PromiseRequest request, LongConsumer promised) {
     SimProcess asking = from.life();
     arrives(
         from,
         to,
         () ->
             to.asked(
-                ask,
+                request,
                 promise ->
                     arrives(to, from, () -> asking.run(() -> promised.accept(promise.millis())))));
   }
@@ -130,7 +141,9 @@ public final class SimNetwork {
     }
   }
 
-  /** One stream, as both ends and the wire between them. */
+  /**
+   * One stream, including both of its ends and the connection between them.
+   */
   public final class Stream implements AgentStream {
     private final SimAgent agent;
     private final SimProcess agentLife;
@@ -140,7 +153,9 @@ public final class SimNetwork {
 
     private final int agentLevel;
 
-    /** The feature level that the older of the two ends knows. */
+    /**
+     * The feature level that the older of the two ends supports.
+     */
     private final int level;
 
     private CoordinatorApi.@Nullable AgentConnection connection;
@@ -164,8 +179,7 @@ public final class SimNetwork {
     }
 
     /**
-     * Whether what either end says should reach the other without a hitch. A lost message counts as
-     * the longest hold-up and no longer: by then the agent has to have given the stream up.
+     * Returns whether messages should currently pass in both directions without delay. A lost message counts only as the longest retransmission delay, because by then the agent must have abandoned the stream.
      */
     public boolean flows() {
       return scheduler.now() >= heldUpUntil;
@@ -180,7 +194,9 @@ public final class SimNetwork {
       heldUpUntil = Math.max(heldUpUntil, until);
     }
 
-    /** When a message arrives that the link alone would deliver at a time. */
+    /**
+     * Adds a random retransmission delay to the time at which the link would deliver a message.
+     */
     private long arrival(long at, int sent) {
       long held = SimNetwork.this.holdUp(sent);
       if (held > 0) {
@@ -228,7 +244,9 @@ public final class SimNetwork {
           });
     }
 
-    /** The agent has closed it; the coordinator hears of that later, or never. */
+    /**
+     * Closes the stream on the agent's side. The coordinator detects this later, or never.
+     */
     public void closedByAgent() {
       ended = true;
       if (!links.isCut(agent.index(), coordinator.index()) && random.nextInt(4) != 0) {
@@ -312,7 +330,9 @@ public final class SimNetwork {
       scheduler.after(links.delay(), () -> agentLife.run(() -> endForAgentNow(end)));
     }
 
-    /** The connection breaks; each end that can be reached learns of it. */
+    /**
+     * Breaks the connection, and notifies each end that is reachable.
+     */
     void reset(String why) {
       deadUp = true;
       deadDown = true;

@@ -1,8 +1,7 @@
 package io.baton.simulation.platform;
 
 /**
- * One run of a program: it can be paused, and killed for good. What comes while it is paused waits,
- * in order.
+ * One run of a program, which can be paused or permanently killed. Actions that are submitted during a pause run in order when the pause ends.
  */
 public final class SimProcess {
   private final SimScheduler scheduler;
@@ -13,7 +12,9 @@ public final class SimProcess {
     this.scheduler = scheduler;
   }
 
-  /** Runs an action of this process, now or when it goes on; never once it is dead. */
+  /**
+   * Runs an action now, or when the current pause ends. Discards the action if the process is dead.
+   */
   public void run(Runnable action) {
     if (!alive) {
       return;

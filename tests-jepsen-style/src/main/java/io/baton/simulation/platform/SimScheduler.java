@@ -3,8 +3,8 @@ package io.baton.simulation.platform;
 import java.util.Arrays;
 
 /**
- * True time, and what is to happen when. Tasks of one instant run in the order in which they were
- * planned. A binary heap over parallel arrays: half of a simulation's time goes through here.
+ * Keeps the true time of the simulation and runs the scheduled tasks. Tasks with the same time run in the order in which they were scheduled.
+ * <p>The queue is a binary heap over parallel arrays, because it accounts for half of a simulation's CPU time.
  */
 public final class SimScheduler {
   public static final long MILLI = 1_000_000L;
@@ -13,7 +13,9 @@ public final class SimScheduler {
   private long[] times = new long[256];
   private long[] sequences = new long[256];
 
-  /** Where each task's action is; the actions themselves stay where they are. */
+  /**
+   * The index in {@code actions} for each heap entry. The actions themselves never move.
+   */
   private int[] slots = slots(0, 256);
 
   private Runnable[] actions = new Runnable[256];
@@ -21,12 +23,16 @@ public final class SimScheduler {
   private long now;
   private long sequence;
 
-  /** Nanoseconds of true time since the simulation's start. */
+  /**
+   * Returns the true time, in nanoseconds since the start of the simulation.
+   */
   public long now() {
     return now;
   }
 
-  /** How many tasks were planned so far. */
+  /**
+   * Returns the number of tasks scheduled so far.
+   */
   public long planned() {
     return sequence;
   }
@@ -44,7 +50,9 @@ public final class SimScheduler {
     at(now + delay, action);
   }
 
-  /** Runs everything that is due up to {@code end}, and ends there. */
+  /**
+   * Runs all tasks that are due up to {@code end}, and advances the time to {@code end}.
+   */
   public void runUntil(long end) {
     while (size > 0 && times[0] <= end) {
       now = times[0];
@@ -66,7 +74,9 @@ public final class SimScheduler {
     slots = more;
   }
 
-  /** Behind the tasks are the free slots. */
+  /**
+   * Returns an array of length {@code to} that lists the free slots from {@code from} onwards. Free slots are stored after the heap's entries.
+   */
   private static int[] slots(int from, int to) {
     int[] all = new int[to];
     Arrays.setAll(all, i -> i >= from ? i : 0);

@@ -22,11 +22,15 @@ import io.grpc.StatusRuntimeException;
 import java.io.UncheckedIOException;
 import org.jspecify.annotations.Nullable;
 
-/** What agents and a coordinator say to each other, in bytes: the real codecs write and read it. */
+/**
+ * Serializes and parses the messages between agents and a coordinator with the production codecs.
+ */
 public final class WireRoundTrip {
   private final CoordinatorMessageCodec codec;
 
-  /** That of one process of a coordinator. */
+  /**
+   * Creates an instance for one run of a coordinator process.
+   */
   public WireRoundTrip(CoordinatorApi api) {
     this.codec = new CoordinatorMessageCodec(api);
   }
@@ -45,7 +49,9 @@ public final class WireRoundTrip {
 
   // ------------------------------------------------------------------ agent to coordinator
 
-  /** Encodes a message with the fields that releases of the given feature level know. */
+  /**
+   * Encodes a message with the fields that releases of the given feature level support.
+   */
   static byte[] agentSays(int level, OutboundMessage message) {
     return written(OlderMessages.at(level, message.accept(OutboundCodec.TO_WIRE)));
   }
@@ -60,12 +66,16 @@ public final class WireRoundTrip {
 
   // ------------------------------------------------------------------ coordinator to agent
 
-  /** Encodes a message with the fields that releases of the given feature level know. */
+  /**
+   * Encodes a message with the fields that releases of the given feature level support.
+   */
   byte[] coordinatorSays(int level, ToAgent message) {
     return written(OlderMessages.at(level, codec.encode(message)));
   }
 
-  /** Null: nothing that the agent knows. */
+  /**
+   * Decodes a message for the agent, or returns null if the agent does not recognize it.
+   */
   static @Nullable InboundMessage agentHears(byte[] message) {
     return InboundCodec.message(read(CoordinatorMessage.parser(), message));
   }
@@ -78,7 +88,9 @@ public final class WireRoundTrip {
     return InboundCodec.hint(read(io.baton.proto.v1.LeaderHint.parser(), hint));
   }
 
-  /** A status and its trailers, which gRPC carries. */
+  /**
+   * Encodes a failure as the status and trailers that gRPC would transmit.
+   */
   StatusRuntimeException coordinatorEnds(RequestFailure why) {
     return codec.encode(why);
   }

@@ -7,13 +7,14 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * A lower bound for how long one process's leases are confirmed, computed from the keepalives that
- * it sent and the acknowledgements that it received. Times are by the agent's clock.
+ * Computes a lower bound for how long one process's leases are confirmed, from the keepalives that it sent and the acknowledgements that it received. All times are on the agent's clock.
  */
 public final class ConfirmationTracker {
   private static final long LEAST_MARGIN = 250 * SimScheduler.MILLI;
 
-  /** The drift bound on both sides, and a little more. */
+  /**
+   * The fraction of the TTL that remains after the drift bound on both sides and a small margin.
+   */
   private static final double SURE = 0.97;
 
   private final Map<Long, Long> sentAt = new HashMap<>();
@@ -29,18 +30,22 @@ public final class ConfirmationTracker {
     }
   }
 
-  /** A message on the current stream. */
+  /**
+   * Records a message that was received on the current stream.
+   */
   public void received(InboundMessage message) {
     if (message instanceof InboundMessage.Ack ack) {
-      Long sent = sentAt.remove(ack.number());
-      if (sent != null && !ack.covered().isEmpty()) {
+      Long sendTime = sentAt.remove(ack.number());
+      if (sendTime != null && !ack.covered().isEmpty()) {
         long ttl = ack.covered().get(0).ttlMillis() * SimScheduler.MILLI;
-        until = Math.max(until, sent + (long) (ttl * SURE) - Math.max(LEAST_MARGIN, ttl / 10));
+        until = Math.max(until, sendTime + (long) (ttl * SURE) - Math.max(LEAST_MARGIN, ttl / 10));
       }
     }
   }
 
-  /** Nothing that was sent before a suspension confirms anything after it (rule 12). */
+  /**
+   * Discards all confirmations, because a keepalive sent before a suspension confirms nothing after it (protocol rule 12).
+   */
   public void suspended() {
     sentAt.clear();
     until = Long.MIN_VALUE;

@@ -14,13 +14,14 @@ import io.baton.coordinator.state.spec.Preference;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What is certainly granted at once by the rules of docs/concepts/failover.md, read from the state
- * a second time. Where it is silent a grant may be owed or not.
+ * Determines which grants the rules in docs/concepts/failover.md definitely require now, independently of the production code. A result of false means only that the grant is not known to be required.
  */
 public final class ExpectedGrants {
   private ExpectedGrants() {}
 
-  /** Whether somebody is to get this free slot. */
+  /**
+   * Returns whether this free slot must be granted to some member.
+   */
   public static boolean slot(ClusterState state, Group group, Slot slot) {
     if (isHeldBack(state, group.info(), slot)) {
       return false;
@@ -28,7 +29,9 @@ public final class ExpectedGrants {
     return group.members().values().stream().anyMatch(m -> isCandidate(state, group, m));
   }
 
-  /** Whether this member is to get a slot of its own, in a group where each has one. */
+  /**
+   * Returns whether this member must get a slot, in a group in which every member has its own.
+   */
   public static boolean member(ClusterState state, Group group, Member member) {
     return group.info().spec().mode() == GroupMode.ALL_ACTIVE && isCandidate(state, group, member);
   }
@@ -58,7 +61,9 @@ public final class ExpectedGrants {
                 || info.spec().failover().kind() != FailoverPolicy.Kind.AUTOMATIC));
   }
 
-  /** Whether the last holder, if it is still at work, asks this process. */
+  /**
+   * Returns whether the member's process is in the peer list of a previous holder that may still be active. Returns true if there is no such holder.
+   */
   private static boolean isAsked(@Nullable PeerAgreement agreement, Group group, Member member) {
     return agreement == null
         || !agreement.isOpen(group)

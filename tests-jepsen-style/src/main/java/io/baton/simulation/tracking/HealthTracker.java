@@ -8,12 +8,18 @@ import java.util.HashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Who is well, and since when; looked at again and again. */
+/**
+ * Tracks which coordinators and agent connections are healthy, and since when. Updated periodically.
+ */
 public final class HealthTracker {
-  /** Who is well again is given that long to catch up. */
+  /**
+   * The time that a recovered coordinator has to catch up before it counts as healthy.
+   */
   private static final long RECOVERY = SimScheduler.SECOND;
 
-  /** From this age on of its oldest round in flight, a leader's clock certainly stands. */
+  /**
+   * A leader's lease clock has certainly stopped once its oldest round in flight is this old.
+   */
   private static final long STALLED = 400 * SimScheduler.MILLI;
 
   private final SimulatedCluster world;
@@ -79,29 +85,36 @@ public final class HealthTracker {
     return agent.isConnectedTo(by) && !world.links().cutBetween(agent.index(), by.index());
   }
 
-  /** The present leader, once it is ready. */
+  /**
+   * Returns the current leader, or null if there is none or it is not ready.
+   */
   public @Nullable SimCoordinator leader() {
     return leader;
   }
 
-  /** When a coordinator was last made a leader that is ready. */
+  /**
+   * Returns the time at which the coordinator last became a ready leader.
+   */
   public long readyAt(SimCoordinator by) {
     return readyAt.getOrDefault(by, 0L);
   }
 
-  /** When the present leader became ready. */
+  /**
+   * Returns the time at which the current leader became ready.
+   */
   public long readyAt() {
     return readyAt.getOrDefault(leader, 0L);
   }
 
-  /** Since when the present leader itself, and a majority with it, are well. */
+  /**
+   * Returns the time since which the current leader and a majority have been healthy.
+   */
   public long wellSince() {
     return Math.max(unwellAt, troubledAt.getOrDefault(leader, 0L));
   }
 
   /**
-   * Since when a session's agent has been connected to the leader, and both hear each other; never,
-   * if no agent has that session any more.
+   * Returns the time since which a session's agent has had a working connection to the leader, or {@code Long.MAX_VALUE} if no agent has that session.
    */
   public long servedSince(long session) {
     boolean lives = world.agents().stream().anyMatch(agent -> agent.session() == session);

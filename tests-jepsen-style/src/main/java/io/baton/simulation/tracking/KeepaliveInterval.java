@@ -3,7 +3,9 @@ package io.baton.simulation.tracking;
 import io.baton.coordinator.state.spec.GroupSpec;
 import io.baton.simulation.platform.SimScheduler;
 
-/** How often a group's members renew: as its spec says, or a fifth of the TTL. */
+/**
+ * Computes a group's keepalive interval: the value in its spec, or a fifth of the TTL by default.
+ */
 public final class KeepaliveInterval {
   private KeepaliveInterval() {}
 
@@ -12,7 +14,9 @@ public final class KeepaliveInterval {
     return (millis == 0 ? spec.ttlMillis() / 5 : millis) * SimScheduler.MILLI;
   }
 
-  /** What a new leader gives the living (rule 9). */
+  /**
+   * Returns the grace period, in nanoseconds, that a new leader gives agents to reconnect (protocol rule 9).
+   */
   public static long grace(GroupSpec spec) {
     long ttl = spec.ttlMillis() * SimScheduler.MILLI;
     return Math.min(ttl, 2 * nanos(spec) + SimScheduler.SECOND / 2);

@@ -6,7 +6,9 @@ import io.baton.simulation.node.LeaseWork;
 import io.baton.simulation.node.SimSlot;
 import org.jspecify.annotations.Nullable;
 
-/** What the history has said about one lease so far. Only {@link ReleaseTracker} changes it. */
+/**
+ * The state of one lease, reconstructed from the history. Only {@link ReleaseTracker} modifies it.
+ */
 public final class LeaseHistory {
   public final SimSlot slot;
   final String member;
@@ -38,7 +40,9 @@ public final class LeaseHistory {
     this.epoch = grant.epoch();
   }
 
-  /** Whether the coordinators still renew it. */
+  /**
+   * Returns whether the coordinators still renew the lease.
+   */
   public boolean stands() {
     return !revoked && !ended;
   }

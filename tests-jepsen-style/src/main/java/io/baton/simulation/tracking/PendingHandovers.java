@@ -10,24 +10,33 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Handovers whose new holder has not become active yet, as history tells of them: when it fails
- * before, the same handover goes on to the next.
+ * Tracks, from the history, the handovers whose new holder has not yet become active. If that holder fails first, the same handover continues with the next candidate.
  */
 public final class PendingHandovers {
   private final Map<SimSlot, Why> open = new HashMap<>();
   private final Set<SimSlot> approved = new HashSet<>();
 
-  /** Why a slot is on its way. */
+  /**
+   * The reason for a handover.
+   */
   public enum Why {
-    /** An operator ordered it, or the rules took the lease away. */
+    /**
+     * An operator requested the handover, or a failover rule moved the lease.
+     */
     UNDER_WAY,
-    /** Its holder failed. */
+    /**
+     * The previous holder failed.
+     */
     FAILURE,
-    /** Nobody had it, or its holder gave it back. */
+    /**
+     * The slot had no holder, or its holder resigned.
+     */
     FREE
   }
 
-  /** Takes in a change; those of grants after {@link #before} and {@link #isApproved}. */
+  /**
+   * Records a history event. For a grant, query {@link #before} and {@link #isApproved} before calling this method.
+   */
   public void happened(HistoryEvent event) {
     SimSlot slot = new SimSlot(event.group(), event.slot());
     switch (event.type()) {
@@ -52,12 +61,16 @@ public final class PendingHandovers {
         (before, now) -> ordered || before == Why.FREE ? now : before);
   }
 
-  /** Whether an operator said that the slot is to be granted, whatever holds it back. */
+  /**
+   * Returns whether an operator has approved granting the slot, overriding whatever blocks it.
+   */
   public boolean isApproved(SimSlot slot) {
     return approved.contains(slot);
   }
 
-  /** What a grant that comes now goes on with, or null: it begins something. */
+  /**
+   * Returns the reason for the handover that a grant would now continue, or null if a grant would start a new one.
+   */
   public @Nullable Why before(SimSlot slot) {
     return open.get(slot);
   }

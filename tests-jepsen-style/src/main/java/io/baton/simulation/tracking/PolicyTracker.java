@@ -16,7 +16,9 @@ import io.baton.simulation.invariant.PolicyIsRespected;
 import java.util.HashMap;
 import java.util.Map;
 
-/** Shows the invariants of policy what happens, with the spec that it happens under. */
+/**
+ * Forwards events to the policy invariants, together with the group spec that applies to each event.
+ */
 public final class PolicyTracker {
   private final PolicyIsRespected orders = new PolicyIsRespected();
   private final DelaysAreRespected delays = new DelaysAreRespected();
@@ -40,15 +42,16 @@ public final class PolicyTracker {
     return enough;
   }
 
-  /** A leader puts a command into a round. */
+  /**
+   * Forwards a command that a leader adds to a round.
+   */
   public void proposed(Command command, ClusterState state, SimulatedCluster world) {
     delays.proposed(command, state, world);
   }
 
   /**
-   * A change that was applied for the first time anywhere.
-   *
-   * @param state after the round
+   * Forwards a history event when it is first applied.
+   * @param state the state after the event's round
    */
   public void happened(HistoryEvent event, ClusterState state, SimulatedCluster world) {
     Group group = state.group(event.group());

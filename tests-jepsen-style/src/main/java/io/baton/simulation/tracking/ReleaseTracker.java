@@ -36,8 +36,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Follows each lease through the history and the holder's process, and shows it to the invariants
- * of handovers that wait (feature level 3).
+ * Tracks each lease through the history and in its holder's process, and forwards its events to the invariants for graceful handovers (feature level 3).
  */
 public final class ReleaseTracker {
   /** A release that lasts this many TTLs could not have finished under a revocation. */
@@ -60,7 +59,9 @@ public final class ReleaseTracker {
   private final Map<String, Long> specChangedAt = new HashMap<>();
   private int level = FeatureLevel.FIRST;
 
-  /** The sessions that the coordinators know to handle release requests. */
+  /**
+   * The sessions that the coordinators have recorded as handling release requests.
+   */
   private final Set<Long> obeying = new HashSet<>();
 
   public ReleaseTracker(SimulatedCluster world, ValidLeaseIsCovered belief) {
@@ -74,12 +75,17 @@ public final class ReleaseTracker {
 
   // ------------------------------------------------------------------ the history
 
-  /** An operator sends a command under an actor name of its own. */
+  /**
+   * Records a command that an operator sends. Each command has a unique actor name.
+   */
   public void ordered(String actor, Command command) {
     waiting.ordered(actor, command);
   }
 
-  /** An event that was applied for the first time anywhere; {@code state} is after its round. */
+  /**
+   * Handles a history event when it is first applied.
+   * @param state the state after the event's round
+   */
   public void happened(HistoryEvent event, ClusterState state) {
     LeaseHistory lease = held.get(event.epoch());
     aborts.happened(event, lease, world);
@@ -201,7 +207,9 @@ public final class ReleaseTracker {
     }
   }
 
-  /** Checks what has not happened; called ten times a second. */
+  /**
+   * Checks that pending releases finish in time. Called ten times a second.
+   */
   public void look(HealthTracker health) {
     if (level < FeatureLevel.THIRD || health.leader() == null || !world.withinDrift()) {
       return;
@@ -216,12 +224,16 @@ public final class ReleaseTracker {
 
   // ------------------------------------------------------------------ agents
 
-  /** A coordinator has welcomed a session of an agent that knows the given feature level. */
+  /**
+   * Records the feature level of an agent whose session a coordinator has accepted.
+   */
   public void welcomed(long session, int agentLevel) {
     agentLevels.put(session, agentLevel);
   }
 
-  /** onActive is called. */
+  /**
+   * Handles a call to {@code onActive}.
+   */
   public void began(SimAgent agent, LeaseWork work) {
     LeaseHistory lease = story(work);
     lease.work = work;

@@ -11,11 +11,15 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * What each coordinator's notes (rule 5) would say if they were made in true time: when it applied
- * each session's last renewal, and how much time it lost (rule 6).
+ * Records, in true time, when each coordinator applied each session's last renewal (protocol rule 5), and for how long the coordinator's lease clock was stopped (protocol rule 6). This is the reference for the times that a coordinator records by its own clock.
  */
 public final class TrueRenewalTimes {
-  /** A renewal: its number, its true time, and the time its coordinator had lost before. */
+  /**
+   * An applied renewal.
+   * @param number the renewal number
+   * @param at the true time at which it was applied
+   * @param lost the total time for which the coordinator's lease clock had been stopped by then
+   */
   public record Note(long number, long at, long lost) {}
 
   private static final Note NEVER = new Note(0, 0, 0);
@@ -28,7 +32,9 @@ public final class TrueRenewalTimes {
     this.scheduler = scheduler;
   }
 
-  /** A coordinator has applied a round. */
+  /**
+   * Records the renewals in a round that a coordinator has applied.
+   */
   public void applied(SimCoordinator by, Round round) {
     for (Renewal renewal : round.renewals()) {
       Session session = by.state().session(renewal.session());
@@ -50,15 +56,17 @@ public final class TrueRenewalTimes {
     of(by).put(session.id(), new Note(session.renewalNumber(), scheduler.now(), lost(by)));
   }
 
-  /** A coordinator begins with a state from its disk, or goes on with another's. */
+  /**
+   * Records the sessions in a snapshot that a coordinator has loaded, either from its own disk after a restart or from the leader.
+   */
   public void adopted(SimCoordinator by, boolean restarted) {
     Map<Long, Note> mine = of(by);
     if (restarted) {
       mine.clear();
     }
     for (Session session : by.state().sessions()) {
-      Note note = mine.get(session.id());
-      if (note == null || note.number != session.renewalNumber()) {
+      Note previous = mine.get(session.id());
+      if (previous == null || previous.number != session.renewalNumber()) {
         note(by, session);
       }
     }
@@ -68,17 +76,23 @@ public final class TrueRenewalTimes {
     return notes.computeIfAbsent(by, c -> new HashMap<>());
   }
 
-  /** What a coordinator noted of a session. */
+  /**
+   * Returns the last renewal of a session that a coordinator has applied.
+   */
   public Note of(SimCoordinator by, long session) {
     return of(by).getOrDefault(session, NEVER);
   }
 
-  /** A coordinator has certainly lost so much more. */
+  /**
+   * Adds time during which a coordinator's lease clock was certainly stopped.
+   */
   void lose(SimCoordinator by, long nanos) {
     lost.merge(by, nanos, Long::sum);
   }
 
-  /** The time that a coordinator certainly lost since the start. */
+  /**
+   * Returns the total time for which a coordinator's lease clock was certainly stopped.
+   */
   public long lost(SimCoordinator by) {
     return lost.getOrDefault(by, 0L);
   }

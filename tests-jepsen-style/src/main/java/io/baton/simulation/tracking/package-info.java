@@ -1,4 +1,6 @@
-/** Models that follow a simulation, and give the invariants their expected values. */
+/**
+ * Models that track the state of a simulation and provide expected values to the invariants.
+ */
 @NullMarked
 package io.baton.simulation.tracking;
 

@@ -16,7 +16,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Schedules are data: drawn, written down, and read again. */
+/**
+ * Verifies how fault schedules are generated, formatted, parsed and validated.
+ */
 final class FaultScheduleTest {
   @Property(seed = "3", tries = 200)
   void whatIsWrittenIsReadAgain(@ForAll("schedules") FaultSchedule schedule) {
@@ -101,7 +103,7 @@ final class FaultScheduleTest {
     FaultSchedule schedule = FaultSchedule.parse(text);
 
     assertThatThrownBy(() -> schedule.checked(Scenario.STANDARD))
-        .hasMessageContaining("nothing to ");
+        .hasMessageContaining("invalid target for ");
   }
 
   @Test
@@ -110,7 +112,7 @@ final class FaultScheduleTest {
 
     assertThat(schedule.checked(Scenario.STANDARD)).isSameAs(schedule);
     assertThatThrownBy(() -> schedule.checked(Scenario.AGENTS_WELL))
-        .hasMessageContaining("no switchover");
+        .hasMessageContaining("does not support the fault switchover");
   }
 
   @Property(seed = "4", tries = 100)
@@ -135,7 +137,7 @@ final class FaultScheduleTest {
   @Test
   void groupsOfEveryModeMeetEveryFault() {
     Set<Fault.Kind> kinds = new HashSet<>(Scenario.EVERY_MODE.mix().kinds());
-    // Only the scenario for handovers, which has the same groups, adds these four.
+    // Only the handover scenario, which has the same groups, adds these four kinds.
     kinds.addAll(
         Set.of(Fault.Kind.FORCE, Fault.Kind.ABORT, Fault.Kind.FORCE_SWITCHOVER, Fault.Kind.FAIL));
 

@@ -5,7 +5,9 @@ import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.Combinators;
 
-/** Schedules as jqwik draws them, and shrinks them: fewer faults, earlier, shorter. */
+/**
+ * Generates fault schedules for jqwik. They shrink towards fewer, earlier and shorter faults.
+ */
 public final class Schedules {
   private Schedules() {}
 

@@ -25,7 +25,9 @@ final class AcknowledgedIsInHistoryTest {
   private final SimHistory history = new SimHistory(List.of());
   private final AcknowledgedIsInHistory invariant = new AcknowledgedIsInHistory(history);
 
-  /** Revision 1: a group; 2: granted; 3: another TTL; 4: switched over; 5 and 6: deleted. */
+  /**
+   * Sets up a history in which revision 1 creates a group, 2 grants a lease, 3 changes the TTL, 4 starts a switchover, and 5 and 6 delete the group.
+   */
   AcknowledgedIsInHistoryTest() {
     history.append(
         List.of(
@@ -56,14 +58,14 @@ final class AcknowledgedIsInHistoryTest {
   void aCreationThatNeverHappenedIsNoticed() {
     invariant.answered(request("late", CREATE), stored(1, 1));
 
-    assertThat(invariant.wrong()).contains("late was answered").contains("GROUP_CREATED");
+    assertThat(invariant.wrong()).contains("late received the response").contains("GROUP_CREATED");
   }
 
   @Test
   void aChangeThatNeverHappenedIsNoticed() {
     invariant.answered(request("late", UPDATE), stored(2, 2));
 
-    assertThat(invariant.wrong()).contains("late was answered").contains("LEASE_GRANTED");
+    assertThat(invariant.wrong()).contains("late received the response").contains("LEASE_GRANTED");
   }
 
   @Test
@@ -72,35 +74,35 @@ final class AcknowledgedIsInHistoryTest {
 
     invariant.answered(request("late", first), stored(4, 1));
 
-    assertThat(invariant.wrong()).contains("late was answered");
+    assertThat(invariant.wrong()).contains("late received the response");
   }
 
   @Test
   void aSwitchoverThatNeverHappenedIsNoticed() {
     invariant.answered(request("late", SWITCHOVER), begun(4, 4));
 
-    assertThat(invariant.wrong()).contains("late was answered").contains("LEASE_REVOKED");
+    assertThat(invariant.wrong()).contains("late received the response").contains("LEASE_REVOKED");
   }
 
   @Test
   void aDeletionThatNeverHappenedIsNoticed() {
     invariant.answered(request("late", DELETE), done(6));
 
-    assertThat(invariant.wrong()).contains("late was answered").contains("MEMBER_GONE");
+    assertThat(invariant.wrong()).contains("late received the response").contains("MEMBER_GONE");
   }
 
   @Test
   void anotherRevisionThanThatOfTheLastChangeIsNoticed() {
     invariant.answered(request("two", UPDATE), stored(4, 3));
 
-    assertThat(invariant.wrong()).contains("two was answered").contains("LEASE_REVOKED");
+    assertThat(invariant.wrong()).contains("two received the response").contains("LEASE_REVOKED");
   }
 
   @Test
   void aRevisionThatNobodyHasReachedIsNoticed() {
     invariant.answered(request("four", DELETE), done(7));
 
-    assertThat(invariant.wrong()).contains("there history has null");
+    assertThat(invariant.wrong()).contains("the history contains null");
   }
 
   @Test
@@ -110,14 +112,14 @@ final class AcknowledgedIsInHistoryTest {
 
     invariant.answered(asked, stored(3, 3));
 
-    assertThat(invariant.wrong()).contains("it knew revision 5 when it asked");
+    assertThat(invariant.wrong()).contains("it had already seen revision 5 when it sent the request");
   }
 
   @Test
   void theAnswerToAnotherQuestionIsNoticed() {
     invariant.answered(request("two", UPDATE), done(3));
 
-    assertThat(invariant.wrong()).contains("it stores a group");
+    assertThat(invariant.wrong()).contains("the result should be GroupStored");
   }
 
   private static CommandRequest request(String actor, Command command) {

@@ -34,7 +34,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** What one side says is what the other one hears, to the last field: that of no seed included. */
+/**
+ * Verifies that messages survive encoding and decoding field by field, including fields that no simulation run uses.
+ */
 final class WireRoundTripTest {
   private static final PeerList PEERS = new PeerList(6, List.of(new Peer("m2", "i2", "d2", "h:2")));
   private static final io.baton.agent.internal.protocol.PeerList HEARD_PEERS =
