@@ -72,58 +72,107 @@ public record HistoryEvent(
    * The type of an event. The names are part of the API and must never change.
    */
   public enum Type {
+    /** The cluster was bootstrapped. */
     CLUSTER_FOUNDED,
+    /** A coordinator was registered with the cluster. */
     COORDINATOR_REGISTERED,
+    /** A coordinator was removed from the cluster. */
     COORDINATOR_RETIRED,
+    /** The leader lost most sessions at once, assumed its own fault, and transfers leadership. */
     LEADER_SUSPECTED_ITSELF,
+    /** A group was created. */
     GROUP_CREATED(PicturePart.OUTLINE),
+    /** A group's spec was changed. */
     GROUP_CHANGED(PicturePart.OUTLINE),
+    /** A group's lowered TTL took effect. */
     TTL_SETTLED,
+    /** The deletion of a group began, and its leases were revoked. */
     GROUP_DELETED(PicturePart.OUTLINE),
+    /** A deleted group was removed after its last lease ended. */
     GROUP_REMOVED(PicturePart.OUTLINE),
+    /** An agent opened a session. */
     SESSION_OPENED,
+    /** A session was superseded because its agent restarted. */
     SESSION_SUPERSEDED,
+    /** A session was closed or expired. */
     SESSION_ENDED,
+    /** A member joined a group. */
     MEMBER_JOINED(PicturePart.MEMBER),
+    /** A member left its group or lost its session. */
     MEMBER_GONE(PicturePart.MEMBER),
+    /** A member's readiness changed to ready, syncing or unhealthy. */
     READINESS_CHANGED(PicturePart.MEMBER),
+    /** A lease with a new epoch was granted to a member. */
     LEASE_GRANTED(PicturePart.SLOT),
+    /** The holder of a lease reported that it is active. */
     LEASE_STARTED(PicturePart.SLOT),
+    /** A lease was revoked, so its holder must stop. */
     LEASE_REVOKED(PicturePart.SLOT),
+    /** A lease ended, and its member no longer holds the slot. */
     LEASE_ENDED(PicturePart.SLOT),
+    /** Automatic failover was paused for a group. */
     GROUP_PAUSED,
+    /** Automatic failover was resumed for a group. */
     GROUP_RESUMED,
+    /** Automatic failover was paused for the whole cluster. */
     CLUSTER_PAUSED,
+    /** The cluster-wide pause of automatic failover ended. */
     CLUSTER_RESUMED,
+    /** A group exhausted its flap budget, and waits for an operator's acknowledgement. */
     GROUP_FLAPPING,
+    /** An operator acknowledged a group's failovers. */
     GROUP_ACKNOWLEDGED,
+    /** An operator drained a member. */
     MEMBER_DRAINED(PicturePart.MEMBER),
+    /** An operator undrained a member. */
     MEMBER_UNDRAINED(PicturePart.MEMBER),
+    /** An operator drained a host, which applies to all members on it. */
     HOST_DRAINED(PicturePart.MEMBERS_OF_HOST),
+    /** An operator undrained a host. */
     HOST_UNDRAINED(PicturePart.MEMBERS_OF_HOST),
+    /** A switchover was requested, and waits until a successor can take the slot. */
     SWITCHOVER_PLANNED,
+    /** A pending switchover was dropped without moving the lease. */
     SWITCHOVER_DROPPED,
+    /** An operator ordered a failover of a slot. */
     FAILOVER_APPROVED,
+    /** A failover was due, but the group's policy leaves the decision to an operator. */
     FAILOVER_WITHHELD,
+    /** A timed wait, such as a cool-down, ended. The detail {@code wait} names it. */
     WAIT_PASSED,
+    /** The active member was offered a set of peers for {@code hold-if-peers-agree}. */
     PEERS_OFFERED,
+    /** The active member acknowledged the offered peers, and now relies on them. */
     PEERS_ACKNOWLEDGED,
+    /** A restarted peer proved its previous incarnation dead, and replaced it as a peer. */
     PEER_SUCCEEDED,
+    /** A peer agreement ended, because the member that relied on it is known to be passive. */
     AGREEMENT_ENDED,
+    /** The cluster's feature level was raised. */
     LEVEL_RAISED("The cluster's feature level was raised to {level}."),
+    /** A member announced that it is restarting, so its slots are reserved for it. */
     MEMBER_RETURNS(
         "Member {member} of group {group} is restarting; its slots are reserved for it."),
+    /** The oldest events of the retained history expired and were discarded. */
     HISTORY_FORGOTTEN(
         "The oldest retained events, starting at revision {from_revision}, have expired and were discarded."),
+    /** The cluster was restored from a backup, and waits before it grants leases. */
     CLUSTER_RESTORED(
         "The cluster was restored from revision {from_revision}; no leases are granted for {millis} ms."),
+    /** The cluster detected that its data was rolled back, and blocked grants. */
     OLD_COPY_NOTICED(
         "Revision {witnessed} was seen before the cluster reached it, so the data was rolled back; groups in which grants are now blocked: {groups}."),
+    /** An account was granted a role. */
     ACCESS_GRANTED("Account {account} was granted the role {role}."),
+    /** An account was removed. */
     ACCESS_REVOKED("Account {account} was removed."),
+    /** Access control was enabled or disabled. */
     ACCESS_SWITCHED("Access control was switched {to}."),
+    /** A holder was asked to finish its work and release its lease for a planned handover. */
     LEASE_RELEASE_REQUESTED(PicturePart.SLOT),
+    /** A release request was withdrawn, which aborts the planned handover. */
     LEASE_RELEASE_ABORTED(PicturePart.SLOT),
+    /** Planned handovers now wait for a member to finish its work. */
     RELEASE_REQUESTS_ENABLED(
         PicturePart.MEMBER,
         "Planned handovers now wait for member {member} of group {group} to finish its work.");

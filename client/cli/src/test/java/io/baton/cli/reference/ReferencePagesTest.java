@@ -1,0 +1,54 @@
+package io.baton.cli.reference;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+
+/**
+ * Fails if a generated page in {@code docs/reference} is stale. With {@code
+ * -Dbaton.reference.update=true}, it rewrites the pages instead.
+ */
+final class ReferencePagesTest {
+  private static final Path PAGES = Repository.ROOT.resolve("docs/reference");
+
+  @Test
+  void cliPageIsCurrent() throws IOException {
+    verify("cli.md", CliPage.render());
+  }
+
+  @Test
+  void eventsPageIsCurrent() throws IOException {
+    verify("events.md", EventsPage.render());
+  }
+
+  @Test
+  void grpcApiPageIsCurrent() throws IOException {
+    verify("grpc-api.md", GrpcApiPage.render());
+  }
+
+  @Test
+  void errorsPageIsCurrent() throws IOException {
+    verify("errors.md", ErrorsPage.render());
+  }
+
+  @Test
+  void environmentPageIsCurrent() throws IOException {
+    verify(
+        "environment.md", EnvironmentPage.render(Repository.read(PAGES.resolve("environment.md"))));
+  }
+
+  private static void verify(String name, String generated) throws IOException {
+    Path page = PAGES.resolve(name);
+    if (Boolean.getBoolean("baton.reference.update")) {
+      Files.writeString(page, generated);
+    } else {
+      assertThat(page)
+          .as("docs/reference/%s is stale; run scripts/update-reference", name)
+          .usingCharset("UTF-8")
+          .hasContent(generated);
+    }
+  }
+}

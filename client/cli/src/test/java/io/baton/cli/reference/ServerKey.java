@@ -1,0 +1,27 @@
+package io.baton.cli.reference;
+
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * A configuration key of the coordinator.
+ *
+ * @param variable the environment variable that sets the key
+ * @param defaultValue the default value, or an empty string if there is none
+ */
+record ServerKey(String path, String variable, String defaultValue) {
+  /** Returns the constants of the coordinator's {@code ConfigKey}, in declaration order. */
+  static List<ServerKey> all() {
+    return Arrays.stream(Internals.type("io.baton.coordinator.config.ConfigKey").getEnumConstants())
+        .map(ServerKey::of)
+        .toList();
+  }
+
+  private static ServerKey of(Object key) {
+    return new ServerKey(
+        (String) Internals.call(key, "path"),
+        (String) Internals.call(key, "environment"),
+        ((Optional<?>) Internals.call(key, "otherwise")).map(Object::toString).orElse(""));
+  }
+}
