@@ -6,18 +6,30 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * A drain that the cluster has accepted. The drain continues whether or not the caller waits for it. Only one thread at a time may wait.
+ * A drain that the cluster has accepted. The drain continues whether or not the caller waits for
+ * it. Only one thread at a time may wait.
  */
 public interface Drain {
+  /** Returns the cluster's response to the drain request. */
+  default DrainResponse response() {
+    return begun();
+  }
+
   /**
    * Returns the cluster's response to the drain request.
+   *
+   * @deprecated use {@link #response}
    */
+  @Deprecated(since = "0.3.0")
   DrainResponse begun();
 
   /**
    * Blocks until the drained members hold no lease. It does not wait for locks.
+   *
    * @param patience the maximum time to wait, measured from when the drain request was sent
-   * @throws OperatorException with {@link ExitCode#FAILED} if one of the handovers was aborted, or with {@link ExitCode#OUTCOME_OPEN} if the timeout expired, in which case the drain continues
+   * @throws OperatorException with {@link ExitCode#FAILED} if one of the handovers was aborted, or
+   *     with {@link ExitCode#OUTCOME_OPEN} if the timeout expired, in which case the drain
+   *     continues
    */
   default void await(Duration patience) {
     await(patience, line -> {});
@@ -25,22 +37,29 @@ public interface Drain {
 
   /**
    * Blocks until the drained members hold no lease, and reports progress.
+   *
    * @param patience the maximum time to wait, measured from when the drain request was sent
-   * @param progress receives human-readable lines that name the remaining holders, on the calling thread
+   * @param progress receives human-readable lines that name the remaining holders, on the calling
+   *     thread
    * @throws OperatorException in the same cases as {@link #await(Duration)}
    */
   void await(Duration patience, Consumer<String> progress);
 
   /**
-   * Blocks until the drained members hold no lease, for as long as the drain makes progress. The timeout restarts whenever a lease moves away, and does not run while a holder is finishing its work. The wait therefore covers each group's {@code demote-deadline}.
+   * Blocks until the drained members hold no lease, for as long as the drain makes progress. The
+   * timeout restarts whenever a lease moves away, and does not run while a holder is finishing its
+   * work. The wait therefore covers each group's {@code demote-deadline}.
+   *
    * @param patience the maximum time to wait without progress
-   * @param progress receives human-readable lines that name the remaining holders, on the calling thread
+   * @param progress receives human-readable lines that name the remaining holders, on the calling
+   *     thread
    * @throws OperatorException in the same cases as {@link #await(Duration)}
    */
   void awaitWhileLeasesLeave(Duration patience, Consumer<String> progress);
 
   /**
-   * Returns the holders that did not stop cleanly. The list has only the stops that were observed while waiting.
+   * Returns the holders that did not stop cleanly. The list has only the stops that were observed
+   * while waiting.
    */
   default List<ForcedStop> forcedStops() {
     return List.of();

@@ -20,7 +20,8 @@ import java.util.Map;
 import java.util.function.Predicate;
 
 /**
- * The admin client, which inspects and manages a Baton cluster. Its methods take and return the messages of the gRPC API.
+ * The admin client, which inspects and manages a Baton cluster. Its methods take and return the
+ * messages of the gRPC API.
  *
  * <pre>{@code
  * try (Operator operator = Operator.builder("n1:7000,n2:7000,n3:7000").connect()) {
@@ -28,17 +29,54 @@ import java.util.function.Predicate;
  * }
  * }</pre>
  *
- * <p>Each call finds the leader, skips unreachable coordinators, and retries until the {@linkplain OperatorBuilder#timeout request timeout} expires. A request that changes the cluster is executed at most once, however often it is retried. Calls block, and throw {@link OperatorException} if they fail.
+ * <p>This interface has the status, planned handovers and the event watch. The other calls are
+ * grouped by subject: see {@link #groups}, {@link #failovers}, {@link #history}, {@link #cluster}
+ * and {@link #access}. Most calls have a convenience method, and one that takes the request with
+ * all of its options. The client fills in the request id, and the actor's name if it is empty. A
+ * read whose request sets {@code local} needs no leader, but its result may be stale.
  *
- * <p>Instances are thread-safe. Do not implement this interface, because later versions will add methods.
+ * <p>Each call finds the leader, skips unreachable coordinators, and retries until the {@linkplain
+ * OperatorBuilder#timeout request timeout} expires. A request that changes the cluster is executed
+ * at most once, however often it is retried. Calls block, and throw {@link OperatorException} if
+ * they fail.
+ *
+ * <p>Instances are thread-safe. Do not implement this interface, because later versions will add
+ * methods.
  */
 public interface Operator extends AutoCloseable {
   /**
    * Returns a builder for a client of the given coordinators.
-   * @param endpoints comma-separated {@code host:port} addresses, in the format of {@code BATON_ENDPOINTS}
+   *
+   * @param endpoints comma-separated {@code host:port} addresses, in the format of {@code
+   *     BATON_ENDPOINTS}
    */
   static OperatorBuilder builder(String endpoints) {
     return new OperatorBuilder(endpoints);
+  }
+
+  /** Returns the calls that manage groups, and list their members, leases and locks. */
+  default GroupAdmin groups() {
+    throw notImplemented("groups");
+  }
+
+  /** Returns the calls that explain, force, pause and resume failovers. */
+  default FailoverAdmin failovers() {
+    throw notImplemented("failovers");
+  }
+
+  /** Returns the calls that read past events. */
+  default EventHistory history() {
+    throw notImplemented("history");
+  }
+
+  /** Returns the calls that manage coordinators, the feature level, backups and log levels. */
+  default ClusterAdmin cluster() {
+    throw notImplemented("cluster");
+  }
+
+  /** Returns the calls that manage accounts and access control. */
+  default AccessAdmin access() {
+    throw notImplemented("access");
   }
 
   /**
@@ -47,18 +85,21 @@ public interface Operator extends AutoCloseable {
   GetStatusResponse status();
 
   /**
-   * Returns the status from the local state of any one coordinator. This works without a leader, but the result may be stale.
+   * Returns the status from the local state of any one coordinator. This works without a leader,
+   * but the result may be stale.
    */
   GetStatusResponse localStatus();
 
   /**
    * Returns the holders and waiters of a group's locks.
+   *
    * @param group the group's name, or an empty string for all groups
    */
   List<LockClaim> locks(String group);
 
   /**
    * Starts a switchover of a group's first slot, and returns once the cluster has accepted it.
+   *
    * @param group the group's name
    * @param to the id of the member to make active, or an empty string for the best candidate
    * @return a handle for waiting until the switchover is complete
@@ -69,7 +110,13 @@ public interface Operator extends AutoCloseable {
   }
 
   /**
-   * Starts a switchover with all options. The client fills in the request id, and the actor's name if it is empty. <p>If {@code force} is set, the lease is revoked without waiting for the holder to finish its work. If a handover of the slot is already pending, that handover is forced. Set {@code from} to avoid starting a second handover in case the pending one has just completed.
+   * Starts a switchover with all options. The client fills in the request id, and the actor's name
+   * if it is empty.
+   *
+   * <p>If {@code force} is set, the lease is revoked without waiting for the holder to finish its
+   * work. If a handover of the slot is already pending, that handover is forced. Set {@code from}
+   * to avoid starting a second handover in case the pending one has just completed.
+   *
    * @return a handle for waiting until the switchover is complete
    * @throws OperatorException if the cluster rejects the switchover, or cannot be reached
    */
@@ -109,7 +156,10 @@ public interface Operator extends AutoCloseable {
   }
 
   /**
-   * Drains a member, and returns once the cluster has accepted the request. The member hands over its leases, and is granted no new ones until it is {@linkplain #undrain(String, String) undrained}.
+   * Drains a member, and returns once the cluster has accepted the request. The member hands over
+   * its leases, and is granted no new ones until it is {@linkplain #undrain(String, String)
+   * undrained}.
+   *
    * @param group the group's name
    * @param member the member's id
    * @return a handle for waiting until the member holds no lease
@@ -155,6 +205,7 @@ public interface Operator extends AutoCloseable {
 
   /**
    * Ends the drain of a member, so that it can become active again.
+   *
    * @param group the group's name
    * @param member the member's id
    */
@@ -162,13 +213,14 @@ public interface Operator extends AutoCloseable {
     return undrain(of(group, member));
   }
 
-  /**
-   * Ends the drain of the member or the host that the request names.
-   */
+  /** Ends the drain of the member or the host that the request names. */
   DrainResponse undrain(DrainRequest order);
 
   /**
-   * Creates or updates groups. A setting that a spec omits is reset to its default. All specs are validated first, and nothing is applied if one is invalid. If another client changes a group during the call, only that group is rejected and the others are applied.
+   * Creates or updates groups. A setting that a spec omits is reset to its default. All specs are
+   * validated first, and nothing is applied if one is invalid. If another client changes a group
+   * during the call, only that group is rejected and the others are applied.
+   *
    * @param groups the desired specs, by group name
    * @return each group's spec before and after the change, by group name
    * @throws OperatorException if a group is rejected; the message names the group
@@ -176,17 +228,20 @@ public interface Operator extends AutoCloseable {
   Map<String, AppliedGroup> apply(Map<String, GroupSpec> groups);
 
   /**
-   * Delivers the cluster's events to a listener on the calling thread, exactly once and in order. If a coordinator fails, the watch resumes on another one. This method blocks until the listener returns false.
+   * Delivers the cluster's events to a listener on the calling thread, exactly once and in order.
+   * If a coordinator fails, the watch resumes on another one. This method blocks until the listener
+   * returns false.
+   *
    * @param group the group's name, or an empty string for the whole cluster
    * @param fromRevision the first revision to deliver, or 0 for new events only
    * @param wantsMore receives each event, and returns false to end the watch
-   * @throws OperatorException with {@link ExitCode#INTERRUPTED} if the thread is interrupted or the client is {@linkplain #close closed}, with {@link ExitCode#FAILED} if the requested history has been compacted, or with {@link ExitCode#UNREACHABLE} if no coordinator serves the watch
+   * @throws OperatorException with {@link ExitCode#INTERRUPTED} if the thread is interrupted or the
+   *     client is {@linkplain #close closed}, with {@link ExitCode#FAILED} if the requested history
+   *     has been compacted, or with {@link ExitCode#UNREACHABLE} if no coordinator serves the watch
    */
   void watch(String group, long fromRevision, Predicate<Event> wantsMore);
 
-  /**
-   * Closes the client's connections. Operations that the cluster has accepted continue.
-   */
+  /** Closes the client's connections. Operations that the cluster has accepted continue. */
   @Override
   void close();
 

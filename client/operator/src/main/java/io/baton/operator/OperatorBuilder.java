@@ -11,7 +11,8 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * Configures and creates an {@link Operator}. Obtain a builder from {@link Operator#builder}. This class is not thread-safe.
+ * Configures and creates an {@link Operator}. Obtain a builder from {@link Operator#builder}. This
+ * class is not thread-safe.
  */
 public final class OperatorBuilder {
   private static final Duration LONGEST_TIMEOUT = Duration.ofDays(1);
@@ -27,7 +28,9 @@ public final class OperatorBuilder {
   }
 
   /**
-   * Sets the directory that contains {@code ca.crt} and the client's certificate or token. By default, the client uses the directory that {@code BATON_CREDENTIALS} names.
+   * Sets the directory that contains {@code ca.crt} and the client's certificate or token. By
+   * default, the client uses the directory that {@code BATON_CREDENTIALS} names.
+   *
    * @return this builder
    */
   public OperatorBuilder credentials(Path directory) {
@@ -37,6 +40,7 @@ public final class OperatorBuilder {
 
   /**
    * Sets the time limit for each request, including retries. The default is 5 seconds.
+   *
    * @return this builder
    * @throws IllegalArgumentException if the timeout is not positive, or is longer than one day
    */
@@ -49,7 +53,9 @@ public final class OperatorBuilder {
   }
 
   /**
-   * Sets the actor name that the history records for this client's changes. The default is the name of the user that runs this process.
+   * Sets the actor name that the history records for this client's changes. The default is the name
+   * of the user that runs this process.
+   *
    * @return this builder
    */
   public OperatorBuilder name(String actor) {
@@ -58,16 +64,32 @@ public final class OperatorBuilder {
   }
 
   /**
-   * Sets a listener for human-readable notices, for example that a watch has switched to another coordinator or that rotated credentials are unusable. By default, notices are discarded.
+   * Sets a listener for human-readable notices, for example that a watch has switched to another
+   * coordinator or that rotated credentials are unusable. By default, notices are discarded.
+   *
    * @return this builder
    */
-  public OperatorBuilder notices(Consumer<String> listener) {
+  public OperatorBuilder noticeListener(Consumer<String> listener) {
     notices = listener;
     return this;
   }
 
   /**
-   * Creates the client. This method does not contact the cluster, because connections are opened on first use.
+   * Sets a listener for human-readable notices.
+   *
+   * @return this builder
+   * @deprecated use {@link #noticeListener}
+   */
+  @Deprecated(since = "0.3.0")
+  @SuppressWarnings("InlineMeSuggester") // the library does not depend on Error Prone's annotations
+  public OperatorBuilder notices(Consumer<String> listener) {
+    return noticeListener(listener);
+  }
+
+  /**
+   * Creates the client. This method does not contact the cluster, because connections are opened on
+   * first use.
+   *
    * @return the client, which the caller must close
    * @throws IllegalArgumentException if an endpoint or the credentials are invalid
    */

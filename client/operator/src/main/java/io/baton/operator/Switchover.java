@@ -6,14 +6,17 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * A switchover that the cluster has accepted. The switchover continues whether or not the caller waits for it.
+ * A switchover that the cluster has accepted. The switchover continues whether or not the caller
+ * waits for it.
  */
 public interface Switchover {
   /**
    * The result of a completed switchover.
+   *
    * @param active the id of the member that is now active
    * @param epoch the epoch of the new lease
-   * @param took the time from the request to step down until the new member became active, by the coordinators' wall clock
+   * @param took the time from the request to step down until the new member became active, by the
+   *     coordinators' wall clock
    * @param withoutActive the part of that time in which no member was active
    * @param forcedStop present if the former holder did not stop cleanly
    */
@@ -31,20 +34,32 @@ public interface Switchover {
 
   /**
    * A progress report of a switchover.
+   *
    * @param text a human-readable line that describes the step
    * @param waits whether the handover has not begun yet because it is waiting for a candidate
    */
   record Step(String text, boolean waits) {}
 
+  /** Returns the cluster's response to the switchover request. */
+  default SwitchoverResponse response() {
+    return begun();
+  }
+
   /**
    * Returns the cluster's response to the switchover request.
+   *
+   * @deprecated use {@link #response}
    */
+  @Deprecated(since = "0.3.0")
   SwitchoverResponse begun();
 
   /**
    * Blocks until the new member is active.
+   *
    * @param patience the maximum time to wait, measured from when the switchover request was sent
-   * @throws OperatorException with {@link ExitCode#FAILED} if the handover was aborted or dropped, or if a member other than the requested one became active; with {@link ExitCode#OUTCOME_OPEN} if the timeout expired, in which case the handover continues
+   * @throws OperatorException with {@link ExitCode#FAILED} if the handover was aborted or dropped,
+   *     or if a member other than the requested one became active; with {@link
+   *     ExitCode#OUTCOME_OPEN} if the timeout expired, in which case the handover continues
    */
   default Result await(Duration patience) {
     return await(patience, step -> {});
@@ -52,6 +67,7 @@ public interface Switchover {
 
   /**
    * Blocks until the new member is active, and reports progress.
+   *
    * @param patience the maximum time to wait, measured from when the switchover request was sent
    * @param steps receives each step, on the calling thread
    * @throws OperatorException in the same cases as {@link #await(Duration)}
@@ -59,7 +75,9 @@ public interface Switchover {
   Result await(Duration patience, Consumer<Step> steps);
 
   /**
-   * Blocks until the new member is active, and extends the timeout while the holder is finishing its work. The wait therefore covers the group's {@code demote-deadline}.
+   * Blocks until the new member is active, and extends the timeout while the holder is finishing
+   * its work. The wait therefore covers the group's {@code demote-deadline}.
+   *
    * @param patience the time allowed for the rest of the handover
    * @param steps receives each step, on the calling thread
    * @throws OperatorException in the same cases as {@link #await(Duration)}

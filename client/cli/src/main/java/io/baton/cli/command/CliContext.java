@@ -47,9 +47,7 @@ public final class CliContext {
     return shell;
   }
 
-  /**
-   * Returns whether the output format is meant for programs (JSON or YAML).
-   */
+  /** Returns whether the output format is meant for programs (JSON or YAML). */
   public boolean json() {
     return switch (options.output) {
       case json, json2, yaml -> true;
@@ -66,9 +64,7 @@ public final class CliContext {
     return options.output == OutputFormat.wide ? display.wide() : display;
   }
 
-  /**
-   * Returns the value of {@code --timeout}, or the given default if the option was not set.
-   */
+  /** Returns the value of {@code --timeout}, or the given default if the option was not set. */
   public Duration timeoutOr(Duration byDefault) {
     return options.timeout.isZero() ? byDefault : options.timeout;
   }
@@ -86,7 +82,8 @@ public final class CliContext {
   }
 
   /**
-   * Returns whether the endpoints come from {@code BATON_ENDPOINTS}, rather than from {@code --endpoints} or the default.
+   * Returns whether the endpoints come from {@code BATON_ENDPOINTS}, rather than from {@code
+   * --endpoints} or the default.
    */
   public boolean hasStandingEndpoints() {
     return options.endpoints.isEmpty() && shell.environment().containsKey(ENDPOINTS);
@@ -101,14 +98,6 @@ public final class CliContext {
     return Endpoint.parseList(endpoints());
   }
 
-  /**
-   * Returns a client whose only endpoint is the given address.
-   */
-  public ClusterClient connectTo(String address) {
-    return new ClusterClient(
-        List.of(Endpoint.parse(address)), credentials(), timeoutOr(TIMEOUT), this::notice);
-  }
-
   public Credentials credentials() {
     try {
       return Credentials.named(shell.environment().get(Credentials.VARIABLE))
@@ -118,18 +107,14 @@ public final class CliContext {
     }
   }
 
-  /**
-   * Returns the coordinator endpoints as a comma-separated list.
-   */
+  /** Returns the coordinator endpoints as a comma-separated list. */
   public String endpoints() {
     return options.endpoints.isEmpty()
         ? shell.environment().getOrDefault(ENDPOINTS, BatonCommand.DEFAULT_ENDPOINTS)
         : options.endpoints;
   }
 
-  /**
-   * Returns the public admin client, backed by the given connection.
-   */
+  /** Returns the public admin client, backed by the given connection. */
   public Operator operator(ClusterClient cluster) {
     return ClusterOperator.over(cluster, shell.user());
   }
@@ -138,16 +123,12 @@ public final class CliContext {
     return Actor.newBuilder().setName(shell.user()).setReason(reason).build();
   }
 
-  /**
-   * Prints a response as JSON or YAML, or prints the given text if the format is table or wide.
-   */
+  /** Prints a response as JSON or YAML, or prints the given text if the format is table or wide. */
   public void print(Message reply, Supplier<String> text) {
     print(reply, () -> PlainJson.of(reply), display -> text.get());
   }
 
-  /**
-   * Prints a response whose text form depends on the display.
-   */
+  /** Prints a response whose text form depends on the display. */
   public void print(Message reply, Function<Display, String> text) {
     print(reply, () -> PlainJson.of(reply), text);
   }
@@ -159,9 +140,7 @@ public final class CliContext {
     print(reply, () -> PlainJson.of(items), text);
   }
 
-  /**
-   * Prints one group. The YAML form is a group file that {@code baton apply} accepts.
-   */
+  /** Prints one group. The YAML form is a group file that {@code baton apply} accepts. */
   public void printGroup(Message reply, Group group, Function<Display, String> text) {
     if (options.output == OutputFormat.yaml) {
       printGroups(reply, List.of(group), text);
@@ -170,9 +149,7 @@ public final class CliContext {
     }
   }
 
-  /**
-   * Prints a response whose text form is a diagram. The diagram's lines are never wrapped.
-   */
+  /** Prints a response whose text form is a diagram. The diagram's lines are never wrapped. */
   public void printPicture(Message reply, Supplier<String> picture) {
     if (json()) {
       print(reply, picture);
@@ -181,9 +158,7 @@ public final class CliContext {
     }
   }
 
-  /**
-   * Prints several groups. The YAML form is a group file that {@code baton apply} accepts.
-   */
+  /** Prints several groups. The YAML form is a group file that {@code baton apply} accepts. */
   public void printGroups(Message reply, List<Group> groups, Function<Display, String> text) {
     if (options.output == OutputFormat.yaml) {
       print(
@@ -198,6 +173,7 @@ public final class CliContext {
 
   /**
    * Prints a result in the selected output format.
+   *
    * @param first the result for {@code -o json}, the format of the first release
    * @param plain the result for {@code -o json=v2} and {@code -o yaml}
    */
@@ -210,7 +186,8 @@ public final class CliContext {
   }
 
   /**
-   * Prints a result that has no format from the first release, so {@code json} and {@code json=v2} are identical.
+   * Prints a result that has no format from the first release, so {@code json} and {@code json=v2}
+   * are identical.
    */
   public void printPlain(Supplier<JsonElement> plain, Function<Display, String> text) {
     switch (options.output) {
@@ -223,9 +200,7 @@ public final class CliContext {
     }
   }
 
-  /**
-   * Prints one message of a stream. JSON has one line per message, and YAML one document.
-   */
+  /** Prints one message of a stream. JSON has one line per message, and YAML one document. */
   public void printNext(Message message, Function<Display, String> text) {
     switch (options.output) {
       case json -> print(ProtoJson.line(message));
@@ -241,15 +216,14 @@ public final class CliContext {
     }
   }
 
-  /**
-   * Prints human-readable text to standard output, wrapped to the display's width.
-   */
+  /** Prints human-readable text to standard output, wrapped to the display's width. */
   public void tell(String text) {
     print(WrappedText.fit(text, display().columns()));
   }
 
   /**
-   * Prints a line to standard output and flushes it, so that a reader of a pipe receives it immediately.
+   * Prints a line to standard output and flushes it, so that a reader of a pipe receives it
+   * immediately.
    */
   public void print(String line) {
     shell.out().println(line);
@@ -257,28 +231,28 @@ public final class CliContext {
   }
 
   /**
-   * Warns if a local read was served by a coordinator that has no leader. Such a coordinator may have missed changes of the active member.
+   * Warns if a local read was served by a coordinator that has no leader. Such a coordinator may
+   * have missed changes of the active member.
    */
   public void warnOfOldNews(ClusterClient cluster, ReadOptions read) {
     if (read.local) {
-      HelloResponse hello = cluster.hello();
+      HelloResponse hello = operator(cluster).cluster().hello();
       if (hello.getLeader().getId().isEmpty()) {
         notice(
-            "warning: " + hello.getCoordinatorId() + " has no leader, so this output may be stale; to see its age: baton status --local");
+            "warning: "
+                + hello.getCoordinatorId()
+                + " has no leader, so this output may be stale; to see its age: baton status"
+                + " --local");
       }
     }
   }
 
-  /**
-   * Prints the cluster's warnings about a spec that it accepted.
-   */
+  /** Prints the cluster's warnings about a spec that it accepted. */
   public void warnings(Group group) {
     group.getWarningsList().forEach(warning -> notice("warning: " + warning));
   }
 
-  /**
-   * Prints a diagnostic message to standard error, with its line breaks replaced by spaces.
-   */
+  /** Prints a diagnostic message to standard error, with its line breaks replaced by spaces. */
   public void notice(String line) {
     shell.say(line.replaceAll("\\s*\\R\\s*", " "));
   }

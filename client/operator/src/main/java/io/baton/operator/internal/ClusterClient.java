@@ -24,11 +24,18 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sends requests to the cluster through any of its coordinators. The client follows leader hints, skips coordinators that do not respond, and retries while no leader is known, until the timeout expires. A command keeps its request id across retries, so it is executed at most once. <p>Methods throw {@link CommandFailure} if they fail. They block for at most the timeout, plus one second to probe which coordinators are reachable if no attempt got a response. This class is not thread-safe.
+ * Sends requests to the cluster through any of its coordinators. The client follows leader hints,
+ * skips coordinators that do not respond, and retries while no leader is known, until the timeout
+ * expires. A command keeps its request id across retries, so it is executed at most once.
+ *
+ * <p>Methods throw {@link CommandFailure} if they fail. They block for at most the timeout, plus
+ * one second to probe which coordinators are reachable if no attempt got a response. This class is
+ * not thread-safe.
  */
 public final class ClusterClient implements AutoCloseable {
   /**
-   * The time limit for one attempt. A frozen coordinator still accepts connections, so the client must move on to another one.
+   * The time limit for one attempt. A frozen coordinator still accepts connections, so the client
+   * must move on to another one.
    */
   private static final Duration ATTEMPT = Duration.ofMillis(1_500);
 
@@ -36,28 +43,22 @@ public final class ClusterClient implements AutoCloseable {
   private static final long PAUSE_MILLIS = 100;
 
   /**
-   * The minimum time that an attempt needs. A shorter attempt would probably time out, and turn an earlier definite rejection into an unknown outcome.
+   * The minimum time that an attempt needs. A shorter attempt would probably time out, and turn an
+   * earlier definite rejection into an unknown outcome.
    */
   private static final Duration LEAST_ATTEMPT = Duration.ofMillis(200);
 
-  /**
-   * Determines where a request is sent, and whether it can be retried.
-   */
+  /** Determines where a request is sent, and whether it can be retried. */
   private enum Kind {
-    /**
-     * A read that any coordinator can serve. It can be retried.
-     */
+    /** A read that any coordinator can serve. It can be retried. */
     LOCAL_READ,
-    /**
-     * A read that only the leader serves. It can be retried.
-     */
+    /** A read that only the leader serves. It can be retried. */
     READ,
-    /**
-     * A command for the leader. It can be retried, because its request id prevents duplicates.
-     */
+    /** A command for the leader. It can be retried, because its request id prevents duplicates. */
     COMMAND,
     /**
-     * A command for the leader without a request id. It is not retried once it may have been executed.
+     * A command for the leader without a request id. It is not retried once it may have been
+     * executed.
      */
     ONCE
   }
@@ -70,13 +71,12 @@ public final class ClusterClient implements AutoCloseable {
   private long sequence;
   private @Nullable Deadline end;
 
-  /**
-   * The last attempt of the current request whose outcome is unknown, or null if there is none.
-   */
+  /** The last attempt of the current request whose outcome is unknown, or null if there is none. */
   private @Nullable CallFailure inDoubt;
 
   /**
    * Creates a client with this process's credentials. It opens no connection yet.
+   *
    * @param endpoints the coordinators' addresses; must not be empty
    * @param timeout the time limit for each request, including retries
    * @param notices receives human-readable notices, for example that a watch has reconnected
@@ -85,9 +85,7 @@ public final class ClusterClient implements AutoCloseable {
     this(endpoints, Credentials.ofThisProcess(), timeout, notices);
   }
 
-  /**
-   * Creates a client with the given credentials instead of this process's.
-   */
+  /** Creates a client with the given credentials instead of this process's. */
   public ClusterClient(
       List<Endpoint> endpoints,
       Credentials credentials,
@@ -97,7 +95,8 @@ public final class ClusterClient implements AutoCloseable {
   }
 
   /**
-   * Creates a client on a channel pool that may be shared. Closing the client closes the pool for all of its users.
+   * Creates a client on a channel pool that may be shared. Closing the client closes the pool for
+   * all of its users.
    */
   ClusterClient(
       List<Endpoint> endpoints, ChannelPool channels, Duration timeout, Consumer<String> notices) {
@@ -108,7 +107,16 @@ public final class ClusterClient implements AutoCloseable {
   }
 
   /**
-   * Sets one deadline for all further requests. A request that starts near or after the deadline still gets one second.
+   * Returns a client whose only endpoint is the given one. It shares this client's connections, so
+   * the caller must not close it.
+   */
+  ClusterClient forEndpoint(Endpoint endpoint) {
+    return new ClusterClient(List.of(endpoint), channels, timeout, notices);
+  }
+
+  /**
+   * Sets one deadline for all further requests. A request that starts near or after the deadline
+   * still gets one second.
    */
   public void endBy(Deadline all) {
     end = all;
@@ -120,23 +128,20 @@ public final class ClusterClient implements AutoCloseable {
     return Deadline.in(allowed.compareTo(timeout) < 0 ? allowed : timeout);
   }
 
-  /**
-   * Performs a read, which is linearizable unless {@code local} is true.
-   */
+  /** Performs a read, which is linearizable unless {@code local} is true. */
   public <T> T read(boolean local, Function<AdminServiceBlockingStub, T> request) {
     return ask(local ? Kind.LOCAL_READ : Kind.READ, request);
   }
 
   /**
-   * Sends a command, and retries it with the same request id until its outcome is known or the timeout expires.
+   * Sends a command, and retries it with the same request id until its outcome is known or the
+   * timeout expires.
    */
   public <T> T command(BiFunction<AdminServiceBlockingStub, RequestId, T> request) {
     return commands(1, request);
   }
 
-  /**
-   * Sends one request that contains several commands, and reserves a sequence number for each.
-   */
+  /** Sends one request that contains several commands, and reserves a sequence number for each. */
   <T> T commands(int count, BiFunction<AdminServiceBlockingStub, RequestId, T> request) {
     RequestId.Builder id = nextId().toBuilder();
     sequence += count - 1;
@@ -160,9 +165,7 @@ public final class ClusterClient implements AutoCloseable {
         });
   }
 
-  /**
-   * Sends a validate-only command. It changes nothing, so it is retried like a read.
-   */
+  /** Sends a validate-only command. It changes nothing, so it is retried like a read. */
   public <T> T trial(BiFunction<AdminServiceBlockingStub, RequestId, T> request) {
     RequestId id = nextId();
     return ask(Kind.READ, stub -> request.apply(stub, id));
@@ -179,44 +182,45 @@ public final class ClusterClient implements AutoCloseable {
         .build();
   }
 
-  /**
-   * Sends a command that has no request id. It is not retried once it may have been executed.
-   */
+  /** Sends a command that has no request id. It is not retried once it may have been executed. */
   public <T> T once(Function<AdminServiceBlockingStub, T> request) {
     hello();
     return ask(Kind.ONCE, request);
   }
 
-  /**
-   * Returns the Hello response of the first coordinator that responds.
-   */
+  /** Returns the Hello response of the first coordinator that responds. */
   public HelloResponse hello() {
     return ask(Kind.LOCAL_READ, stub -> stub.hello(HelloRequest.getDefaultInstance()));
   }
 
   /**
-   * Returns those of the given addresses at which a coordinator responds. This blocks for little more than one second at most.
+   * Returns those of the given addresses at which a coordinator responds. This blocks for little
+   * more than one second at most.
    */
   public List<String> answering(Collection<String> addresses) {
     return List.copyOf(greetings(addresses).keySet());
   }
 
   /**
-   * Returns the Hello responses of the coordinators that respond at the given addresses, by address.
+   * Returns the Hello responses of the coordinators that respond at the given addresses, by
+   * address.
    */
   public SortedMap<String, HelloResponse> greetings(Collection<String> addresses) {
     return new CoordinatorProbe(channels).at(addresses);
   }
 
   /**
-   * Returns the revision that the coordinator at an address has applied, or -1 if it does not respond within one second.
+   * Returns the revision that the coordinator at an address has applied, or -1 if it does not
+   * respond within one second.
    */
   public long revisionAt(String address) {
     return new CoordinatorProbe(channels).at(address).map(HelloResponse::getRevision).orElse(-1L);
   }
 
   /**
-   * Returns true if the leader confirms that the group does not exist, and false if the group exists or no leader responds. This blocks for up to one second for each unresponsive coordinator.
+   * Returns true if the leader confirms that the group does not exist, and false if the group
+   * exists or no leader responds. This blocks for up to one second for each unresponsive
+   * coordinator.
    */
   public boolean lacksGroup(String name) {
     GetGroupRequest request = GetGroupRequest.newBuilder().setName(name).build();
@@ -237,16 +241,12 @@ public final class ClusterClient implements AutoCloseable {
     return false;
   }
 
-  /**
-   * Returns a new stream of the cluster's events.
-   */
+  /** Returns a new stream of the cluster's events. */
   public EventStream events() {
     return new EventStream(route, channels, this::hello, this::oldestRevision, notices, timeout);
   }
 
-  /**
-   * Returns a new stream of a group's view and its changes.
-   */
+  /** Returns a new stream of a group's view and its changes. */
   public GroupViewStream picture() {
     return new GroupViewStream(route, channels, notices, timeout);
   }
@@ -305,7 +305,8 @@ public final class ClusterClient implements AutoCloseable {
   }
 
   /**
-   * Backs off if every coordinator has been tried. Returns false if there is no time left for another attempt.
+   * Backs off if every coordinator has been tried. Returns false if there is no time left for
+   * another attempt.
    */
   private boolean pause(Deadline deadline) {
     if (!allowsAttempt(deadline)) {
@@ -339,18 +340,26 @@ public final class ClusterClient implements AutoCloseable {
     if (last.silent() && there.contains(last.by().toString())) {
       return new CommandFailure(
           ExitCode.OUTCOME_OPEN,
-          last.by() + " is reachable, but the request timed out; allow more time, for example with --timeout 1m");
+          last.by()
+              + " is reachable, but the request timed out; allow more time, for example with"
+              + " --timeout 1m");
     }
     return new CommandFailure(
         ExitCode.NO_LEADER,
-        "coordinators are reachable, but there is no leader (quorum may be lost); for details, run: baton status --local");
+        "coordinators are reachable, but there is no leader (quorum may be lost); for details, run:"
+            + " baton status --local");
   }
 
   private CommandFailure unreachable(CallFailure last) {
     String all = route.known().stream().map(Endpoint::toString).collect(Collectors.joining(", "));
     return new CommandFailure(
         ExitCode.UNREACHABLE,
-        "no coordinator is reachable at " + all + " (" + last.message() + "); start one with baton server, or specify other endpoints with -e or BATON_ENDPOINTS");
+        "no coordinator is reachable at "
+            + all
+            + " ("
+            + last.message()
+            + "); start one with baton server, or specify other endpoints with -e or"
+            + " BATON_ENDPOINTS");
   }
 
   public static CommandFailure interrupted() {

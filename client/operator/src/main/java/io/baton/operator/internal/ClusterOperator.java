@@ -1,6 +1,11 @@
 package io.baton.operator.internal;
 
+import io.baton.operator.AccessAdmin;
+import io.baton.operator.ClusterAdmin;
 import io.baton.operator.Drain;
+import io.baton.operator.EventHistory;
+import io.baton.operator.FailoverAdmin;
+import io.baton.operator.GroupAdmin;
 import io.baton.operator.Operator;
 import io.baton.operator.Switchover;
 import io.baton.proto.v1.AbortHandoverRequest;
@@ -31,7 +36,8 @@ import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 
 /**
- * Implements {@link Operator} with a {@link ClusterClient}. That client is not thread-safe, so a shared operator keeps one for each thread.
+ * Implements {@link Operator} with a {@link ClusterClient}. That client is not thread-safe, so a
+ * shared operator keeps one for each thread.
  */
 public final class ClusterOperator implements Operator {
   private final Supplier<ClusterClient> clients;
@@ -42,15 +48,14 @@ public final class ClusterOperator implements Operator {
     this.name = name;
   }
 
-  /**
-   * Returns an operator that uses the given client. Only the client's thread may call it.
-   */
+  /** Returns an operator that uses the given client. Only the client's thread may call it. */
   public static Operator over(ClusterClient cluster, String name) {
     return new ClusterOperator(() -> cluster, name);
   }
 
   /**
-   * Returns a thread-safe operator. Each calling thread gets its own client, and the clients share their connections.
+   * Returns a thread-safe operator. Each calling thread gets its own client, and the clients share
+   * their connections.
    */
   public static Operator shared(
       List<Endpoint> endpoints,
@@ -62,6 +67,31 @@ public final class ClusterOperator implements Operator {
     ThreadLocal<ClusterClient> own =
         ThreadLocal.withInitial(() -> new ClusterClient(endpoints, channels, timeout, notices));
     return new ClusterOperator(own::get, name);
+  }
+
+  @Override
+  public GroupAdmin groups() {
+    return new GroupAdminClient(clients, this::signed);
+  }
+
+  @Override
+  public FailoverAdmin failovers() {
+    return new FailoverAdminClient(clients, this::signed);
+  }
+
+  @Override
+  public EventHistory history() {
+    return new EventHistoryClient(clients);
+  }
+
+  @Override
+  public ClusterAdmin cluster() {
+    return new ClusterAdminClient(clients, this::signed);
+  }
+
+  @Override
+  public AccessAdmin access() {
+    return new AccessAdminClient(clients, this::signed);
   }
 
   @Override
@@ -184,7 +214,8 @@ public final class ClusterOperator implements Operator {
     new GroupStore(clients.get(), signed(Actor.getDefaultInstance()))
         .apply(wanted, mode, (group, result) -> results.put(group.getName(), result));
     requireNoRefusal(
-        results, mode == GroupStore.Mode.TRY ? "nothing was changed" : "the other groups were applied");
+        results,
+        mode == GroupStore.Mode.TRY ? "nothing was changed" : "the other groups were applied");
     return Collections.unmodifiableMap(results);
   }
 

@@ -10,8 +10,6 @@ import io.baton.proto.v1.GetGroupRequest;
 import io.baton.proto.v1.Group;
 import io.baton.proto.v1.GroupToApply;
 import io.baton.proto.v1.HelloResponse;
-import io.baton.proto.v1.ListGroupsRequest;
-import io.baton.proto.v1.ListGroupsResponse;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -20,7 +18,8 @@ import java.util.Optional;
 import java.util.function.BiConsumer;
 
 /**
- * Reads and writes the groups that the cluster stores. Its methods block and fail like those of {@link ClusterClient}.
+ * Reads and writes the groups that the cluster stores. Its methods block and fail like those of
+ * {@link ClusterClient}.
  */
 public final class GroupStore {
   private static final String WHOLE_SPECS = "whole-specs";
@@ -36,17 +35,13 @@ public final class GroupStore {
   private final ClusterClient cluster;
   private final Actor actor;
 
-  /**
-   * Creates a store whose changes are attributed to the given actor.
-   */
+  /** Creates a store whose changes are attributed to the given actor. */
   public GroupStore(ClusterClient cluster, Actor actor) {
     this.cluster = cluster;
     this.actor = actor;
   }
 
-  /**
-   * Returns the current state of a group, or empty if the group does not exist.
-   */
+  /** Returns the current state of a group, or empty if the group does not exist. */
   public Optional<Group> find(String name) {
     GetGroupRequest request = GetGroupRequest.newBuilder().setName(name).build();
     try {
@@ -59,39 +54,30 @@ public final class GroupStore {
     }
   }
 
-  /**
-   * Returns the current state of all groups, by name.
-   */
+  /** Returns the current state of all groups, by name. */
   public Map<String, Group> all() {
     Map<String, Group> all = new HashMap<>();
-    Pagination.all(
-        page -> {
-          ListGroupsRequest request = ListGroupsRequest.newBuilder().setPage(page).build();
-          ListGroupsResponse reply = cluster.read(false, stub -> stub.listGroups(request));
-          reply.getGroupsList().forEach(group -> all.put(group.getName(), group));
-          return reply.getNext();
-        });
+    new PagedLister(cluster, false).groups().forEach(group -> all.put(group.getName(), group));
     return all;
   }
 
-  /**
-   * Determines whether {@code apply} changes anything.
-   */
+  /** Determines whether {@code apply} changes anything. */
   public enum Mode {
     /**
      * Validates each group and reports what the result would be. The expected revision is ignored.
      */
     TRY,
-    /**
-     * Stores each group, unless it has changed since the expected revision.
-     */
+    /** Stores each group, unless it has changed since the expected revision. */
     STORE
   }
 
   /**
    * Creates or updates groups, or only reports what the result would be.
-   * @param known receives each group's result as soon as it is available, in the order of {@code groups}
-   * @throws CommandFailure if a request fails; groups whose results were not delivered may not have been applied
+   *
+   * @param known receives each group's result as soon as it is available, in the order of {@code
+   *     groups}
+   * @throws CommandFailure if a request fails; groups whose results were not delivered may not have
+   *     been applied
    */
   public void apply(
       List<GroupToApply> groups, Mode mode, BiConsumer<GroupToApply, AppliedGroup> known) {
@@ -111,9 +97,7 @@ public final class GroupStore {
     }
   }
 
-  /**
-   * Returns the exit code for a group that was rejected with the given error.
-   */
+  /** Returns the exit code for a group that was rejected with the given error. */
   public static ExitCode code(ErrorDetail refusal) {
     return switch (refusal.getCode()) {
       case ERROR_CODE_INVALID -> ExitCode.USAGE;
@@ -168,13 +152,19 @@ public final class GroupStore {
   }
 
   /**
-   * Rejects coordinators that are too old. They would ignore the request fields that mark a spec as validate-only or as a full replacement.
+   * Rejects coordinators that are too old. They would ignore the request fields that mark a spec as
+   * validate-only or as a full replacement.
    */
   private static void insistOnWholeSpecs(HelloResponse hello) {
     if (!hello.getFeaturesList().contains(WHOLE_SPECS)) {
       throw new CommandFailure(
           ExitCode.FAILED,
-          "coordinator " + hello.getCoordinatorId() + " runs version " + hello.getVersion() + ", which does not support applying specs from files; upgrade the coordinators first");
+          "coordinator "
+              + hello.getCoordinatorId()
+              + " runs version "
+              + hello.getVersion()
+              + ", which does not support applying specs from files; upgrade the coordinators"
+              + " first");
     }
   }
 }

@@ -13,15 +13,17 @@ import io.baton.proto.v1.ListLocksResponse;
 import io.baton.proto.v1.ListMembersRequest;
 import io.baton.proto.v1.ListMembersResponse;
 import io.baton.proto.v1.Member;
-import java.util.ArrayList;
+import io.baton.proto.v1.Page;
 import java.util.List;
 
 /**
- * Lists all objects of a kind by reading as many pages as necessary. Its methods block and fail like those of {@link ClusterClient}.
+ * Lists all objects of a kind by reading as many pages as necessary. Its methods block and fail
+ * like those of {@link ClusterClient}.
  */
 public final class PagedLister {
   /**
-   * The maximum number of groups in a status response. The response does not report how many groups it omits.
+   * The maximum number of groups in a status response. The response does not report how many groups
+   * it omits.
    */
   private static final int GROUPS_ANSWERED = 1_000;
 
@@ -34,7 +36,8 @@ public final class PagedLister {
   }
 
   /**
-   * Returns the status with all groups and members. If that takes several requests, the result is not a consistent snapshot.
+   * Returns the status with all groups and members. If that takes several requests, the result is
+   * not a consistent snapshot.
    */
   public GetStatusResponse status() {
     GetStatusRequest request = GetStatusRequest.newBuilder().setLocal(local).build();
@@ -42,7 +45,8 @@ public final class PagedLister {
   }
 
   /**
-   * Adds the omitted groups and members to a status response. It sends no request if the response is complete.
+   * Adds the omitted groups and members to a status response. It sends no request if the response
+   * is complete.
    */
   public GetStatusResponse completed(GetStatusResponse first) {
     GetStatusResponse.Builder status = first.toBuilder();
@@ -55,44 +59,56 @@ public final class PagedLister {
     return status.build();
   }
 
-  private List<Group> groups() {
-    List<Group> all = new ArrayList<>();
+  /** Returns all groups. */
+  List<Group> groups() {
+    return groups(ListGroupsRequest.getDefaultInstance()).getGroupsList();
+  }
+
+  /** Returns all pages of the list as one response. */
+  ListGroupsResponse groups(ListGroupsRequest first) {
+    ListGroupsResponse.Builder all = ListGroupsResponse.newBuilder();
     Pagination.all(
         page -> {
           ListGroupsRequest request =
-              ListGroupsRequest.newBuilder().setLocal(local).setPage(page).build();
+              first.toBuilder().setLocal(local).setPage(sized(page, first.getPage())).build();
           ListGroupsResponse reply = cluster.read(local, stub -> stub.listGroups(request));
-          all.addAll(reply.getGroupsList());
+          all.mergeFrom(reply);
           return reply.getNext();
         });
-    return all;
+    return all.clearNext().build();
   }
 
-  /**
-   * Returns the leases of a group, or of all groups if the name is empty.
-   */
+  /** Returns the leases of a group, or of all groups if the name is empty. */
   public List<Lease> leases(String group) {
-    List<Lease> all = new ArrayList<>();
+    return leases(ListLeasesRequest.newBuilder().setGroup(group).build()).getLeasesList();
+  }
+
+  /** Returns all pages of the list as one response. */
+  ListLeasesResponse leases(ListLeasesRequest first) {
+    ListLeasesResponse.Builder all = ListLeasesResponse.newBuilder();
     Pagination.all(
         page -> {
           ListLeasesRequest request =
-              ListLeasesRequest.newBuilder().setLocal(local).setGroup(group).setPage(page).build();
+              first.toBuilder().setLocal(local).setPage(sized(page, first.getPage())).build();
           ListLeasesResponse reply = cluster.read(local, stub -> stub.listLeases(request));
-          all.addAll(reply.getLeasesList());
+          all.mergeFrom(reply);
           return reply.getNext();
         });
-    return all;
+    return all.clearNext().build();
   }
 
-  /**
-   * Returns the lock holders and waiters of a group, or of all groups if the name is empty.
-   */
+  /** Returns the lock holders and waiters of a group, or of all groups if the name is empty. */
   public ListLocksResponse locks(String group) {
+    return locks(ListLocksRequest.newBuilder().setGroup(group).build());
+  }
+
+  /** Returns all pages of the list as one response. */
+  ListLocksResponse locks(ListLocksRequest first) {
     ListLocksResponse.Builder all = ListLocksResponse.newBuilder();
     Pagination.all(
         page -> {
           ListLocksRequest request =
-              ListLocksRequest.newBuilder().setLocal(local).setGroup(group).setPage(page).build();
+              first.toBuilder().setLocal(local).setPage(sized(page, first.getPage())).build();
           ListLocksResponse reply = cluster.read(local, stub -> stub.listLocks(request));
           all.mergeFrom(reply);
           return reply.getNext();
@@ -100,19 +116,26 @@ public final class PagedLister {
     return all.clearNext().build();
   }
 
-  /**
-   * Returns the present and departed members of a group, or of all groups if the name is empty.
-   */
+  /** Returns the present and departed members of a group, or of all groups if the name is empty. */
   public List<Member> members(String group) {
-    List<Member> all = new ArrayList<>();
+    return members(ListMembersRequest.newBuilder().setGroup(group).build()).getMembersList();
+  }
+
+  /** Returns all pages of the list as one response. */
+  ListMembersResponse members(ListMembersRequest first) {
+    ListMembersResponse.Builder all = ListMembersResponse.newBuilder();
     Pagination.all(
         page -> {
           ListMembersRequest request =
-              ListMembersRequest.newBuilder().setLocal(local).setGroup(group).setPage(page).build();
+              first.toBuilder().setLocal(local).setPage(sized(page, first.getPage())).build();
           ListMembersResponse reply = cluster.read(local, stub -> stub.listMembers(request));
-          all.addAll(reply.getMembersList());
+          all.mergeFrom(reply);
           return reply.getNext();
         });
-    return all;
+    return all.clearNext().build();
+  }
+
+  private static Page sized(Page page, Page requested) {
+    return page.toBuilder().setLimit(requested.getLimit()).build();
   }
 }

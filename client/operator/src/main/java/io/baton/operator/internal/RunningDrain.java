@@ -39,6 +39,7 @@ final class RunningDrain implements Drain {
   }
 
   @Override
+  @SuppressWarnings("deprecation") // response() delegates to this released method
   public DrainResponse begun() {
     return begun;
   }
@@ -88,7 +89,8 @@ final class RunningDrain implements Drain {
   }
 
   /**
-   * Extends the deadline while the drain makes progress. The leader ends a pending release at its deadline, and a forced stop takes one more TTL.
+   * Extends the deadline while the drain makes progress. The leader ends a pending release at its
+   * deadline, and a forced stop takes one more TTL.
    */
   private static Deadline extended(
       Deadline deadline, Duration patience, RemainingLeases before, RemainingLeases left) {
@@ -99,7 +101,8 @@ final class RunningDrain implements Drain {
   }
 
   /**
-   * Reads the remaining leases, and retries until the deadline if the cluster does not respond. The drain stays in effect during a leader election.
+   * Reads the remaining leases, and retries until the deadline if the cluster does not respond. The
+   * drain stays in effect during a leader election.
    */
   private RemainingLeases leftOnceAnswered(Deadline deadline) {
     while (true) {

@@ -14,6 +14,7 @@ import java.util.function.Supplier;
 /**
  * Follows a switchover through the history events, and turns its outcome into a result or an error.
  */
+@SuppressWarnings("deprecation") // response() delegates to the released method begun()
 record RunningSwitchover(
     Supplier<ClusterClient> clients,
     SwitchoverRequest order,
@@ -98,7 +99,8 @@ record RunningSwitchover(
     String to = order.getTo();
     int slot = order.getSlot();
     if (handover.state() == HandoverTracker.State.GROUP_DELETED) {
-      throw new CommandFailure(ExitCode.FAILED, "group " + group + " was deleted during the switchover");
+      throw new CommandFailure(
+          ExitCode.FAILED, "group " + group + " was deleted during the switchover");
     }
     if (handover.state() == HandoverTracker.State.ABORTED) {
       throw new CommandFailure(
@@ -114,14 +116,25 @@ record RunningSwitchover(
     if (handover.state() == HandoverTracker.State.NOT_BEGUN) {
       throw new CommandFailure(
           ExitCode.FAILED,
-          "the switchover of " + HandoverTracker.where(order) + " did not begin: " + handover.why() + "; for details, run: baton explain " + group + (slot == 0 ? "" : " --slot " + slot));
+          "the switchover of "
+              + HandoverTracker.where(order)
+              + " did not begin: "
+              + handover.why()
+              + "; for details, run: baton explain "
+              + group
+              + (slot == 0 ? "" : " --slot " + slot));
     }
     boolean asAsked =
         to.isEmpty() ? !handover.active().equals(begun.getFrom()) : handover.active().equals(to);
     if (!asAsked) {
       throw new CommandFailure(
           ExitCode.FAILED,
-          handover.active() + " is active" + (slot == 0 ? "" : " in slot " + slot) + (to.isEmpty() ? " again" : ", not " + to) + "; for details, run: baton history " + group);
+          handover.active()
+              + " is active"
+              + (slot == 0 ? "" : " in slot " + slot)
+              + (to.isEmpty() ? " again" : ", not " + to)
+              + "; for details, run: baton history "
+              + group);
     }
   }
 }

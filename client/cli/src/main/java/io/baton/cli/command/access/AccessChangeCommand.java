@@ -4,17 +4,13 @@ import io.baton.cli.command.CliContext;
 import io.baton.cli.command.ClusterSubcommand;
 import io.baton.operator.ExitCode;
 import io.baton.operator.internal.ClusterClient;
-import io.baton.proto.v1.AccessServiceGrpc;
-import io.baton.proto.v1.AdminServiceGrpc;
 import io.baton.proto.v1.ChangeAccessRequest;
 import io.baton.proto.v1.ChangeAccessResponse;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/**
- * The base class of subcommands that change accounts or turn access control on or off.
- */
+/** The base class of subcommands that change accounts or turn access control on or off. */
 public abstract class AccessChangeCommand extends ClusterSubcommand {
   @Option(names = "--reason", paramLabel = "TEXT", description = "Reason to record in the history.")
   String reason = "";
@@ -23,19 +19,11 @@ public abstract class AccessChangeCommand extends ClusterSubcommand {
     super(context);
   }
 
-  /**
-   * Returns an access service stub with the same channel and deadline as the admin stub.
-   */
-  static AccessServiceGrpc.AccessServiceBlockingStub beside(
-      AdminServiceGrpc.AdminServiceBlockingStub admin) {
-    return AccessServiceGrpc.newBlockingStub(admin.getChannel())
-        .withDeadline(admin.getCallOptions().getDeadline());
-  }
-
   final ChangeAccessResponse change(ClusterClient cluster, ChangeAccessRequest.Builder request) {
-    return cluster.command(
-        (stub, id) ->
-            beside(stub).changeAccess(request.setId(id).setActor(context.actor(reason)).build()));
+    return context
+        .operator(cluster)
+        .access()
+        .change(request.setActor(context.actor(reason)).build());
   }
 
   final ExitCode tell(ChangeAccessResponse reply, String text) {
@@ -43,7 +31,9 @@ public abstract class AccessChangeCommand extends ClusterSubcommand {
     return ExitCode.OK;
   }
 
-  @Command(name = "revoke", description = "Remove an account and its token, and close its open streams.")
+  @Command(
+      name = "revoke",
+      description = "Remove an account and its token, and close its open streams.")
   public static final class Revoke extends AccessChangeCommand {
     @Parameters(paramLabel = "NAME", description = "Account name.")
     String name = "";
@@ -62,7 +52,9 @@ public abstract class AccessChangeCommand extends ClusterSubcommand {
 
   @Command(
       name = "enable",
-      description = "Enable authorization: reject requests that no account permits. Grant all agents their roles first.")
+      description =
+          "Enable authorization: reject requests that no account permits. Grant all agents their"
+              + " roles first.")
   public static final class Enable extends AccessChangeCommand {
     public Enable(CliContext context) {
       super(context);
@@ -78,7 +70,8 @@ public abstract class AccessChangeCommand extends ClusterSubcommand {
 
   @Command(
       name = "disable",
-      description = "Disable authorization: every authenticated client has full access. Accounts are kept.")
+      description =
+          "Disable authorization: every authenticated client has full access. Accounts are kept.")
   public static final class Disable extends AccessChangeCommand {
     public Disable(CliContext context) {
       super(context);

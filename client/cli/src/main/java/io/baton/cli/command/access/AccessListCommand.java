@@ -5,14 +5,13 @@ import io.baton.cli.command.ClusterSubcommand;
 import io.baton.cli.text.AccessText;
 import io.baton.operator.ExitCode;
 import io.baton.operator.internal.ClusterClient;
-import io.baton.proto.v1.GetAccessRequest;
 import io.baton.proto.v1.GetAccessResponse;
 import picocli.CommandLine.Command;
 
-/**
- * Implements {@code baton access list}.
- */
-@Command(name = "list", description = "List the accounts, and show whether access control is enabled.")
+/** Implements {@code baton access list}. */
+@Command(
+    name = "list",
+    description = "List the accounts, and show whether access control is enabled.")
 public final class AccessListCommand extends ClusterSubcommand {
   public AccessListCommand(CliContext context) {
     super(context);
@@ -20,11 +19,7 @@ public final class AccessListCommand extends ClusterSubcommand {
 
   @Override
   public ExitCode run(ClusterClient cluster) {
-    GetAccessResponse reply =
-        cluster.read(
-            false,
-            stub ->
-                AccessChangeCommand.beside(stub).getAccess(GetAccessRequest.getDefaultInstance()));
+    GetAccessResponse reply = context.operator(cluster).access().get();
     context.print(reply, display -> AccessText.of(reply, display));
     return ExitCode.OK;
   }

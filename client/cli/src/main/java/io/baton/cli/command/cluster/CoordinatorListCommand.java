@@ -23,9 +23,7 @@ import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
-/**
- * Implements {@code baton coordinator list}.
- */
+/** Implements {@code baton coordinator list}. */
 @Command(
     name = "list",
     description = "List the coordinators, with the version of each reachable one.")
@@ -40,8 +38,7 @@ public final class CoordinatorListCommand extends ClusterSubcommand {
   public ExitCode run(ClusterClient cluster) {
     ListCoordinatorsRequest request =
         ListCoordinatorsRequest.newBuilder().setLocal(read.local).build();
-    ListCoordinatorsResponse reply =
-        cluster.read(read.local, stub -> stub.listCoordinators(request));
+    ListCoordinatorsResponse reply = context.operator(cluster).cluster().coordinators(request);
     List<Coordinator> coordinators = reply.getCoordinatorsList();
     Map<String, String> versions = versions(cluster, coordinators);
     if (context.format() == OutputFormat.json) {
@@ -58,7 +55,8 @@ public final class CoordinatorListCommand extends ClusterSubcommand {
   }
 
   /**
-   * Returns the versions by coordinator id. Each coordinator is queried directly, which works with every version and without a leader.
+   * Returns the versions by coordinator id. Each coordinator is queried directly, which works with
+   * every version and without a leader.
    */
   private static Map<String, String> versions(
       ClusterClient cluster, List<Coordinator> coordinators) {

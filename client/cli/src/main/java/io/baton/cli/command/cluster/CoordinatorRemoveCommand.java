@@ -12,17 +12,13 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/**
- * Removes a coordinator from the cluster. Its id cannot be reused.
- */
+/** Removes a coordinator from the cluster. Its id cannot be reused. */
 @Command(
     name = "remove",
     footer = {"", "The default --timeout is 1m."},
     description = "Remove a coordinator permanently. Its id cannot be reused.")
 public final class CoordinatorRemoveCommand extends ClusterSubcommand {
-  /**
-   * Allows time for a leadership transfer, which is needed if the leader is removed.
-   */
+  /** Allows time for a leadership transfer, which is needed if the leader is removed. */
   private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
   @Parameters(paramLabel = "ID", description = "Id of the coordinator to remove.")
@@ -53,7 +49,8 @@ public final class CoordinatorRemoveCommand extends ClusterSubcommand {
             .setId(id)
             .setAllowShrink(allowShrink)
             .build();
-    RemoveCoordinatorResponse reply = cluster.once(stub -> stub.removeCoordinator(request));
+    RemoveCoordinatorResponse reply =
+        context.operator(cluster).cluster().removeCoordinator(request);
     context.print(
         reply,
         reply.getCoordinatorsList(),

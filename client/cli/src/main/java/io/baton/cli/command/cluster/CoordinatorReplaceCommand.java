@@ -18,14 +18,16 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
 /**
- * Adds one coordinator and removes another. Both steps are safe to retry, so the command can be run again after a failure.
+ * Adds one coordinator and removes another. Both steps are safe to retry, so the command can be run
+ * again after a failure.
  */
 @Command(
     name = "replace",
     footer = {"", "The default --timeout is 2m for each step."},
     description = {
       "Replace a coordinator, which may be down, with a new one.",
-      "The new coordinator must already be running, with a new id and an empty data directory. It catches up before it becomes a voter."
+      "The new coordinator must already be running, with a new id and an empty data directory. It"
+          + " catches up before it becomes a voter."
     })
 public final class CoordinatorReplaceCommand extends ClusterSubcommand {
   private static final Duration TIMEOUT = Duration.ofMinutes(2);
@@ -34,7 +36,10 @@ public final class CoordinatorReplaceCommand extends ClusterSubcommand {
   @Parameters(index = "0", paramLabel = "OLD", description = "Id of the coordinator to remove.")
   String old = "";
 
-  @Parameters(index = "1", paramLabel = "NEW", description = "Id of the new coordinator. It must never have been used before.")
+  @Parameters(
+      index = "1",
+      paramLabel = "NEW",
+      description = "Id of the new coordinator. It must never have been used before.")
   String fresh = "";
 
   @Mixin NewCoordinatorOptions coordinator = new NewCoordinatorOptions();
@@ -51,13 +56,13 @@ public final class CoordinatorReplaceCommand extends ClusterSubcommand {
   @Override
   public ExitCode run(ClusterClient cluster) {
     if (old.equals(fresh)) {
-      throw new CommandFailure(ExitCode.USAGE, "NEW: a coordinator id cannot be reused; choose another");
+      throw new CommandFailure(
+          ExitCode.USAGE, "NEW: a coordinator id cannot be reused; choose another");
     }
     if (list(cluster).getCoordinatorsList().stream()
         .noneMatch(known -> known.getId().equals(old))) {
       throw new CommandFailure(
-          ExitCode.NOT_FOUND,
-          "there is no coordinator " + old + "; see: baton coordinator list");
+          ExitCode.NOT_FOUND, "there is no coordinator " + old + "; see: baton coordinator list");
     }
     var unused = coordinator.add(context, cluster, fresh);
     awaitApplied(cluster);
@@ -70,13 +75,16 @@ public final class CoordinatorReplaceCommand extends ClusterSubcommand {
     return ExitCode.OK;
   }
 
-  private static ListCoordinatorsResponse list(ClusterClient cluster) {
-    return cluster.read(
-        false, stub -> stub.listCoordinators(ListCoordinatorsRequest.getDefaultInstance()));
+  private ListCoordinatorsResponse list(ClusterClient cluster) {
+    return context
+        .operator(cluster)
+        .cluster()
+        .coordinators(ListCoordinatorsRequest.getDefaultInstance());
   }
 
   /**
-   * Waits until the new coordinator has applied the log. It becomes a voter as soon as it has received the log, but cannot serve as leader before it has applied it.
+   * Waits until the new coordinator has applied the log. It becomes a voter as soon as it has
+   * received the log, but cannot serve as leader before it has applied it.
    */
   private void awaitApplied(ClusterClient cluster) {
     long revision = list(cluster).getRevision();
@@ -85,14 +93,18 @@ public final class CoordinatorReplaceCommand extends ClusterSubcommand {
       if (deadline.passed()) {
         throw new CommandFailure(
             ExitCode.OUTCOME_OPEN,
-            fresh + " was added, but is lagging or unreachable from this machine; to finish, run: baton coordinator remove " + old);
+            fresh
+                + " was added, but is lagging or unreachable from this machine; to finish, run:"
+                + " baton coordinator remove "
+                + old);
       }
       LockSupport.parkNanos(PAUSE.toNanos());
     }
   }
 
   /**
-   * Removes the old coordinator, with retries. If it is the leader, it first transfers leadership, and the request must be repeated at the new leader.
+   * Removes the old coordinator, with retries. If it is the leader, it first transfers leadership,
+   * and the request must be repeated at the new leader.
    */
   private RemoveCoordinatorResponse remove(ClusterClient cluster) {
     RemoveCoordinatorRequest request =
@@ -103,7 +115,7 @@ public final class CoordinatorReplaceCommand extends ClusterSubcommand {
     Deadline deadline = Deadline.in(requestTimeout());
     while (true) {
       try {
-        return cluster.once(stub -> stub.removeCoordinator(request));
+        return context.operator(cluster).cluster().removeCoordinator(request);
       } catch (CommandFailure failure) {
         boolean passing =
             failure.code() == ExitCode.OUTCOME_OPEN
@@ -112,7 +124,8 @@ public final class CoordinatorReplaceCommand extends ClusterSubcommand {
                     .filter(refusal -> !refusal.field().equals("allow_shrink"))
                     .isPresent();
         if (!passing || deadline.passed()) {
-          throw failure.adding(fresh + " was added; to finish, run: baton coordinator remove " + old);
+          throw failure.adding(
+              fresh + " was added; to finish, run: baton coordinator remove " + old);
         }
         LockSupport.parkNanos(PAUSE.toNanos());
       }

@@ -4,16 +4,14 @@ import io.baton.cli.command.CliContext;
 import io.baton.cli.command.ClusterSubcommand;
 import io.baton.cli.text.LogLevelText;
 import io.baton.files.Spelling;
+import io.baton.operator.ClusterAdmin;
 import io.baton.operator.ExitCode;
 import io.baton.operator.internal.ClusterClient;
 import io.baton.operator.internal.CommandFailure;
-import io.baton.proto.v1.AdminServiceGrpc.AdminServiceBlockingStub;
 import io.baton.proto.v1.Coordinator;
-import io.baton.proto.v1.GetLogLevelsRequest;
 import io.baton.proto.v1.ListCoordinatorsRequest;
 import io.baton.proto.v1.LogLevelsList;
 import io.baton.proto.v1.LogLevelsResponse;
-import io.baton.proto.v1.LoggingServiceGrpc;
 import io.baton.proto.v1.SetLogLevelsRequest;
 import java.time.Duration;
 import java.util.List;
@@ -22,7 +20,8 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /**
- * Shows or changes log levels. Each coordinator is contacted directly, so the command works without a quorum, and continues if a coordinator is down.
+ * Shows or changes log levels. Each coordinator is contacted directly, so the command works without
+ * a quorum, and continues if a coordinator is down.
  */
 @Command(
     name = "log-level",
@@ -34,7 +33,8 @@ public final class LogLevelCommand extends ClusterSubcommand {
   @Parameters(
       paramLabel = "LEVELS",
       description =
-          "Levels to set: off, error, warn, info, debug or trace. Prefix a level with a component (baton, raft or grpc), as in raft=debug. Without a prefix it applies to baton.")
+          "Levels to set: off, error, warn, info, debug or trace. Prefix a level with a component"
+              + " (baton, raft or grpc), as in raft=debug. Without a prefix it applies to baton.")
   List<String> levels = List.of();
 
   @Option(
@@ -46,7 +46,10 @@ public final class LogLevelCommand extends ClusterSubcommand {
   @Option(names = "--reset", description = "Restore the startup log levels now.")
   boolean reset;
 
-  @Option(names = "--coordinator", paramLabel = "ID", description = "Show or change only this coordinator. Default: all coordinators.")
+  @Option(
+      names = "--coordinator",
+      paramLabel = "ID",
+      description = "Show or change only this coordinator. Default: all coordinators.")
   String only = "";
 
   public LogLevelCommand(CliContext context) {
@@ -57,13 +60,15 @@ public final class LogLevelCommand extends ClusterSubcommand {
   public ExitCode run(ClusterClient cluster) {
     if (levels.isEmpty() ? !lasting.isZero() : reset) {
       throw new CommandFailure(
-          ExitCode.USAGE, levels.isEmpty() ? "--for requires LEVELS" : "--reset cannot be combined with LEVELS");
+          ExitCode.USAGE,
+          levels.isEmpty() ? "--for requires LEVELS" : "--reset cannot be combined with LEVELS");
     }
     LogLevelsList.Builder all = LogLevelsList.newBuilder();
     ExitCode outcome = ExitCode.OK;
-    for (Coordinator coordinator : chosen(cluster)) {
-      try (ClusterClient one = context.connectTo(coordinator.getApiAddress())) {
-        all.addCoordinators(one.read(true, this::ask));
+    ClusterAdmin admin = context.operator(cluster).cluster();
+    for (Coordinator coordinator : chosen(admin)) {
+      try {
+        all.addCoordinators(ask(admin, coordinator.getApiAddress()));
       } catch (CommandFailure failure) {
         if (failure.code() == ExitCode.USAGE || failure.code() == ExitCode.PERMISSION) {
           throw failure;
@@ -77,10 +82,9 @@ public final class LogLevelCommand extends ClusterSubcommand {
     return outcome;
   }
 
-  private List<Coordinator> chosen(ClusterClient cluster) {
+  private List<Coordinator> chosen(ClusterAdmin admin) {
     ListCoordinatorsRequest request = ListCoordinatorsRequest.newBuilder().setLocal(true).build();
-    List<Coordinator> all =
-        cluster.read(true, stub -> stub.listCoordinators(request)).getCoordinatorsList();
+    List<Coordinator> all = admin.coordinators(request).getCoordinatorsList();
     List<String> ids = all.stream().map(Coordinator::getId).toList();
     if (!only.isEmpty() && !ids.contains(only)) {
       throw new CommandFailure(
@@ -89,13 +93,11 @@ public final class LogLevelCommand extends ClusterSubcommand {
     return all.stream().filter(one -> only.isEmpty() || one.getId().equals(only)).toList();
   }
 
-  private LogLevelsResponse ask(AdminServiceBlockingStub admin) {
-    LoggingServiceGrpc.LoggingServiceBlockingStub logging =
-        LoggingServiceGrpc.newBlockingStub(admin.getChannel())
-            .withDeadline(admin.getCallOptions().getDeadline());
+  private LogLevelsResponse ask(ClusterAdmin admin, String address) {
     return levels.isEmpty() && !reset
-        ? logging.getLogLevels(GetLogLevelsRequest.getDefaultInstance())
-        : logging.setLogLevels(
+        ? admin.logLevels(address)
+        : admin.setLogLevels(
+            address,
             SetLogLevelsRequest.newBuilder()
                 .setLevels(String.join(",", levels))
                 .setForMillis(lasting.toMillis())

@@ -6,9 +6,7 @@ import io.baton.proto.v1.AddCoordinatorRequest;
 import io.baton.proto.v1.AddCoordinatorResponse;
 import picocli.CommandLine.Option;
 
-/**
- * The options that give the addresses of a new coordinator.
- */
+/** The options that give the addresses of a new coordinator. */
 final class NewCoordinatorOptions {
   @Option(
       names = "--raft",
@@ -24,15 +22,16 @@ final class NewCoordinatorOptions {
       description = "API address of the new coordinator, used by agents and the CLI.")
   String api = "";
 
-  @Option(names = "--http", paramLabel = "HOST:PORT", description = "HTTP address of the new coordinator, used by health probes.")
+  @Option(
+      names = "--http",
+      paramLabel = "HOST:PORT",
+      description = "HTTP address of the new coordinator, used by health probes.")
   String http = "";
 
   @Option(names = "--reason", paramLabel = "TEXT", description = "Reason to record in the history.")
   String reason = "";
 
-  /**
-   * Adds the coordinator. Blocks until it has caught up and is a voter.
-   */
+  /** Adds the coordinator. Blocks until it has caught up and is a voter. */
   AddCoordinatorResponse add(CliContext context, ClusterClient cluster, String id) {
     AddCoordinatorRequest request =
         AddCoordinatorRequest.newBuilder()
@@ -42,6 +41,6 @@ final class NewCoordinatorOptions {
             .setApiAddress(api)
             .setHttpAddress(http)
             .build();
-    return cluster.once(stub -> stub.addCoordinator(request));
+    return context.operator(cluster).cluster().addCoordinator(request);
   }
 }

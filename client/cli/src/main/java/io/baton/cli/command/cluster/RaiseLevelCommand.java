@@ -10,9 +10,7 @@ import io.baton.proto.v1.RaiseLevelResponse;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/**
- * Raises the cluster's feature level, which is the last step of an upgrade.
- */
+/** Raises the cluster's feature level, which is the last step of an upgrade. */
 @Command(
     name = "raise-level",
     description = {
@@ -20,7 +18,9 @@ import picocli.CommandLine.Option;
       "This is the last step of an upgrade. Afterwards you cannot roll back to an older version."
     })
 public final class RaiseLevelCommand extends ClusterSubcommand {
-  @Option(names = "--dry-run", description = "Show whether the feature level can be raised, without raising it.")
+  @Option(
+      names = "--dry-run",
+      description = "Show whether the feature level can be raised, without raising it.")
   boolean dryRun;
 
   @Option(names = "--reason", paramLabel = "TEXT", description = "Reason to record in the history.")
@@ -37,7 +37,7 @@ public final class RaiseLevelCommand extends ClusterSubcommand {
             .setActor(context.actor(reason))
             .setValidateOnly(dryRun)
             .build();
-    RaiseLevelResponse reply = cluster.once(stub -> stub.raiseLevel(request));
+    RaiseLevelResponse reply = context.operator(cluster).cluster().raiseFeatureLevel(request);
     context.print(reply, () -> FeatureLevelText.text(reply));
     return ExitCode.OK;
   }

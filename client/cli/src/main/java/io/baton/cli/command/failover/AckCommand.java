@@ -10,9 +10,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/**
- * Re-enables failover for a group that has exhausted its flap budget.
- */
+/** Re-enables failover for a group that has exhausted its flap budget. */
 @Command(
     name = "ack",
     description = {
@@ -34,8 +32,7 @@ public final class AckCommand extends ClusterSubcommand {
   public ExitCode run(ClusterClient cluster) {
     AcknowledgeRequest request =
         AcknowledgeRequest.newBuilder().setActor(context.actor(reason)).setGroup(group).build();
-    AcknowledgeResponse reply =
-        cluster.command((stub, id) -> stub.acknowledge(request.toBuilder().setId(id).build()));
+    AcknowledgeResponse reply = context.operator(cluster).failovers().acknowledge(request);
     context.print(reply, () -> "The failovers of " + group + " were acknowledged.");
     return ExitCode.OK;
   }

@@ -23,15 +23,15 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/**
- * Implements {@code baton drain}, which moves all leases off a member or a host.
- */
+/** Implements {@code baton drain}, which moves all leases off a member or a host. */
 @Command(
     name = "drain",
     description = {
       "Move all leases off a member or a host, and wait until they have moved.",
       "%n  baton drain GROUP MEMBER%n  baton drain --host HOST%n",
-      "A drained member hands over its leases, and is granted none until it is undrained. The members of a host hand over one after another. A drain never reduces a group's active members below its min-active."
+      "A drained member hands over its leases, and is granted none until it is undrained. The"
+          + " members of a host hand over one after another. A drain never reduces a group's active"
+          + " members below its min-active."
     },
     footer = {
       "",
@@ -52,7 +52,9 @@ public final class DrainCommand extends ClusterSubcommand {
       description = "Revoke each lease without waiting for its holder to finish its work.")
   boolean force;
 
-  @Option(names = "--abort", description = "Abort the pending handovers, and undrain the member or host.")
+  @Option(
+      names = "--abort",
+      description = "Abort the pending handovers, and undrain the member or host.")
   boolean abort;
 
   @Option(
@@ -92,7 +94,7 @@ public final class DrainCommand extends ClusterSubcommand {
     Drain drain = force ? operator.forceDrain(order) : operator.drain(order);
     if (!wait) {
       context.print(
-          drain.begun(),
+          drain.response(),
           () -> target.name() + " is being drained. To see its remaining leases: baton leases");
       if (force) {
         context.notice(LATER_NOT_FORCED);
@@ -134,7 +136,7 @@ public final class DrainCommand extends ClusterSubcommand {
 
   private void report(Drain drain, List<ForcedStop> stops) {
     if (context.json()) {
-      ForcedStopJson.print(context, drain.begun(), PlainJson.of(drain.begun()), stops);
+      ForcedStopJson.print(context, drain.response(), PlainJson.of(drain.response()), stops);
     } else {
       context.tell(DrainText.drained(target.name(), stops));
     }

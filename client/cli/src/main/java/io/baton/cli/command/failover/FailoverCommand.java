@@ -10,9 +10,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/**
- * Implements {@code baton failover}, which triggers a failover manually.
- */
+/** Implements {@code baton failover}, which triggers a failover manually. */
 @Command(
     name = "failover",
     description = {
@@ -26,17 +24,22 @@ public final class FailoverCommand extends ClusterSubcommand {
   @Option(
       names = "--to",
       paramLabel = "MEMBER",
-      description = "Member to promote, even if it is unhealthy or lagging. Default: the best candidate.")
+      description =
+          "Member to promote, even if it is unhealthy or lagging. Default: the best candidate.")
   String to = "";
 
-  @Option(names = "--slot", paramLabel = "N", description = "Slot to fail over, if the group has several. Default: 0.")
+  @Option(
+      names = "--slot",
+      paramLabel = "N",
+      description = "Slot to fail over, if the group has several. Default: 0.")
   int slot;
 
   @Option(
       names = "--holder-is-dead",
       description = {
         "Confirm that the last holder's process is dead, in a group with hold-if-peers-agree.",
-        "Without this option, the last holder may still be active, so only members on its peer list can get the lease."
+        "Without this option, the last holder may still be active, so only members on its peer list"
+            + " can get the lease."
       })
   boolean holderIsDead;
 
@@ -57,12 +60,16 @@ public final class FailoverCommand extends ClusterSubcommand {
             .setTo(to)
             .setHolderIsDead(holderIsDead)
             .build();
-    FailoverResponse reply =
-        cluster.command((stub, id) -> stub.failover(request.toBuilder().setId(id).build()));
+    FailoverResponse reply = context.operator(cluster).failovers().failover(request);
     context.print(
         reply,
         () ->
-            "Started the failover of " + group + ". To follow it: baton watch " + group + " --from-revision " + reply.getRevision());
+            "Started the failover of "
+                + group
+                + ". To follow it: baton watch "
+                + group
+                + " --from-revision "
+                + reply.getRevision());
     return ExitCode.OK;
   }
 }

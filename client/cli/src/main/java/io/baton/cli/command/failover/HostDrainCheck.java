@@ -4,7 +4,6 @@ import io.baton.cli.command.CliContext;
 import io.baton.operator.internal.ClusterClient;
 import io.baton.operator.internal.CommandFailure;
 import io.baton.operator.internal.HostCheck;
-import io.baton.operator.internal.PagedLister;
 import io.baton.proto.v1.Member;
 import java.util.List;
 
@@ -40,7 +39,8 @@ final class HostDrainCheck {
   }
 
   /**
-   * Checks the host again, because the drain may have moved a lease to a member on the same machine that reports no host.
+   * Checks the host again, because the drain may have moved a lease to a member on the same machine
+   * that reports no host.
    */
   void after(String host) {
     if (skip) {
@@ -55,6 +55,6 @@ final class HostDrainCheck {
   }
 
   private List<Member> members() {
-    return new PagedLister(cluster, false).members("");
+    return context.operator(cluster).groups().members("");
   }
 }

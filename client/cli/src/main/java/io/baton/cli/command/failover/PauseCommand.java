@@ -13,14 +13,13 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/**
- * Implements {@code baton pause}, which suspends automatic failover.
- */
+/** Implements {@code baton pause}, which suspends automatic failover. */
 @Command(
     name = "pause",
     description = {
       "Pause automatic failover for a group or the whole cluster.",
-      "While failover is paused, a free slot is granted only to its last holder. Operator commands such as switchover and failover still work."
+      "While failover is paused, a free slot is granted only to its last holder. Operator commands"
+          + " such as switchover and failover still work."
     })
 public final class PauseCommand extends ClusterSubcommand {
   @Parameters(arity = "0..1", paramLabel = "GROUP", description = "Group to pause.")
@@ -51,8 +50,7 @@ public final class PauseCommand extends ClusterSubcommand {
             .setGroup(group)
             .setMillis(length.toMillis())
             .build();
-    PauseResponse reply =
-        client.command((stub, id) -> stub.pause(request.toBuilder().setId(id).build()));
+    PauseResponse reply = context.operator(client).failovers().pause(request);
     String end =
         length.isZero()
             ? " until you run: baton resume " + (cluster ? "--cluster" : group)

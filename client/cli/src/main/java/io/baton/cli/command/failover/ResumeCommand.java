@@ -3,8 +3,8 @@ package io.baton.cli.command.failover;
 import io.baton.cli.command.CliContext;
 import io.baton.cli.command.ClusterSubcommand;
 import io.baton.operator.ExitCode;
+import io.baton.operator.Operator;
 import io.baton.operator.internal.ClusterClient;
-import io.baton.operator.internal.PagedLister;
 import io.baton.proto.v1.GetStatusResponse;
 import io.baton.proto.v1.Group;
 import io.baton.proto.v1.PauseRequest;
@@ -15,10 +15,10 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/**
- * Implements {@code baton resume}, which ends a pause.
- */
-@Command(name = "resume", description = "Resume automatic failover. Pending failovers start immediately.")
+/** Implements {@code baton resume}, which ends a pause. */
+@Command(
+    name = "resume",
+    description = "Resume automatic failover. Pending failovers start immediately.")
 public final class ResumeCommand extends ClusterSubcommand {
   @Parameters(arity = "0..1", paramLabel = "GROUP", description = "Group to resume.")
   String group = "";
@@ -37,19 +37,19 @@ public final class ResumeCommand extends ClusterSubcommand {
   public ExitCode run(ClusterClient client) {
     PauseCommand.requireOne(group, cluster);
     PauseRequest request =
-        PauseRequest.newBuilder()
-            .setActor(context.actor(reason))
-            .setGroup(group)
-            .setResume(true)
-            .build();
-    GetStatusResponse before = new PagedLister(client, false).status();
-    PauseResponse reply =
-        client.command((stub, id) -> stub.pause(request.toBuilder().setId(id).build()));
+        PauseRequest.newBuilder().setActor(context.actor(reason)).setGroup(group).build();
+
+    Operator operator = context.operator(client);
+    GetStatusResponse before = operator.status();
+    PauseResponse reply = operator.failovers().resume(request);
     Optional<String> left = group.isEmpty() ? groupsPaused(before) : clusterPaused(before);
     context.print(
         reply,
         () ->
-            PauseCommand.what(group) + " is no longer paused" + left.map(", but "::concat).orElse("") + ".");
+            PauseCommand.what(group)
+                + " is no longer paused"
+                + left.map(", but "::concat).orElse("")
+                + ".");
     if (context.json()) {
       left.ifPresent(context::notice);
     }
@@ -68,6 +68,8 @@ public final class ResumeCommand extends ClusterSubcommand {
             .filter(Group::hasPaused)
             .map(Group::getName)
             .collect(Collectors.joining(", "));
-    return groups.isEmpty() ? Optional.empty() : Optional.of("these groups are still paused individually: " + groups);
+    return groups.isEmpty()
+        ? Optional.empty()
+        : Optional.of("these groups are still paused individually: " + groups);
   }
 }

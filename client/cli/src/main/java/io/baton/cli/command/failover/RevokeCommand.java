@@ -10,9 +10,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/**
- * Revokes a lease, whether or not another member can take over.
- */
+/** Revokes a lease, whether or not another member can take over. */
 @Command(
     name = "revoke",
     description = {
@@ -29,7 +27,10 @@ public final class RevokeCommand extends ClusterSubcommand {
       description = "Fail unless this member is the active member.")
   String from = "";
 
-  @Option(names = "--slot", paramLabel = "N", description = "Slot whose lease to revoke, if the group has several. Default: 0.")
+  @Option(
+      names = "--slot",
+      paramLabel = "N",
+      description = "Slot whose lease to revoke, if the group has several. Default: 0.")
   int slot;
 
   @Option(
@@ -52,12 +53,16 @@ public final class RevokeCommand extends ClusterSubcommand {
             .setSlot(slot)
             .setFrom(from)
             .build();
-    RevokeResponse reply =
-        cluster.command((stub, id) -> stub.revoke(request.toBuilder().setId(id).build()));
+    RevokeResponse reply = context.operator(cluster).failovers().revoke(request);
     context.print(
         reply,
         () ->
-            "Revoked the lease of " + reply.getFrom() + ". To follow the handover: baton watch " + group + " --from-revision " + reply.getRevision());
+            "Revoked the lease of "
+                + reply.getFrom()
+                + ". To follow the handover: baton watch "
+                + group
+                + " --from-revision "
+                + reply.getRevision());
     return ExitCode.OK;
   }
 }

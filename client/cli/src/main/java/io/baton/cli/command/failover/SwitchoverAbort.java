@@ -6,7 +6,6 @@ import io.baton.operator.internal.ClusterClient;
 import io.baton.operator.internal.CommandFailure;
 import io.baton.operator.internal.EnumNames;
 import io.baton.operator.internal.HandoverTracker;
-import io.baton.operator.internal.PagedLister;
 import io.baton.proto.v1.AbortHandoverRequest;
 import io.baton.proto.v1.AbortHandoverResponse;
 import io.baton.proto.v1.HandoverSelector;
@@ -22,10 +21,9 @@ final class SwitchoverAbort {
   /** Fails if no handover was aborted, so that a script does not assume that the holder stays. */
   static void run(CliContext context, ClusterClient cluster, SwitchoverRequest order) {
     Optional<Lease> lease =
-        new PagedLister(cluster, false)
-            .leases(order.getGroup()).stream()
-                .filter(l -> l.getSlot() == order.getSlot())
-                .findFirst();
+        context.operator(cluster).groups().leases(order.getGroup()).stream()
+            .filter(l -> l.getSlot() == order.getSlot())
+            .findFirst();
     String holder = lease.map(Lease::getMember).orElse("nobody");
     if (!order.getFrom().isEmpty() && !order.getFrom().equals(holder)) {
       throw nothingAborted(order, "the holder is " + holder + ", not " + order.getFrom());
@@ -58,7 +56,10 @@ final class SwitchoverAbort {
     return switch (lease.getRelease().getCause()) {
       case CAUSE_HANDOVER_ABORTED -> "it was already aborted";
       case CAUSE_LEFT, CAUSE_RESIGNED ->
-          lease.getMember() + " is stopping voluntarily (" + EnumNames.of(lease.getRelease().getCause()) + ")";
+          lease.getMember()
+              + " is stopping voluntarily ("
+              + EnumNames.of(lease.getRelease().getCause())
+              + ")";
       default -> "none is pending";
     };
   }

@@ -24,7 +24,8 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /**
- * Implements {@code baton switchover}, a planned handover from the active member to another healthy member.
+ * Implements {@code baton switchover}, a planned handover from the active member to another healthy
+ * member.
  */
 @Command(
     name = "switchover",
@@ -57,14 +58,18 @@ public final class SwitchoverCommand extends ClusterSubcommand {
       description = "Fail unless this member is the active member.")
   String from = "";
 
-  @Option(names = "--slot", paramLabel = "N", description = "Slot to hand over, if the group has several. Default: 0.")
+  @Option(
+      names = "--slot",
+      paramLabel = "N",
+      description = "Slot to hand over, if the group has several. Default: 0.")
   int slot;
 
   @Option(
       names = "--deadline",
       paramLabel = "DURATION",
       description =
-          "How long to wait for the --to member (or any member) to become a candidate before the switchover is canceled. Default: do not wait.")
+          "How long to wait for the --to member (or any member) to become a candidate before the"
+              + " switchover is canceled. Default: do not wait.")
   Duration deadline = Duration.ZERO;
 
   @Option(
@@ -112,7 +117,7 @@ public final class SwitchoverCommand extends ClusterSubcommand {
       return ExitCode.OK;
     }
     Switchover switchover = context.operator(cluster).switchover(order);
-    SwitchoverResponse begun = switchover.begun();
+    SwitchoverResponse begun = switchover.response();
     if (!wait) {
       context.print(begun, () -> announcement(order, begun));
       return ExitCode.OK;
@@ -144,9 +149,7 @@ public final class SwitchoverCommand extends ClusterSubcommand {
         ReleaseDescriptions.options(HandoverTracker.command(order, begun)));
   }
 
-  /**
-   * Returns the machine-readable result of a completed switchover.
-   */
+  /** Returns the machine-readable result of a completed switchover. */
   private JsonObject done(SwitchoverResponse begun, Switchover.Result result) {
     JsonObject json = new JsonObject();
     json.addProperty("group", group);
@@ -169,21 +172,25 @@ public final class SwitchoverCommand extends ClusterSubcommand {
     }
   }
 
-  /**
-   * Returns the default timeout: the wait for a candidate, plus the usual time for a handover.
-   */
+  /** Returns the default timeout: the wait for a candidate, plus the usual time for a handover. */
   static Duration patienceByDefault(Duration deadline) {
     return deadline.plus(HANDOVER);
   }
 
   /**
-   * Returns the message for {@code --no-wait}. It is not yet known whether the switchover must wait for a candidate, so the wording covers both cases.
+   * Returns the message for {@code --no-wait}. It is not yet known whether the switchover must wait
+   * for a candidate, so the wording covers both cases.
    */
   private String announcement(SwitchoverRequest order, SwitchoverResponse begun) {
     String what =
         deadline.isZero()
             ? " is stepping down" + (slot == 0 ? "" : " from " + HandoverTracker.where(order))
-            : " will hand over " + HandoverTracker.where(order) + " if " + (to.isEmpty() ? "another member" : to) + " is a candidate within " + TimeFormats.setting(deadline.toMillis());
+            : " will hand over "
+                + HandoverTracker.where(order)
+                + " if "
+                + (to.isEmpty() ? "another member" : to)
+                + " is a candidate within "
+                + TimeFormats.setting(deadline.toMillis());
     return begun.getFrom() + what + ". Follow the handover: " + HandoverTracker.watch(order, begun);
   }
 
@@ -194,12 +201,14 @@ public final class SwitchoverCommand extends ClusterSubcommand {
   }
 
   /**
-   * Returns why the switchover is waiting. This is informational, so a failed request returns an empty string.
+   * Returns why the switchover is waiting. This is informational, so a failed request returns an
+   * empty string.
    */
   private String whyItWaits(ClusterClient cluster) {
     ExplainRequest request = ExplainRequest.newBuilder().setGroup(group).setSlot(slot).build();
     try {
-      String why = ExplanationText.whyNot(to, cluster.read(false, stub -> stub.explain(request)));
+      String why =
+          ExplanationText.whyNot(to, context.operator(cluster).failovers().explain(request));
       return why.isEmpty() ? "" : ": " + why;
     } catch (CommandFailure unknown) {
       return "";

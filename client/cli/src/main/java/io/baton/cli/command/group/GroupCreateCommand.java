@@ -5,22 +5,22 @@ import io.baton.cli.command.ClusterSubcommand;
 import io.baton.cli.text.GroupText;
 import io.baton.operator.ExitCode;
 import io.baton.operator.internal.ClusterClient;
-import io.baton.operator.internal.FeatureLevels;
 import io.baton.proto.v1.CreateGroupRequest;
 import io.baton.proto.v1.CreateGroupResponse;
 import io.baton.proto.v1.GroupSpec;
-import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/**
- * Creates a group. Members cannot join a group before it exists.
- */
-@Command(name = "create", description = "Create a group. Omitted settings are set to their defaults.")
+/** Creates a group. Members cannot join a group before it exists. */
+@Command(
+    name = "create",
+    description = "Create a group. Omitted settings are set to their defaults.")
 public final class GroupCreateCommand extends ClusterSubcommand {
-  @Parameters(paramLabel = "NAME", description = "Group name, consisting of a-z, 0-9, '.', '_' and '-'.")
+  @Parameters(
+      paramLabel = "NAME",
+      description = "Group name, consisting of a-z, 0-9, '.', '_' and '-'.")
   String name = "";
 
   @Mixin ModeOptions mode = new ModeOptions();
@@ -37,15 +37,13 @@ public final class GroupCreateCommand extends ClusterSubcommand {
   @Override
   public ExitCode run(ClusterClient cluster) {
     GroupSpec wanted = mode.applyTo(spec.spec());
-    FeatureLevels.requireSupportFor(List.of(wanted), cluster);
     CreateGroupRequest request =
         CreateGroupRequest.newBuilder()
             .setActor(context.actor(reason))
             .setName(name)
             .setSpec(wanted)
             .build();
-    CreateGroupResponse reply =
-        cluster.command((stub, id) -> stub.createGroup(request.toBuilder().setId(id).build()));
+    CreateGroupResponse reply = context.operator(cluster).groups().create(request);
     context.print(reply, () -> GroupText.describe(reply.getGroup()));
     context.warnings(reply.getGroup());
     return ExitCode.OK;

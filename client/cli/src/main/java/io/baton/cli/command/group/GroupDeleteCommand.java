@@ -4,9 +4,9 @@ import io.baton.cli.command.CliContext;
 import io.baton.cli.command.ClusterSubcommand;
 import io.baton.cli.text.ListTables;
 import io.baton.operator.ExitCode;
+import io.baton.operator.GroupAdmin;
 import io.baton.operator.internal.ClusterClient;
 import io.baton.operator.internal.CommandFailure;
-import io.baton.operator.internal.PagedLister;
 import io.baton.proto.v1.DeleteGroupRequest;
 import io.baton.proto.v1.DeleteGroupResponse;
 import io.baton.proto.v1.Lease;
@@ -15,9 +15,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/**
- * Deletes a group. Its members are removed, and its active member steps down.
- */
+/** Deletes a group. Its members are removed, and its active member steps down. */
 @Command(name = "delete", description = "Delete a group. Its active member steps down.")
 public final class GroupDeleteCommand extends ClusterSubcommand {
   @Parameters(paramLabel = "NAME", description = "Group name.")
@@ -44,7 +42,10 @@ public final class GroupDeleteCommand extends ClusterSubcommand {
   @Override
   public ExitCode run(ClusterClient cluster) {
     boolean ask = !yes && context.shell().interactive();
-    if (ask && !context.shell().confirmed("Delete group " + name + "? Its active member will step down.")) {
+    if (ask
+        && !context
+            .shell()
+            .confirmed("Delete group " + name + "? Its active member will step down.")) {
       throw new CommandFailure(ExitCode.FAILED, "nothing was deleted");
     }
     DeleteGroupRequest request =
@@ -53,9 +54,9 @@ public final class GroupDeleteCommand extends ClusterSubcommand {
             .setName(name)
             .setIfRevision(ifRevision)
             .build();
-    List<Lease> ended = new PagedLister(cluster, false).leases(name);
-    DeleteGroupResponse reply =
-        cluster.command((stub, id) -> stub.deleteGroup(request.toBuilder().setId(id).build()));
+    GroupAdmin groups = context.operator(cluster).groups();
+    List<Lease> ended = groups.leases(name);
+    DeleteGroupResponse reply = groups.delete(request);
     if (!ended.isEmpty()) {
       context.notice(
           ListTables.actives(ended) + " was active in group " + name + ", and must now stop");
@@ -63,7 +64,11 @@ public final class GroupDeleteCommand extends ClusterSubcommand {
     context.print(
         reply,
         () ->
-            "Group " + name + " is being deleted (revision " + reply.getRevision() + "); the name can be reused once its lease has ended.");
+            "Group "
+                + name
+                + " is being deleted (revision "
+                + reply.getRevision()
+                + "); the name can be reused once its lease has ended.");
     return ExitCode.OK;
   }
 }

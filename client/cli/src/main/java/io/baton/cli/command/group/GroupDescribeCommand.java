@@ -13,9 +13,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
-/**
- * Shows one group in full, including the spec revision for {@code --if-revision}.
- */
+/** Shows one group in full, including the spec revision for {@code --if-revision}. */
 @Command(
     name = "describe",
     description = {
@@ -36,7 +34,7 @@ public final class GroupDescribeCommand extends ClusterSubcommand {
   public ExitCode run(ClusterClient cluster) {
     GetGroupRequest request =
         GetGroupRequest.newBuilder().setLocal(read.local).setName(name).build();
-    GetGroupResponse reply = cluster.read(read.local, stub -> stub.getGroup(request));
+    GetGroupResponse reply = context.operator(cluster).groups().get(request);
     Group group = reply.getGroup();
     context.printGroup(reply, group, display -> GroupText.describe(group));
     context.warnOfOldNews(cluster, read);

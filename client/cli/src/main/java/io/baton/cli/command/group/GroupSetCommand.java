@@ -8,7 +8,6 @@ import io.baton.operator.internal.ClusterClient;
 import io.baton.operator.internal.CommandFailure;
 import io.baton.operator.internal.FeatureLevels;
 import io.baton.operator.internal.TimeFormats;
-import io.baton.proto.v1.GetGroupRequest;
 import io.baton.proto.v1.UpdateGroupRequest;
 import io.baton.proto.v1.UpdateGroupResponse;
 import java.util.List;
@@ -17,10 +16,10 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/**
- * Implements {@code baton group set}, which changes individual settings of a group's spec.
- */
-@Command(name = "set", description = "Change settings of a group. Omitted settings keep their values.")
+/** Implements {@code baton group set}, which changes individual settings of a group's spec. */
+@Command(
+    name = "set",
+    description = "Change settings of a group. Omitted settings keep their values.")
 public final class GroupSetCommand extends ClusterSubcommand {
   @Parameters(paramLabel = "NAME", description = "Group name.")
   String name = "";
@@ -45,7 +44,8 @@ public final class GroupSetCommand extends ClusterSubcommand {
     if (spec.isEmpty()) {
       throw new CommandFailure(
           ExitCode.USAGE,
-          "nothing to set; specify --ttl, --promote-deadline, --demote-deadline or --on-demote-deadline");
+          "nothing to set; specify --ttl, --promote-deadline, --demote-deadline or"
+              + " --on-demote-deadline");
     }
     FeatureLevels.requireSupportFor(List.of(spec.spec()), cluster);
     UpdateGroupRequest request =
@@ -56,19 +56,21 @@ public final class GroupSetCommand extends ClusterSubcommand {
             .setIfRevision(ifRevision)
             .build();
     long oldTtlMillis = spec.ttl.isZero() ? 0 : ttlMillis(cluster);
+    // GroupAdmin.update would repeat the feature level check, which must precede the read above.
     UpdateGroupResponse reply =
         cluster.command((stub, id) -> stub.updateGroup(request.toBuilder().setId(id).build()));
     context.print(reply, () -> GroupText.describe(reply.getGroup()));
     if (spec.ttl.toMillis() < oldTtlMillis) {
       context.notice(
-          "no lease expires under the new TTL until the old TTL (" + TimeFormats.setting(oldTtlMillis) + ") has passed");
+          "no lease expires under the new TTL until the old TTL ("
+              + TimeFormats.setting(oldTtlMillis)
+              + ") has passed");
     }
     context.warnings(reply.getGroup());
     return ExitCode.OK;
   }
 
   private long ttlMillis(ClusterClient cluster) {
-    GetGroupRequest request = GetGroupRequest.newBuilder().setName(name).build();
-    return cluster.read(false, stub -> stub.getGroup(request)).getGroup().getSpec().getTtlMillis();
+    return context.operator(cluster).groups().get(name).getSpec().getTtlMillis();
   }
 }

@@ -13,9 +13,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/**
- * Implements {@code baton explain}, which shows how the active member is chosen.
- */
+/** Implements {@code baton explain}, which shows how the active member is chosen. */
 @Command(
     name = "explain",
     description = "Explain which rule selects or excludes each member of a group.")
@@ -27,7 +25,8 @@ public final class ExplainCommand extends ClusterSubcommand {
       names = "--slot",
       paramLabel = "N",
       description =
-          "Slot to explain, if the group has several. Default: 0. In an all-active group whose slot 0 is free, the default is the slot that would be granted next.")
+          "Slot to explain, if the group has several. Default: 0. In an all-active group whose slot"
+              + " 0 is free, the default is the slot that would be granted next.")
   int slot;
 
   @Option(
@@ -51,7 +50,7 @@ public final class ExplainCommand extends ClusterSubcommand {
             .setSlot(slot)
             .setAtRevision(at)
             .build();
-    ExplainResponse reply = cluster.read(read.local, stub -> stub.explain(request));
+    ExplainResponse reply = context.operator(cluster).failovers().explain(request);
     context.print(reply, display -> ExplanationText.of(group, slot, reply, display));
     context.warnOfOldNews(cluster, read);
     return ExitCode.OK;

@@ -6,15 +6,12 @@ import io.baton.cli.command.ReadOptions;
 import io.baton.cli.text.ListTables;
 import io.baton.operator.ExitCode;
 import io.baton.operator.internal.ClusterClient;
-import io.baton.operator.internal.Pagination;
 import io.baton.proto.v1.ListGroupsRequest;
 import io.baton.proto.v1.ListGroupsResponse;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
-/**
- * Implements {@code baton groups} and {@code baton group list}.
- */
+/** Implements {@code baton groups} and {@code baton group list}. */
 @Command(
     name = "groups",
     description = {"List the groups.", "With -o yaml, the output is a group file for baton apply."})
@@ -27,16 +24,8 @@ public final class GroupsCommand extends ClusterSubcommand {
 
   @Override
   public ExitCode run(ClusterClient cluster) {
-    ListGroupsResponse.Builder all = ListGroupsResponse.newBuilder();
-    Pagination.all(
-        page -> {
-          ListGroupsRequest request =
-              ListGroupsRequest.newBuilder().setLocal(read.local).setPage(page).build();
-          ListGroupsResponse reply = cluster.read(read.local, stub -> stub.listGroups(request));
-          all.mergeFrom(reply);
-          return reply.getNext();
-        });
-    ListGroupsResponse reply = all.clearNext().build();
+    ListGroupsRequest request = ListGroupsRequest.newBuilder().setLocal(read.local).build();
+    ListGroupsResponse reply = context.operator(cluster).groups().list(request);
     context.printGroups(
         reply, reply.getGroupsList(), display -> ListTables.groups(reply.getGroupsList(), display));
     context.warnOfOldNews(cluster, read);

@@ -25,21 +25,24 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/**
- * Implements {@code baton history}, which lists past events in chronological order.
- */
+/** Implements {@code baton history}, which lists past events in chronological order. */
 @Command(name = "history", description = "List past events and their causes, oldest first.")
 public final class HistoryCommand extends ClusterSubcommand {
   @Parameters(arity = "0..1", paramLabel = "GROUP", description = "Show only events of this group.")
   String group = "";
 
-  @Option(names = "--group", paramLabel = "GROUP", description = "Show only events of this group. Equivalent to the GROUP argument.")
+  @Option(
+      names = "--group",
+      paramLabel = "GROUP",
+      description = "Show only events of this group. Equivalent to the GROUP argument.")
   String groupOption = "";
 
   @Option(
       names = "--since",
       paramLabel = "TIME",
-      description = "Show only events at or after this time: 30m, 1d, yesterday, 08:15 or '2026-11-21 08:15'.")
+      description =
+          "Show only events at or after this time: 30m, 1d, yesterday, 08:15 or '2026-11-21"
+              + " 08:15'.")
   Instant since = Instant.EPOCH;
 
   @Option(
@@ -48,7 +51,10 @@ public final class HistoryCommand extends ClusterSubcommand {
       description = "Show only events at or before this time, in the same formats as --since.")
   Instant until = Instant.MAX;
 
-  @Option(names = "--member", paramLabel = "MEMBER", description = "Show only events of this member.")
+  @Option(
+      names = "--member",
+      paramLabel = "MEMBER",
+      description = "Show only events of this member.")
   String member = "";
 
   @Option(
@@ -58,9 +64,7 @@ public final class HistoryCommand extends ClusterSubcommand {
       description = "Show only events with one of these causes, such as SESSION_EXPIRED,FORCED.")
   List<Cause> causes = new ArrayList<>();
 
-  @Option(
-      names = "--handovers",
-      description = "Show only completed handovers, one per row.")
+  @Option(names = "--handovers", description = "Show only completed handovers, one per row.")
   boolean handovers;
 
   @Option(
@@ -99,7 +103,8 @@ public final class HistoryCommand extends ClusterSubcommand {
             member,
             Set.copyOf(causes),
             handovers);
-    ListEventsResponse found = HistoryPages.read(cluster, question, filter, limit);
+    ListEventsResponse found =
+        HistoryPages.read(context.operator(cluster).history(), question, filter, limit);
     List<Event> events = new ArrayList<>(found.getEventsList());
     if (newestFirst) {
       Collections.reverse(events);
@@ -110,7 +115,8 @@ public final class HistoryCommand extends ClusterSubcommand {
         display -> table(events, display));
     boolean more = events.size() == limit && found.getNextRevision() != 0;
     if (newestFirst && since.isAfter(Instant.EPOCH) && more) {
-      context.notice("showing only the newest " + limit + " events; for more, use -n " + 10 * limit);
+      context.notice(
+          "showing only the newest " + limit + " events; for more, use -n " + 10 * limit);
     }
     sayWhatIsGone(cluster, found);
     if (events.isEmpty() && !group.isEmpty() && cluster.lacksGroup(group)) {
@@ -142,7 +148,8 @@ public final class HistoryCommand extends ClusterSubcommand {
   }
 
   /**
-   * Returns whether the query reaches into the compacted part of the history, of which only some events are retained.
+   * Returns whether the query reaches into the compacted part of the history, of which only some
+   * events are retained.
    */
   private boolean isBefore(ListEventsResponse found, long compacted) {
     return fromRevision == 0
@@ -156,24 +163,33 @@ public final class HistoryCommand extends ClusterSubcommand {
     if (found.getLastingRevision() != 0 && found.getLastingRevision() <= compacted) {
       if (isBefore(found, compacted) || oldest.isPresent()) {
         context.notice(
-            "up to revision " + compacted + ", the history retains only changes of the active member, membership changes and operator actions; the oldest retained event is at revision " + found.getLastingRevision());
+            "up to revision "
+                + compacted
+                + ", the history retains only changes of the active member, membership changes and"
+                + " operator actions; the oldest retained event is at revision "
+                + found.getLastingRevision());
       }
     } else if (fromRevision != 0 && fromRevision <= compacted) {
       context.notice("events up to revision " + compacted + " have been compacted");
     } else if (oldest.isPresent()) {
       context.notice(
-          "the history starts at " + TimeFormats.instant(oldest.get().getAtMillis()) + "; events up to revision " + compacted + " have been compacted");
+          "the history starts at "
+              + TimeFormats.instant(oldest.get().getAtMillis())
+              + "; events up to revision "
+              + compacted
+              + " have been compacted");
     }
   }
 
   /**
-   * Returns the oldest uncompacted event if the query read all pages and that event is later than {@code --since}.
+   * Returns the oldest uncompacted event if the query read all pages and that event is later than
+   * {@code --since}.
    */
   private Optional<Event> oldestAfterSince(ClusterClient cluster, ListEventsResponse found) {
     long compacted = found.getCompactedRevision();
     return compacted == 0 || !since.isAfter(Instant.EPOCH) || found.getNextRevision() != 0
         ? Optional.empty()
-        : HistoryPages.first(cluster, read.local, compacted + 1)
+        : HistoryPages.first(context.operator(cluster).history(), read.local, compacted + 1)
             .filter(oldest -> oldest.getAtMillis() > since.toEpochMilli());
   }
 }

@@ -1,6 +1,6 @@
 package io.baton.cli.command.inspect;
 
-import io.baton.operator.internal.ClusterClient;
+import io.baton.operator.EventHistory;
 import io.baton.proto.v1.Event;
 import io.baton.proto.v1.ListEventsRequest;
 import io.baton.proto.v1.ListEventsResponse;
@@ -10,20 +10,21 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Reads the history page by page, until enough events match or no further event can match. A short or empty page is not necessarily the last one.
+ * Reads the history page by page, until enough events match or no further event can match. A short
+ * or empty page is not necessarily the last one.
  */
 final class HistoryPages {
   private static final int PAGE = 1_000;
 
-  private final ClusterClient cluster;
+  private final EventHistory history;
   private final ListEventsRequest question;
   private final HistoryFilter filter;
   private final int limit;
   private final List<Event> found = new ArrayList<>();
 
   private HistoryPages(
-      ClusterClient cluster, ListEventsRequest question, HistoryFilter filter, int limit) {
-    this.cluster = cluster;
+      EventHistory history, ListEventsRequest question, HistoryFilter filter, int limit) {
+    this.history = history;
     this.question = question;
     this.filter = filter;
     this.limit = limit;
@@ -31,37 +32,37 @@ final class HistoryPages {
 
   /**
    * Returns the matching events in the order that the request specifies.
+   *
    * @param limit the maximum number of events
    */
   static ListEventsResponse read(
-      ClusterClient cluster, ListEventsRequest question, HistoryFilter filter, int limit) {
-    return new HistoryPages(cluster, question, filter, limit).read();
+      EventHistory history, ListEventsRequest question, HistoryFilter filter, int limit) {
+    return new HistoryPages(history, question, filter, limit).read();
   }
 
-  /**
-   * Returns the first event of any group at or after the given revision.
-   */
-  static Optional<Event> first(ClusterClient cluster, boolean local, long from) {
+  /** Returns the first event of any group at or after the given revision. */
+  static Optional<Event> first(EventHistory history, boolean local, long from) {
     ListEventsRequest request =
         ListEventsRequest.newBuilder().setLocal(local).setFromRevision(from).setLimit(1).build();
-    return page(cluster, request).getEventsList().stream().findFirst();
+    return history.page(request).getEventsList().stream().findFirst();
   }
 
   /**
-   * Returns the given group's retained events from the compacted history, followed by the uncompacted events of all groups.
+   * Returns the given group's retained events from the compacted history, followed by the
+   * uncompacted events of all groups.
    */
-  static ListEventsResponse around(ClusterClient cluster, boolean local, String group) {
+  static ListEventsResponse around(EventHistory history, boolean local, String group) {
     ListEventsRequest all = ListEventsRequest.newBuilder().setLocal(local).build();
-    HistoryPages pages = new HistoryPages(cluster, all, HistoryFilter.ALL, Integer.MAX_VALUE);
+    HistoryPages pages = new HistoryPages(history, all, HistoryFilter.ALL, Integer.MAX_VALUE);
     ListEventsResponse first = pages.page(0);
     long compacted = first.getCompactedRevision();
     if (first.getLastingRevision() == 0 || compacted == 0) {
       return pages.readOn(first);
     }
-    ListEventsResponse whole = from(cluster, all.toBuilder().setFromRevision(compacted + 1));
+    ListEventsResponse whole = from(history, all.toBuilder().setFromRevision(compacted + 1));
     ListEventsResponse older =
         from(
-            cluster,
+            history,
             all.toBuilder().setGroup(group).setFromRevision(compacted).setNewestFirst(true));
     List<Event> events = new ArrayList<>(older.getEventsList());
     Collections.reverse(events);
@@ -69,8 +70,8 @@ final class HistoryPages {
     return whole.toBuilder().clearEvents().addAllEvents(events).build();
   }
 
-  private static ListEventsResponse from(ClusterClient cluster, ListEventsRequest.Builder all) {
-    return read(cluster, all.build(), HistoryFilter.ALL, Integer.MAX_VALUE);
+  private static ListEventsResponse from(EventHistory history, ListEventsRequest.Builder all) {
+    return read(history, all.build(), HistoryFilter.ALL, Integer.MAX_VALUE);
   }
 
   private ListEventsResponse read() {
@@ -88,7 +89,7 @@ final class HistoryPages {
   }
 
   private ListEventsResponse page(long from) {
-    return page(cluster, question.toBuilder().setFromRevision(from).setLimit(pageSize()).build());
+    return history.page(question.toBuilder().setFromRevision(from).setLimit(pageSize()).build());
   }
 
   private int pageSize() {
@@ -96,7 +97,8 @@ final class HistoryPages {
   }
 
   /**
-   * Collects the page's matching events. Returns the revision at which the next page starts, or 0 if there is nothing more to read.
+   * Collects the page's matching events. Returns the revision at which the next page starts, or 0
+   * if there is nothing more to read.
    */
   private long take(ListEventsResponse page) {
     for (Event event : page.getEventsList()) {
@@ -111,9 +113,5 @@ final class HistoryPages {
       }
     }
     return page.getNextRevision();
-  }
-
-  private static ListEventsResponse page(ClusterClient cluster, ListEventsRequest request) {
-    return cluster.read(request.getLocal(), stub -> stub.listEvents(request));
   }
 }

@@ -6,16 +6,13 @@ import io.baton.cli.command.ReadOptions;
 import io.baton.cli.text.ListTables;
 import io.baton.operator.ExitCode;
 import io.baton.operator.internal.ClusterClient;
-import io.baton.operator.internal.Pagination;
 import io.baton.proto.v1.ListLeasesRequest;
 import io.baton.proto.v1.ListLeasesResponse;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
-/**
- * Implements {@code baton leases}.
- */
+/** Implements {@code baton leases}. */
 @Command(name = "leases", description = "List the leases with their holders and epochs.")
 public final class LeasesCommand extends ClusterSubcommand {
   @Parameters(arity = "0..1", paramLabel = "GROUP", description = "Show only leases of this group.")
@@ -29,20 +26,9 @@ public final class LeasesCommand extends ClusterSubcommand {
 
   @Override
   public ExitCode run(ClusterClient cluster) {
-    ListLeasesResponse.Builder all = ListLeasesResponse.newBuilder();
-    Pagination.all(
-        page -> {
-          ListLeasesRequest request =
-              ListLeasesRequest.newBuilder()
-                  .setLocal(read.local)
-                  .setGroup(group)
-                  .setPage(page)
-                  .build();
-          ListLeasesResponse reply = cluster.read(read.local, stub -> stub.listLeases(request));
-          all.mergeFrom(reply);
-          return reply.getNext();
-        });
-    ListLeasesResponse reply = all.clearNext().build();
+    ListLeasesRequest request =
+        ListLeasesRequest.newBuilder().setLocal(read.local).setGroup(group).build();
+    ListLeasesResponse reply = context.operator(cluster).groups().leases(request);
     context.print(
         reply, reply.getLeasesList(), display -> ListTables.leases(reply.getLeasesList(), display));
     context.warnOfOldNews(cluster, read);

@@ -6,15 +6,13 @@ import io.baton.cli.command.ReadOptions;
 import io.baton.cli.text.ListTables;
 import io.baton.operator.ExitCode;
 import io.baton.operator.internal.ClusterClient;
-import io.baton.operator.internal.PagedLister;
+import io.baton.proto.v1.ListLocksRequest;
 import io.baton.proto.v1.ListLocksResponse;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
-/**
- * Implements {@code baton locks}, which shows the queue of each lock that is in use.
- */
+/** Implements {@code baton locks}, which shows the queue of each lock that is in use. */
 @Command(name = "locks", description = "List the locks with their holders and waiters.")
 public final class LocksCommand extends ClusterSubcommand {
   @Parameters(arity = "0..1", paramLabel = "GROUP", description = "Show only locks of this group.")
@@ -28,7 +26,9 @@ public final class LocksCommand extends ClusterSubcommand {
 
   @Override
   public ExitCode run(ClusterClient cluster) {
-    ListLocksResponse reply = new PagedLister(cluster, read.local).locks(group);
+    ListLocksRequest request =
+        ListLocksRequest.newBuilder().setLocal(read.local).setGroup(group).build();
+    ListLocksResponse reply = context.operator(cluster).groups().locks(request);
     context.print(
         reply, reply.getClaimsList(), display -> ListTables.locks(reply.getClaimsList(), display));
     context.warnOfOldNews(cluster, read);

@@ -24,15 +24,15 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/**
- * Implements {@code baton status}.
- */
+/** Implements {@code baton status}. */
 @Command(
     name = "status",
     description = "Show the coordinators, groups and members, and any problems.",
     footer = {
       "",
-      "Exit codes with --check: 0 OK, 10 WARNING (a member is active, but something needs attention), 11 DOWN (a group has no active member), 3 no coordinator reachable, 4 no quorum, 6 no such group."
+      "Exit codes with --check: 0 OK, 10 WARNING (a member is active, but something needs"
+          + " attention), 11 DOWN (a group has no active member), 3 no coordinator reachable, 4 no"
+          + " quorum, 6 no such group."
     })
 public final class StatusCommand extends ClusterSubcommand {
   @Parameters(arity = "0..1", paramLabel = "GROUP", description = "Show only this group.")
@@ -40,7 +40,8 @@ public final class StatusCommand extends ClusterSubcommand {
 
   @Option(
       names = "--check",
-      description = "Print only the health and the problems, and report the health in the exit code.")
+      description =
+          "Print only the health and the problems, and report the health in the exit code.")
   boolean check;
 
   @Mixin ReadOptions read = new ReadOptions();
@@ -75,7 +76,8 @@ public final class StatusCommand extends ClusterSubcommand {
   }
 
   /**
-   * Returns the feature level that the cluster could be raised to, or 0 if there is none or it cannot be determined.
+   * Returns the feature level that the cluster could be raised to, or 0 if there is none or it
+   * cannot be determined.
    */
   private int possibleLevel(ClusterClient cluster, GetStatusResponse status) {
     if (read.local || status.getLatestLevel() <= status.getFeatureLevel()) {
@@ -83,7 +85,7 @@ public final class StatusCommand extends ClusterSubcommand {
     }
     RaiseLevelRequest request = RaiseLevelRequest.newBuilder().setValidateOnly(true).build();
     try {
-      int possible = cluster.once(stub -> stub.raiseLevel(request)).getPossible();
+      int possible = context.operator(cluster).cluster().raiseFeatureLevel(request).getPossible();
       return possible > status.getFeatureLevel() ? possible : 0;
     } catch (CommandFailure unknown) {
       return 0;
@@ -116,9 +118,9 @@ public final class StatusCommand extends ClusterSubcommand {
         .build();
   }
 
-  static GetStatusResponse ask(ClusterClient cluster, boolean local) {
+  static GetStatusResponse ask(Operator operator, boolean local) {
     GetStatusRequest request = GetStatusRequest.newBuilder().setLocal(local).build();
-    return cluster.read(local, stub -> stub.getStatus(request));
+    return operator.cluster().overview(request);
   }
 
   static Set<String> answering(ClusterClient cluster, GetStatusResponse status) {

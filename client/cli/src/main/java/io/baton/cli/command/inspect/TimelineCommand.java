@@ -11,13 +11,11 @@ import io.baton.cli.timeline.TimelineText;
 import io.baton.operator.ExitCode;
 import io.baton.operator.internal.ClusterClient;
 import io.baton.operator.internal.CommandFailure;
-import io.baton.operator.internal.Pagination;
 import io.baton.proto.v1.Event;
 import io.baton.proto.v1.GetGroupRequest;
 import io.baton.proto.v1.GetStatusRequest;
 import io.baton.proto.v1.ListEventsResponse;
 import io.baton.proto.v1.ListMembersRequest;
-import io.baton.proto.v1.ListMembersResponse;
 import io.baton.proto.v1.Member;
 import java.time.Duration;
 import java.time.Instant;
@@ -30,25 +28,26 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/**
- * Implements {@code baton timeline}, which draws the roles of a group's members over time.
- */
+/** Implements {@code baton timeline}, which draws the roles of a group's members over time. */
 @Command(
     name = "timeline",
     description = {
       "Show the roles of a group's members over time.",
-      "The diagram is built from the history. Each row is a member and each column a time step. The changes of the active member are listed below it."
+      "The diagram is built from the history. Each row is a member and each column a time step. The"
+          + " changes of the active member are listed below it."
     },
     footer = {
       "",
-      "Exit codes: 0 success, 2 usage error, 3 no coordinator reachable, 4 no leader or quorum, 6 no such group in the cluster or its history."
+      "Exit codes: 0 success, 2 usage error, 3 no coordinator reachable, 4 no leader or quorum, 6"
+          + " no such group in the cluster or its history."
     })
 public final class TimelineCommand extends ClusterSubcommand {
   private static final int LEAST_WIDTH = 40;
   private static final int MOST_WIDTH = 1_000;
 
   /**
-   * Read before the arguments are parsed, so that a relative {@code --since} never covers more than the given duration.
+   * Read before the arguments are parsed, so that a relative {@code --since} never covers more than
+   * the given duration.
    */
   private final Instant now = Instant.now();
 
@@ -77,21 +76,23 @@ public final class TimelineCommand extends ClusterSubcommand {
   @Override
   public ExitCode run(ClusterClient cluster) {
     check();
-    ListEventsResponse all = HistoryPages.around(cluster, read.local, group);
+    ListEventsResponse all =
+        HistoryPages.around(context.operator(cluster).history(), read.local, group);
     List<Event> events = withDrains(cluster, all);
     History history =
         new History(group, events, all.getCompactedRevision(), hosts(cluster, events));
     if (!history.knowsGroup()) {
       GetGroupRequest request =
           GetGroupRequest.newBuilder().setLocal(read.local).setName(group).build();
-      cluster.read(read.local, stub -> stub.getGroup(request));
+      context.operator(cluster).groups().get(request);
     }
     context.printPicture(ofGroup(all, history), () -> picture(history));
     return ExitCode.OK;
   }
 
   /**
-   * Adds a synthetic {@code HOST_DRAINED} event for each drained host whose own event has been compacted.
+   * Adds a synthetic {@code HOST_DRAINED} event for each drained host whose own event has been
+   * compacted.
    */
   private List<Event> withDrains(ClusterClient cluster, ListEventsResponse all) {
     List<Event> events = new ArrayList<>(all.getEventsList());
@@ -102,7 +103,7 @@ public final class TimelineCommand extends ClusterSubcommand {
     }
     GetStatusRequest request = GetStatusRequest.newBuilder().setLocal(read.local).build();
     for (String host :
-        cluster.read(read.local, stub -> stub.getStatus(request)).getDrainedHostsList()) {
+        context.operator(cluster).cluster().overview(request).getDrainedHostsList()) {
       if (events.stream().noneMatch(event -> isDrainOf(event, host))) {
         events.add(
             whole,
@@ -140,35 +141,25 @@ public final class TimelineCommand extends ClusterSubcommand {
     return TimelineText.render(timeline, since.toEpochMilli(), columns, blocks, list);
   }
 
-  /**
-   * Returns the group's events in the selected period, for machine-readable output.
-   */
+  /** Returns the group's events in the selected period, for machine-readable output. */
   private ListEventsResponse ofGroup(ListEventsResponse all, History history) {
     List<Event> events =
         history.ofGroup().filter(event -> event.getAtMillis() >= since.toEpochMilli()).toList();
     return all.toBuilder().clearEvents().addAllEvents(events).build();
   }
 
-  /**
-   * Returns the host of each member. The members are fetched only if a host was drained.
-   */
+  /** Returns the host of each member. The members are fetched only if a host was drained. */
   private Map<String, String> hosts(ClusterClient cluster, List<Event> events) {
     Map<String, String> hosts = new HashMap<>();
     if (events.stream().noneMatch(event -> event.getType().equals("HOST_DRAINED"))) {
       return hosts;
     }
-    Pagination.all(
-        page -> {
-          ListMembersRequest request =
-              ListMembersRequest.newBuilder().setLocal(read.local).setPage(page).build();
-          ListMembersResponse reply = cluster.read(read.local, stub -> stub.listMembers(request));
-          for (Member member : reply.getMembersList()) {
-            if (member.getGroup().equals(group)) {
-              hosts.put(member.getId(), member.getSite().getHost());
-            }
-          }
-          return reply.getNext();
-        });
+    ListMembersRequest request = ListMembersRequest.newBuilder().setLocal(read.local).build();
+    for (Member member : context.operator(cluster).groups().members(request).getMembersList()) {
+      if (member.getGroup().equals(group)) {
+        hosts.put(member.getId(), member.getSite().getHost());
+      }
+    }
     return hosts;
   }
 }

@@ -17,9 +17,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/**
- * Implements {@code baton top}, a periodically refreshed view of the groups.
- */
+/** Implements {@code baton top}, a periodically refreshed view of the groups. */
 @Command(
     name = "top",
     description = {
@@ -28,7 +26,8 @@ import picocli.CommandLine.Option;
     },
     footer = {
       "",
-      "Exit codes: 0 success, 2 usage error, 130 interrupted. If the first request fails: 3 no coordinator reachable, 4 no leader or quorum."
+      "Exit codes: 0 success, 2 usage error, 130 interrupted. If the first request fails: 3 no"
+          + " coordinator reachable, 4 no leader or quorum."
     })
 public final class TopCommand extends ClusterSubcommand {
   private static final Duration LEAST_INTERVAL = Duration.ofMillis(100);
@@ -77,18 +76,16 @@ public final class TopCommand extends ClusterSubcommand {
       if (time > 0) {
         sleep();
       }
-      GetStatusResponse status = StatusCommand.ask(cluster, read.local);
+      GetStatusResponse status = StatusCommand.ask(context.operator(cluster), read.local);
       String gap = time == 0 ? "" : "\n";
       context.printNext(status, display -> gap + text(cluster, status).stripTrailing());
     }
   }
 
-  /**
-   * Redraws the screen until the thread is interrupted or standard output is closed.
-   */
+  /** Redraws the screen until the thread is interrupted or standard output is closed. */
   private void live(ClusterClient cluster) {
     // Fetch the status before switching screens, so that an error stays visible.
-    String last = text(cluster, StatusCommand.ask(cluster, read.local));
+    String last = text(cluster, StatusCommand.ask(context.operator(cluster), read.local));
     FullScreenView screen = new FullScreenView(context.shell().out());
     Thread atTheEnd = new Thread(screen::close, "screen");
     Runtime.getRuntime().addShutdownHook(atTheEnd);
@@ -98,10 +95,11 @@ public final class TopCommand extends ClusterSubcommand {
         screen.draw(frame, context.shell().terminal().size().get().rows());
         sleep();
         try {
-          last = text(cluster, StatusCommand.ask(cluster, read.local));
+          last = text(cluster, StatusCommand.ask(context.operator(cluster), read.local));
           frame = last;
         } catch (CommandFailure failure) {
-          frame = "NO ANSWER: " + String.join("; ", failure.lines()) + "\nLast known state:\n\n" + last;
+          frame =
+              "NO ANSWER: " + String.join("; ", failure.lines()) + "\nLast known state:\n\n" + last;
         }
       }
     } finally {

@@ -14,13 +14,15 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /**
- * Implements {@code baton watch}, which streams events, or a group's view and its changes, until interrupted.
+ * Implements {@code baton watch}, which streams events, or a group's view and its changes, until
+ * interrupted.
  */
 @Command(
     name = "watch",
     description = {
       "Print events as they happen, each once and in order, until interrupted.",
-      "With --snapshot, print a group's active members and member list, followed by changes to them."
+      "With --snapshot, print a group's active members and member list, followed by changes to"
+          + " them."
     })
 public final class WatchCommand extends ClusterSubcommand {
   @Parameters(arity = "0..1", paramLabel = "GROUP", description = "Watch only this group.")
@@ -36,7 +38,8 @@ public final class WatchCommand extends ClusterSubcommand {
       names = "--snapshot",
       description = {
         "Instead of events, print the group's current slots and members, then each change.",
-        "With -o json, print the coordinator's messages, one per line, including a bookmark every second."
+        "With -o json, print the coordinator's messages, one per line, including a bookmark every"
+            + " second."
       })
   boolean snapshot;
 
@@ -53,16 +56,14 @@ public final class WatchCommand extends ClusterSubcommand {
       context.notice("there is no group " + group + " at present; waiting for it to be created");
     }
     if (snapshot) {
-      cluster.picture().follow(0, group, this::print);
+      context.operator(cluster).groups().watch(group, this::print);
       return ExitCode.OK;
     }
     context.operator(cluster).watch(group, fromRevision, this::print);
     return ExitCode.OK;
   }
 
-  /**
-   * Prints the event. Returns false if standard output has been closed.
-   */
+  /** Prints the event. Returns false if standard output has been closed. */
   private boolean print(Event event) {
     context.printNext(event, display -> EventLine.of(event, display));
     return !context.shell().out().checkError();

@@ -16,18 +16,18 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /**
- * Implements {@code baton proxy}, a TCP proxy in this process that gives the active member a stable endpoint.
+ * Implements {@code baton proxy}, a TCP proxy in this process that gives the active member a stable
+ * endpoint.
  */
 @Command(
     name = "proxy",
     description = {
       "Proxy TCP connections to a group's active member.",
-      "Connections go to the address that the active member advertises (baton run --address). New connections wait during a handover."
+      "Connections go to the address that the active member advertises (baton run --address). New"
+          + " connections wait during a handover."
     })
 public final class ProxyCommand implements Callable<Integer> {
-  /**
-   * The bind address if {@code --listen} has no host, as in other tools.
-   */
+  /** The bind address if {@code --listen} has no host, as in other tools. */
   private static final String ANYWHERE = "0.0.0.0";
 
   private final CliContext context;
@@ -49,9 +49,11 @@ public final class ProxyCommand implements Callable<Integer> {
   int slot;
 
   @Option(
-      names = "--patience",
+      names = {"--hold-timeout", "--patience"},
       paramLabel = "DURATION",
-      description = "How long to hold a new connection while no member is active. Default: 30s.")
+      description =
+          "How long to hold a new connection while no member is active. Default: 30s. The name"
+              + " --patience is deprecated.")
   Duration patience = Duration.ofSeconds(30);
 
   public ProxyCommand(CliContext context) {

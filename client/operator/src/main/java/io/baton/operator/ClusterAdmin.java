@@ -1,0 +1,156 @@
+package io.baton.operator;
+
+import io.baton.proto.v1.AddCoordinatorRequest;
+import io.baton.proto.v1.AddCoordinatorResponse;
+import io.baton.proto.v1.Coordinator;
+import io.baton.proto.v1.GetStatusRequest;
+import io.baton.proto.v1.GetStatusResponse;
+import io.baton.proto.v1.HelloResponse;
+import io.baton.proto.v1.ListCoordinatorsRequest;
+import io.baton.proto.v1.ListCoordinatorsResponse;
+import io.baton.proto.v1.LogLevelsResponse;
+import io.baton.proto.v1.RaiseLevelRequest;
+import io.baton.proto.v1.RaiseLevelResponse;
+import io.baton.proto.v1.RemoveCoordinatorRequest;
+import io.baton.proto.v1.RemoveCoordinatorResponse;
+import io.baton.proto.v1.SaveBackupRequest;
+import io.baton.proto.v1.SetLogLevelsRequest;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+
+/**
+ * Manages the coordinators: their membership, the feature level, backups and log levels. Obtain an
+ * instance from {@link Operator#cluster}.
+ *
+ * <p>Calls block, retry and fail as {@link Operator} describes, with one exception. Requests that
+ * add or remove a coordinator or raise the feature level have no request id, so they are not
+ * retried once they may have been executed. After {@link ExitCode#OUTCOME_OPEN}, check the state of
+ * the cluster before you repeat such a call.
+ *
+ * <p>Instances are thread-safe. Do not implement this interface, because later versions will add
+ * methods.
+ */
+public interface ClusterAdmin {
+  /**
+   * Returns the identity, version and revision of any one coordinator, and the leader that it knows
+   * of. This works without a leader.
+   */
+  HelloResponse hello();
+
+  /**
+   * Returns the status from a single request, which lists at most 1,000 groups and 1,000 members.
+   * For the complete status, use {@link Operator#status}.
+   */
+  GetStatusResponse overview(GetStatusRequest request);
+
+  /** Returns the coordinators and their Raft roles. */
+  default List<Coordinator> coordinators() {
+    return coordinators(ListCoordinatorsRequest.getDefaultInstance()).getCoordinatorsList();
+  }
+
+  /** Returns the coordinators, the leader's id and the Raft term. */
+  ListCoordinatorsResponse coordinators(ListCoordinatorsRequest request);
+
+  /**
+   * Adds a coordinator, and blocks until it has caught up and is a voter. It must already be
+   * running with an empty data directory. Catching up can take longer than the default {@linkplain
+   * OperatorBuilder#timeout request timeout}.
+   *
+   * @param id the new coordinator's id, which the cluster must never have used
+   * @param raftAddress its advertised Raft address, as {@code host:port}
+   * @param apiAddress its advertised API address, as {@code host:port}
+   * @return the coordinators after the change
+   */
+  default List<Coordinator> addCoordinator(String id, String raftAddress, String apiAddress) {
+    return addCoordinator(
+            AddCoordinatorRequest.newBuilder()
+                .setId(id)
+                .setRaftAddress(raftAddress)
+                .setApiAddress(apiAddress)
+                .build())
+        .getCoordinatorsList();
+  }
+
+  /** Adds a coordinator with all options. See {@link #addCoordinator(String, String, String)}. */
+  AddCoordinatorResponse addCoordinator(AddCoordinatorRequest request);
+
+  /**
+   * Removes a coordinator. Its id cannot be reused.
+   *
+   * @return the coordinators after the change
+   * @throws OperatorException with {@link ExitCode#NOT_FOUND} if there is no such coordinator, or
+   *     with {@link ExitCode#PRECONDITION} if fewer than three would remain
+   */
+  default List<Coordinator> removeCoordinator(String id) {
+    return removeCoordinator(RemoveCoordinatorRequest.newBuilder().setId(id).build())
+        .getCoordinatorsList();
+  }
+
+  /**
+   * Removes a coordinator. Set {@code allow_shrink} if fewer than three coordinators will remain.
+   */
+  RemoveCoordinatorResponse removeCoordinator(RemoveCoordinatorRequest request);
+
+  /**
+   * Raises the cluster's feature level to the highest one that all coordinators support. This
+   * cannot be undone.
+   *
+   * @return the feature level after the call
+   */
+  default int raiseFeatureLevel() {
+    return raiseFeatureLevel(RaiseLevelRequest.getDefaultInstance()).getLevel();
+  }
+
+  /**
+   * Raises the feature level. If {@code validate_only} is set, this only reports the levels that
+   * the coordinators support.
+   */
+  RaiseLevelResponse raiseFeatureLevel(RaiseLevelRequest request);
+
+  /**
+   * Saves a backup of the leader's state, with a transfer timeout of 10 minutes. See {@link
+   * #saveBackup(SaveBackupRequest, Path, Duration)}.
+   *
+   * @return the revision of the state in the backup
+   */
+  default long saveBackup(Path file) {
+    return saveBackup(SaveBackupRequest.getDefaultInstance(), file, Duration.ofMinutes(10));
+  }
+
+  /**
+   * Saves a backup of the cluster's groups, accounts and history.
+   *
+   * @param file the file to write; a new file is readable only by its owner, and an existing one is
+   *     replaced only when the download is complete
+   * @param transferTimeout the time limit for the download
+   * @return the revision of the state in the backup
+   * @throws OperatorException with {@link ExitCode#FAILED} if the file cannot be written
+   */
+  long saveBackup(SaveBackupRequest request, Path file, Duration transferTimeout);
+
+  /**
+   * Returns the log levels of one coordinator. This works without a leader.
+   *
+   * @param apiAddress the coordinator's API address, as {@link #coordinators()} reports it
+   */
+  LogLevelsResponse logLevels(String apiAddress);
+
+  /**
+   * Overrides the log levels of one coordinator until it restarts.
+   *
+   * @param apiAddress the coordinator's API address, as {@link #coordinators()} reports it
+   * @param levels for example {@code debug} or {@code raft=info,grpc=debug}, or an empty string to
+   *     restore the startup levels
+   * @throws OperatorException with {@link ExitCode#USAGE} if a level or a component is unknown
+   */
+  default LogLevelsResponse setLogLevels(String apiAddress, String levels) {
+    return setLogLevels(apiAddress, SetLogLevelsRequest.newBuilder().setLevels(levels).build());
+  }
+
+  /**
+   * Overrides the log levels of one coordinator, optionally for a limited time. See {@link
+   * #setLogLevels(String, String)}.
+   */
+  LogLevelsResponse setLogLevels(String apiAddress, SetLogLevelsRequest request);
+}

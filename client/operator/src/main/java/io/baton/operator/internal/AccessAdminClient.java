@@ -1,0 +1,46 @@
+package io.baton.operator.internal;
+
+import io.baton.operator.AccessAdmin;
+import io.baton.proto.v1.AccessServiceGrpc;
+import io.baton.proto.v1.AccessServiceGrpc.AccessServiceBlockingStub;
+import io.baton.proto.v1.Actor;
+import io.baton.proto.v1.AdminServiceGrpc.AdminServiceBlockingStub;
+import io.baton.proto.v1.ChangeAccessRequest;
+import io.baton.proto.v1.ChangeAccessResponse;
+import io.baton.proto.v1.GetAccessRequest;
+import io.baton.proto.v1.GetAccessResponse;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
+
+/** Implements {@link AccessAdmin} with the calling thread's {@link ClusterClient}. */
+final class AccessAdminClient implements AccessAdmin {
+  private final Supplier<ClusterClient> clients;
+  private final UnaryOperator<Actor> withActorName;
+
+  AccessAdminClient(Supplier<ClusterClient> clients, UnaryOperator<Actor> withActorName) {
+    this.clients = clients;
+    this.withActorName = withActorName;
+  }
+
+  @Override
+  public GetAccessResponse get() {
+    return clients
+        .get()
+        .read(false, stub -> accessStub(stub).getAccess(GetAccessRequest.getDefaultInstance()));
+  }
+
+  @Override
+  public ChangeAccessResponse change(ChangeAccessRequest request) {
+    ChangeAccessRequest.Builder complete =
+        request.toBuilder().setActor(withActorName.apply(request.getActor()));
+    return clients
+        .get()
+        .command((stub, id) -> accessStub(stub).changeAccess(complete.setId(id).build()));
+  }
+
+  /** Returns an access service stub with the same channel and deadline as the admin stub. */
+  private static AccessServiceBlockingStub accessStub(AdminServiceBlockingStub admin) {
+    return AccessServiceGrpc.newBlockingStub(admin.getChannel())
+        .withDeadline(admin.getCallOptions().getDeadline());
+  }
+}

@@ -1,0 +1,39 @@
+package io.baton.operator.internal;
+
+import io.baton.operator.EventHistory;
+import io.baton.proto.v1.Event;
+import io.baton.proto.v1.ListEventsRequest;
+import io.baton.proto.v1.ListEventsResponse;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Supplier;
+
+/** Implements {@link EventHistory} with the calling thread's {@link ClusterClient}. */
+final class EventHistoryClient implements EventHistory {
+  private static final int MAX_PAGE_SIZE = 1_000;
+
+  private final Supplier<ClusterClient> clients;
+
+  EventHistoryClient(Supplier<ClusterClient> clients) {
+    this.clients = clients;
+  }
+
+  @Override
+  public ListEventsResponse list(ListEventsRequest request) {
+    int limit = request.getLimit() > 0 ? request.getLimit() : Integer.MAX_VALUE;
+    List<Event> events = new ArrayList<>();
+    ListEventsRequest.Builder next = request.toBuilder();
+    ListEventsResponse last;
+    do {
+      last = page(next.setLimit(Math.min(MAX_PAGE_SIZE, limit - events.size())).build());
+      events.addAll(last.getEventsList());
+      next.setFromRevision(last.getNextRevision());
+    } while (last.getNextRevision() != 0 && events.size() < limit);
+    return last.toBuilder().clearEvents().addAllEvents(events).build();
+  }
+
+  @Override
+  public ListEventsResponse page(ListEventsRequest request) {
+    return clients.get().read(request.getLocal(), stub -> stub.listEvents(request));
+  }
+}
