@@ -1,5 +1,14 @@
 package io.baton.coordinator.state;
 
+import io.baton.coordinator.state.command.OperatorCommand;
+import io.baton.coordinator.state.model.Entity;
+import io.baton.coordinator.state.model.GroupInfo;
+import io.baton.coordinator.state.model.MemberLocation;
+import io.baton.coordinator.state.model.Readiness;
+import io.baton.coordinator.state.policy.GroupRules;
+import io.baton.coordinator.state.policy.ShardRebalancer;
+import io.baton.coordinator.state.spec.GroupMode;
+import io.baton.coordinator.state.spec.GroupSpec;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.openjdk.jmh.annotations.Benchmark;
@@ -14,9 +23,10 @@ import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.Warmup;
 
 /**
- * What it takes to share 10,000 slots out over 1,000 members of three weights: when nobody has any,
- * when those of one that died are free, when one has come and it is to have its share, and when all
- * but two are unhealthy. {@code scripts/bench decisions} runs it.
+ * Measures how long it takes to distribute 10,000 slots over 1,000 members with three different
+ * weights. It covers four cases: all slots are free, the slots of one dead member are free, a new
+ * member needs its share, and all but two members are unhealthy. Run it with {@code scripts/bench
+ * decisions}.
  */
 @State(Scope.Benchmark)
 @BenchmarkMode(org.openjdk.jmh.annotations.Mode.AverageTime)
@@ -38,11 +48,11 @@ public class PlacementBenchmark {
   private List<Entity> paused = List.of();
   private StateFixture resuming = new StateFixture();
 
-  /** Makes the states that are decided about. */
+  /** Builds the state for each case. */
   @Setup(Level.Trial)
   public void make() {
     StateFixture fixture = new StateFixture();
-    fixture.create(GROUP, GroupSpec.of(Mode.SHARDED, SLOTS));
+    fixture.create(GROUP, GroupSpec.of(GroupMode.SHARDED, SLOTS));
     fixture.accept(new OperatorCommand.Pause(GROUP, 0));
     for (int i = 0; i < MEMBERS; i++) {
       join(fixture, i);
@@ -62,11 +72,11 @@ public class PlacementBenchmark {
 
   private static void join(StateFixture fixture, int number) {
     long session = fixture.open("agent-" + number);
-    Site site = new Site("h" + number, "", 1 + number % 3, "");
+    MemberLocation site = new MemberLocation("h" + number, "", 1 + number % 3, "");
     fixture.join(JoinBuilder.of(session, GROUP, "m" + number).on(site));
   }
 
-  /** A copy in which all but the last two are unhealthy. */
+  /** Returns a copy in which all members except the last two are unhealthy. */
   private static StateFixture ill(StateFixture well) {
     StateFixture ill = new StateFixture(ClusterState.restore(well.entities()));
     for (int i = 0; i < MEMBERS - 1; i++) {
@@ -75,7 +85,7 @@ public class PlacementBenchmark {
     return ill;
   }
 
-  /** A copy in which nothing holds the group back, and nothing has been decided yet. */
+  /** Returns a copy in which the group is no longer paused, but no slot has been reassigned yet. */
   private static ClusterState resumed(StateFixture fixture) {
     return ClusterState.restore(
         fixture.entities().map(e -> e instanceof GroupInfo g ? resumed(g) : e));
@@ -85,7 +95,7 @@ public class PlacementBenchmark {
     return info.with(info.operating().pause(null));
   }
 
-  /** Each whole command needs a state of its own. */
+  /** Restores the paused state, because {@link #applyWhenAllAreFree} modifies it. */
   @Setup(Level.Invocation)
   public void again() {
     resuming = new StateFixture(ClusterState.restore(paused.stream()));
@@ -115,12 +125,13 @@ public class PlacementBenchmark {
     List<Event> events =
         new ShardRebalancer(new GroupRules(state, state.groupThatExists(GROUP))).next();
     if (events.isEmpty()) {
-      throw new IllegalStateException("nothing was to be decided");
+      throw new IllegalStateException(
+          "the rebalancer produced no events, so there is nothing to measure");
     }
     return events;
   }
 
-  /** Decided, done, and written down for history: one command. */
+  /** Measures a complete command: deciding, applying the events and recording the history. */
   @Benchmark
   public Object applyWhenAllAreFree() {
     return resuming.accept(new OperatorCommand.Resume(GROUP));

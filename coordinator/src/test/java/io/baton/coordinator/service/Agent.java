@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** The wire's side of an agent: says what it is told to, keeps what it hears. */
+/** A fake agent that sends the protocol messages a test asks for and records those it receives. */
 final class Agent {
   final String id;
   RecordingStream stream = new RecordingStream();
@@ -26,7 +26,7 @@ final class Agent {
     this.incarnation = id + "-1";
   }
 
-  /** Opens its next stream. */
+  /** Opens a new stream with the next stream number. */
   RecordingStream connect(MemoryCoordinator server) {
     return connect(server, ++streamNumber, session());
   }
@@ -37,7 +37,7 @@ final class Agent {
     return stream;
   }
 
-  /** The session as it was last welcomed; 0: none yet. */
+  /** Returns the session id from the latest Welcome message, or 0 if none has arrived yet. */
   long session() {
     stream.all(ToAgent.Welcome.class).forEach(w -> session = w.session());
     return session;
@@ -102,7 +102,10 @@ final class Agent {
             new FromAgent.Releases(handlesReleaseRequests, List.of(), Map.of())));
   }
 
-  /** The membership as it was last told. */
+  /**
+   * Returns the highest join revision in the assignments on the current stream, or 0 if there is
+   * none.
+   */
   long joinRevision() {
     return stream.all(ToAgent.Assignment.class).stream()
         .mapToLong(ToAgent.Assignment::joinRevision)

@@ -11,7 +11,11 @@ import io.baton.coordinator.state.model.Readiness;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Rules 2, 11 and 14: how keepalives, joins and reports are answered. */
+/**
+ * Tests the leader's responses to keepalives, joins and reports. It responds only after their round
+ * is applied (protocol rule 2), acknowledges exactly what was renewed (rule 11), and tolerates
+ * repeated reports (rule 14).
+ */
 final class AgentMessagesTest {
   private final Cluster cluster = new Cluster(2);
   private final MemoryCoordinator first = cluster.servers.get(0);
@@ -123,7 +127,7 @@ final class AgentMessagesTest {
     assertThat(agent.stream.closed()).isEqualTo(new RequestFailure.Overloaded());
   }
 
-  // ------------------------------------------------------------------ rule 14
+  // ------------------------------------------------------------------ reports (rule 14)
 
   @Test
   void rule14_aReportOfALapseIsTakenOnceAndItsRepetitionsChangeNothing() {

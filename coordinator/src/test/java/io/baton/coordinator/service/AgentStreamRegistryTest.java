@@ -20,8 +20,8 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
 /**
- * Rules 2 and 13, and the order of messages on an agent's stream. Long for its cases; each test
- * stands alone.
+ * Tests the lifecycle of an agent's stream and the order of its messages. Nothing is sent before
+ * its round is applied (protocol rule 2), and only a session's newest stream is used (rule 13).
  */
 final class AgentStreamRegistryTest {
   private final Cluster cluster = new Cluster(2);
@@ -32,7 +32,7 @@ final class AgentStreamRegistryTest {
     cluster.accept(new OperatorCommand.Switchover(Cluster.GROUP, 0, "", member, 0));
   }
 
-  // ------------------------------------------------------------------ the beginning of a stream
+  // ------------------------------------------------------------------ opening a stream
 
   @Test
   void aNewStreamBeginsWithTheWelcomeAndTheCompleteSet() {
@@ -175,7 +175,8 @@ final class AgentStreamRegistryTest {
         .containsExactly(new TreeMap<>(Map.of(Cluster.GROUP, far)));
   }
 
-  // ------------------------------------------------------------------ one stream counts
+  // ------------------------------------------------------------------ only the newest stream is
+  // used
 
   @Test
   void rule13_anOpenThatIsNotNewerThanTheHighestIsIgnored() {
@@ -261,7 +262,7 @@ final class AgentStreamRegistryTest {
     assertThat(agent.stream.closed()).isNull();
   }
 
-  // ------------------------------------------------------------------ gone
+  // ------------------------------------------------------------------ ended sessions
 
   @Test
   void rule13_thatASessionIsGoneIsConfirmedByARound() {
@@ -347,7 +348,7 @@ final class AgentStreamRegistryTest {
     assertThat(welcomed.stream.last(ToAgent.Welcome.class).leader()).isEqualTo(hint);
   }
 
-  // ------------------------------------------------------------------ the order of messages
+  // ------------------------------------------------------------------ message order
 
   @Test
   void rule13_anOrderGoesBeforeTheAcknowledgementOfItsRound() {

@@ -13,9 +13,11 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Coordinators around one log in memory, in one thread. Time passes and rounds are committed when a
- * test says so. The first one leads; the cluster is founded and has a group {@code g} with a TTL of
- * 5 s (so: keepalives every second).
+ * A single-threaded cluster of coordinators that share an in-memory log. The test controls when
+ * time advances and when rounds are committed.
+ *
+ * <p>A new cluster is already bootstrapped, the first coordinator is its leader, and it has a group
+ * {@code g} with a TTL of 5 s, which implies a keepalive interval of one second.
  */
 final class Cluster {
   static final String ID = "cluster-1";
@@ -26,7 +28,7 @@ final class Cluster {
 
   final List<MemoryCoordinator> servers = new ArrayList<>();
 
-  /** Whether what the leader proposes is committed. */
+  /** Whether the leader has a quorum. While this is false, {@link #commit()} commits nothing. */
   boolean quorum = true;
 
   private final ManualTicker time = new ManualTicker();
@@ -61,13 +63,17 @@ final class Cluster {
     return term;
   }
 
-  /** Another leader, which all hear of; what the old one has in flight is lost. */
+  /**
+   * Makes {@code next} the leader, ready to serve. The old leader's uncommitted rounds are lost.
+   */
   void elect(MemoryCoordinator next) {
     depose(next);
     next.node.ready(term);
   }
 
-  /** Another leader that has not applied an entry of its own term yet. */
+  /**
+   * Makes {@code next} the leader, but not yet ready: it has not applied an entry of its own term.
+   */
   void depose(MemoryCoordinator next) {
     term++;
     MemoryCoordinator before = leader;
@@ -81,7 +87,7 @@ final class Cluster {
     }
   }
 
-  /** Tells one coordinator who leads. */
+  /** Notifies one coordinator of the current leader. */
   void tell(MemoryCoordinator server) {
     if (server != leader) {
       server.node.notLeader();
@@ -91,30 +97,31 @@ final class Cluster {
 
   // ------------------------------------------------------------------ the log
 
-  /** Commits what the leader has proposed, and what follows from it, until nothing does. */
+  /** Commits the leader's proposed rounds, and any rounds that they trigger, until none is left. */
   void commit() {
     for (int rounds = 0; quorum && !leader.log.waiting.isEmpty(); rounds++) {
       if (rounds > MAX_ROUNDS_AT_ONCE) {
-        throw new AssertionError("no end of rounds: " + leader.log.lastProposed());
+        throw new AssertionError(
+            "the leader keeps proposing rounds; the last one is " + leader.log.lastProposed());
       }
       committed.add(new LoggedRound(term, leader.log.waiting.remove()));
       deliver();
     }
   }
 
-  /** Commits the oldest round that waits. */
+  /** Commits the leader's oldest uncommitted round. */
   void commitOne() {
     committed.add(new LoggedRound(term, leader.log.waiting.remove()));
     deliver();
   }
 
-  /** Commits a round that another proposer left behind. */
+  /** Commits a round that an earlier leader proposed. */
   void commit(Round round) {
     committed.add(new LoggedRound(term, round));
     deliver();
   }
 
-  /** Everyone who can applies what is committed. */
+  /** Applies the committed rounds on every coordinator that is neither paused nor cut off. */
   void deliver() {
     for (MemoryCoordinator server : servers) {
       if (!server.paused && !server.cutOff) {
@@ -130,7 +137,7 @@ final class Cluster {
     }
   }
 
-  /** Brings a coordinator up to date by a snapshot of another's. */
+  /** Installs a snapshot of {@code from} on {@code to}. */
   void install(MemoryCoordinator from, MemoryCoordinator to) {
     to.store.replaceBy(from.store);
     to.applied = from.applied;
@@ -139,7 +146,7 @@ final class Cluster {
 
   // ------------------------------------------------------------------ time
 
-  /** Lets time pass in small steps, while {@code living} send keepalives. */
+  /** Advances time in small steps, while the given agents send keepalives. */
   void run(long millis, Agent... living) {
     for (long passed = 0; passed < millis; passed += STEP_MILLIS) {
       time.advanceMillis(STEP_MILLIS);
@@ -153,7 +160,7 @@ final class Cluster {
     }
   }
 
-  /** Time jumps, and everyone who runs has a tick. */
+  /** Advances time in a single step, then ticks every coordinator that is not paused. */
   void jump(long millis) {
     time.advanceMillis(millis);
     tick();
@@ -168,9 +175,9 @@ final class Cluster {
     }
   }
 
-  // ------------------------------------------------------------------ what tests ask
+  // ------------------------------------------------------------------ commands and queries
 
-  /** Submits a command that must be taken. */
+  /** Submits and commits a command, and fails the test unless the command is applied. */
   Outcome.Applied accept(Command command) {
     RecordedReply<Outcome> reply = leader.submit(command);
     commit();
@@ -184,7 +191,9 @@ final class Cluster {
     accept(new GroupCommand.UpdateGroup(GROUP, GroupSpec.DEFAULT.withTtlMillis(millis), 0));
   }
 
-  /** The lease of the group's only slot, as the leader has it. */
+  /**
+   * Returns the lease of the group's only slot in the leader's state, or null if the slot is free.
+   */
   @Nullable Lease lease() {
     return lease(GROUP);
   }
@@ -206,7 +215,9 @@ final class Cluster {
     return lease;
   }
 
-  /** The member that holds the group's only slot; empty: it is free. */
+  /**
+   * Returns the member that holds the group's only slot, or an empty string if the slot is free.
+   */
   String holder() {
     Lease lease = lease();
     return lease == null ? "" : lease.member();
@@ -216,7 +227,7 @@ final class Cluster {
     return leader.store.all().stream().filter(e -> e.type() == type).toList();
   }
 
-  /** How many commands of a kind the present leader has proposed. */
+  /** Returns how many commands of the given type the current leader has proposed. */
   long proposed(Class<? extends Command> kind) {
     return leader.log.proposed.stream()
         .flatMap(r -> r.requests().stream())
@@ -226,7 +237,7 @@ final class Cluster {
 
   // ------------------------------------------------------------------ agents
 
-  /** An agent with an open session. */
+  /** Creates an agent with an open session. */
   Agent agent(String id) {
     Agent agent = new Agent(id);
     agent.connect(leader);
@@ -234,7 +245,7 @@ final class Cluster {
     return agent;
   }
 
-  /** An agent whose session is a READY member of the group, under the same id. */
+  /** Creates an agent and joins it to the group as a READY member with the same id. */
   Agent member(String id) {
     Agent agent = agent(id);
     agent.join(GROUP, id);

@@ -18,10 +18,13 @@ import net.jqwik.api.Property;
 import net.jqwik.api.Tag;
 import net.jqwik.api.constraints.Size;
 
-/** A picture that is said to be whole is the group's, whatever happens to it and to its reader. */
+/**
+ * Checks that every view that the feed marks as complete equals the group's state at that revision,
+ * under any interleaving of rounds, slow readers, reconnects and snapshots.
+ */
 @Tag("long")
 final class GroupFeedPropertyTest {
-  /** What may happen next. */
+  /** The steps that a run is generated from. */
   enum Happening {
     ROUND,
     ROUNDS,
@@ -45,7 +48,7 @@ final class GroupFeedPropertyTest {
     assertThat(run.reader.latest()).isEqualTo(Picture.of(run.walk.state(), "orders"));
   }
 
-  /** One run: a client, its watch, and the coordinator that serves it. */
+  /** The state of one run: a client, its watch, and the coordinator that serves it. */
   private static final class Run {
     private final Walk walk = new Walk();
     private final MemoryStore store = new MemoryStore();
@@ -94,7 +97,7 @@ final class GroupFeedPropertyTest {
       check();
     }
 
-    /** What became whole just now is what is there now. */
+    /** Asserts that a newly completed view equals the group's current state. */
     private void check() {
       if (reader.pictures.size() > checked) {
         checked = reader.pictures.size();
@@ -132,7 +135,7 @@ final class GroupFeedPropertyTest {
       check();
     }
 
-    /** The stream breaks; the client goes on with the last picture that was whole. */
+    /** Breaks the stream, and resumes from the client's last complete view. */
     private void resume() {
       subscription.cancel();
       PictureReader before = reader;
@@ -150,7 +153,7 @@ final class GroupFeedPropertyTest {
       check();
     }
 
-    /** The coordinator missed rounds and was given a state and a history that have them. */
+    /** Simulates a coordinator that missed some rounds and caught up by installing a snapshot. */
     private void installed() {
       for (int i = 0; i < 5; i++) {
         write(walk.apply(++seed));

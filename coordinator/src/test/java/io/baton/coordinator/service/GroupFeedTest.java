@@ -19,7 +19,10 @@ import java.util.Objects;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
-/** A group's picture, then what changes in it, from any revision on, or COMPACTED. */
+/**
+ * Tests group watches. A watch delivers a view of the group and then its changes. It can resume
+ * from any revision, and fails with COMPACTED if that revision is no longer in the history.
+ */
 final class GroupFeedTest {
   private final Cluster cluster = new Cluster(2);
   private final MemoryCoordinator leader = cluster.servers.get(0);
@@ -38,7 +41,7 @@ final class GroupFeedTest {
     return Picture.of(leader.state(), Cluster.GROUP);
   }
 
-  /** Makes one event each, of no group. */
+  /** Opens sessions. Each one produces a single event that belongs to no group. */
   private void open(int sessions) {
     for (int i = 0; i < sessions; i++) {
       cluster.accept(new AgentCommand.OpenSession("agent"));
@@ -131,13 +134,13 @@ final class GroupFeedTest {
       cluster.accept(
           new AgentCommand.SetReadiness(session, Cluster.GROUP, joined, next, "number " + i));
     }
-    assertThat(reader.news).as("nothing waits for it").hasSize(1);
+    assertThat(reader.news).as("nothing is delivered while the reader is not ready").hasSize(1);
 
     reader.room = Integer.MAX_VALUE;
     subscription.resume();
 
     assertThat(reader.latest()).isEqualTo(now());
-    assertThat(reader.news.size()).as("600 changes, 200 looked at together").isBetween(2, 6);
+    assertThat(reader.news.size()).as("600 changes, read in batches of 200").isBetween(2, 6);
   }
 
   @Test
@@ -168,7 +171,9 @@ final class GroupFeedTest {
     Lease ofSlotOne = Objects.requireNonNull(cluster.lease("s", 1));
 
     CoordinatorApi.Subscription subscription = leader.node.watchGroup("s", 0, "", reader);
-    assertThat(reader.news).as("others want the thread, too").hasSizeLessThan(20);
+    assertThat(reader.news)
+        .as("the feed yields the core thread between chunks")
+        .hasSizeLessThan(20);
     reader.room = 3;
     subscription.resume();
     cluster.accept(new AgentCommand.Started(session, "s", 1, ofSlotOne.epoch()));
@@ -177,9 +182,13 @@ final class GroupFeedTest {
 
     assertThat(reader.latest()).isEqualTo(Picture.of(leader.state(), "s"));
     assertThat(reader.latest().actives()).hasSize(16_384);
-    assertThat(reader.latest().active(1).started()).as("changed behind the walk").isTrue();
+    assertThat(reader.latest().active(1).started())
+        .as("a slot that changed after it was sent")
+        .isTrue();
     assertThat(reader.news).hasSizeGreaterThan(16_384 / 200);
-    assertThat(reader.pictures).as("none of a moment that never was").hasSizeLessThan(5);
+    assertThat(reader.pictures)
+        .as("intermediate states are not marked as complete")
+        .hasSizeLessThan(5);
   }
 
   @Test
@@ -203,11 +212,11 @@ final class GroupFeedTest {
     for (PictureReader each : List.of(reader, follows)) {
       assertThat(each.latest()).isEqualTo(Picture.of(leader.state(), "all"));
       assertThat(each.news).allSatisfy(news -> assertThat(bytes(news)).isLessThan(4 << 20));
-      assertThat(each.news).as("nor too many").hasSizeLessThan(20);
+      assertThat(each.news).as("the chunks are not needlessly small").hasSizeLessThan(20);
     }
   }
 
-  /** Of its members on the wire, which is nearly all. */
+  /** Returns the serialized size of the members' metadata, which makes up most of the update. */
   private static int bytes(GroupViewUpdate news) {
     GroupViewUpdate.Things present =
         news instanceof GroupViewUpdate.Snapshot snapshot

@@ -12,6 +12,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
+/** Tests when the leader discards expired pages of the retained history. */
 final class HistoryRetentionScannerTest {
   private static final long KEPT = GroupSetting.HISTORY.otherwise();
   private static final long MINUTE = TimeUnit.MINUTES.toNanos(1);

@@ -11,8 +11,9 @@ import java.util.Map;
 import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
 
+/** Tests that new events are logged one by one, while replayed events get a single summary. */
 class JournalPublisherTest {
-  private final List<String> said = new ArrayList<>();
+  private final List<String> lines = new ArrayList<>();
   private final HeardLog log = new HeardLog();
   private final JournalPublisher news = new JournalPublisher(log, new Lines());
 
@@ -24,8 +25,9 @@ class JournalPublisherTest {
     news.applied(3, 12, events(22));
     news.applied(3, 13, events(23));
 
-    assertThat(said)
-        .containsExactly("has caught up: replayed events=3 up to revision=22", "revision 23");
+    assertThat(lines)
+        .containsExactly(
+            "Caught up with the Raft log: replayed events=3 up to revision=22", "revision 23");
   }
 
   @Test
@@ -36,8 +38,9 @@ class JournalPublisherTest {
     news.applied(4, 12, events());
     news.applied(4, 13, events(31));
 
-    assertThat(said)
-        .containsExactly("has caught up: replayed events=1 up to revision=30", "revision 31");
+    assertThat(lines)
+        .containsExactly(
+            "Caught up with the Raft log: replayed events=1 up to revision=30", "revision 31");
   }
 
   @Test
@@ -46,7 +49,7 @@ class JournalPublisherTest {
     news.applied(1, 0, events());
     news.applied(1, 1, events(1));
 
-    assertThat(said).containsExactly("revision 1");
+    assertThat(lines).containsExactly("revision 1");
   }
 
   @Test
@@ -57,7 +60,7 @@ class JournalPublisherTest {
     news.listen();
     news.applied(3, 11, events(7));
 
-    assertThat(said).containsExactly("revision 7");
+    assertThat(lines).containsExactly("revision 7");
   }
 
   private static List<HistoryEvent> events(long... revisions) {
@@ -85,16 +88,16 @@ class JournalPublisherTest {
   private final class Lines implements EventJournal {
     @Override
     public void changed(HistoryEvent event) {
-      said.add("revision " + event.revision());
+      lines.add("revision " + event.revision());
     }
 
     @Override
     public void said(String line) {
-      said.add(line);
+      lines.add(line);
     }
   }
 
-  /** A follower's log, which hears a leader when the test wants it. */
+  /** A follower's log. The test controls when it learns the leader's commit index. */
   private static final class HeardLog implements ReplicatedLog {
     private long term;
     private OptionalLong committed = OptionalLong.empty();

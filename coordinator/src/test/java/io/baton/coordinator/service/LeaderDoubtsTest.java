@@ -13,7 +13,11 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Rules 10 and 19: many who fall silent at once make a leader doubt itself, not them. */
+/**
+ * Tests a leader that may itself be at fault. It steps down if it cannot commit, and it transfers
+ * leadership before it expires most of its sessions at once (protocol rule 10). Also tests {@code
+ * disconnect-grace} (rule 19), to which the same precaution applies.
+ */
 final class LeaderDoubtsTest {
   private final Cluster cluster = new Cluster(3);
   private final MemoryCoordinator first = cluster.servers.get(0);
@@ -24,14 +28,15 @@ final class LeaderDoubtsTest {
     return group != null && group.member(member) != null;
   }
 
-  // ------------------------------------------------------------------ rule 10
+  // ------------------------------------------------------------------ step-down, mass expiry (rule
+  // 10)
 
   @Test
   void rule10_aLeaderThatCantCommitAndHearsNoMajorityStepsDown() {
     cluster.agent("x");
     first.log.leads(9, peer("b", 9, 5_000), peer("c", 9, 5_000));
     cluster.run(1_000);
-    assertThat(first.log.stepDowns).as("it commits").isEmpty();
+    assertThat(first.log.stepDowns).as("step-downs while rounds still commit").isEmpty();
     cluster.quorum = false;
     cluster.run(600);
     assertThat(first.log.stepDowns).isEmpty();
@@ -133,9 +138,9 @@ final class LeaderDoubtsTest {
     assertThat(sessions()).isEqualTo(12);
   }
 
-  // ------------------------------------------------------------------ rule 19
+  // ------------------------------------------------------------------ disconnect-grace (rule 19)
 
-  /** The group's members live by their connections as well. */
+  /** Sets the group's {@code disconnect-grace} and joins the given number of members. */
   private List<Agent> membersWithGrace(int count, long graceMillis) {
     FailoverPolicy usual = FailoverPolicy.DEFAULT;
     FailoverPolicy policy =

@@ -14,8 +14,9 @@ import java.util.Objects;
 import org.junit.jupiter.api.Test;
 
 /**
- * Rules 3, 6 to 9, 16 and 17, as a cluster of coordinators and its agents see them. Long for its
- * cases; each test stands alone.
+ * Tests the leader's timed tasks with a cluster of coordinators and fake agents: idle rounds,
+ * session expiry, TTL reductions, leader changes and forced releases. The test names give the
+ * number of the protocol rule that they cover.
  */
 final class LeaderDutiesTest {
   private final Cluster cluster = new Cluster(3);
@@ -27,7 +28,7 @@ final class LeaderDutiesTest {
     return group != null && group.member(member) != null;
   }
 
-  // ------------------------------------------------------------------ rule 3
+  // ------------------------------------------------------------------ idle rounds (rule 3)
 
   @Test
   void rule3_whileASessionExistsEveryTickHasARound() {
@@ -39,7 +40,7 @@ final class LeaderDutiesTest {
     cluster.commit();
     before = first.log.proposed.size();
     cluster.run(1_000);
-    assertThat(first.log.proposed).as("nothing to judge").hasSize(before);
+    assertThat(first.log.proposed).as("no rounds without a session").hasSize(before);
   }
 
   @Test
@@ -57,7 +58,7 @@ final class LeaderDutiesTest {
     assertThat(second.log.proposed).isEmpty();
   }
 
-  // ------------------------------------------------------------------ rules 6 and 7
+  // ------------------------------------------------------------------ expiry (rules 6 and 7)
 
   @Test
   void rule7_aMemberThatRenewsIsNeverExpired() {
@@ -165,12 +166,12 @@ final class LeaderDutiesTest {
     cluster.quorum = true;
     cluster.elect(second);
     cluster.run(2_450);
-    assertThat(cluster.holder()).as("the grace of rule 9").isEqualTo("m");
+    assertThat(cluster.holder()).as("within the new leader's reconnect grace").isEqualTo("m");
     cluster.run(150);
     assertThat(cluster.holder()).isEmpty();
   }
 
-  // ------------------------------------------------------------------ rule 8
+  // ------------------------------------------------------------------ TTL reductions (rule 8)
 
   @Test
   void rule8_afterALoweringNothingExpiresBeforeTheOldTtlHasPassed() {
@@ -228,7 +229,7 @@ final class LeaderDutiesTest {
     first.restart();
     cluster.elect(first);
     cluster.run(1_200);
-    assertThat(cluster.holder()).as("a restart doesn't renew the hold").isEmpty();
+    assertThat(cluster.holder()).as("a restart does not bring the old TTL back").isEmpty();
   }
 
   @Test
@@ -258,7 +259,7 @@ final class LeaderDutiesTest {
         .containsExactly(1_000L);
   }
 
-  // ------------------------------------------------------------------ rule 9
+  // ------------------------------------------------------------------ new leaders (rule 9)
 
   @Test
   void rule9_aNewLeaderGivesTheLivingTimeToReconnect() {
@@ -309,7 +310,7 @@ final class LeaderDutiesTest {
     assertThat(cluster.holder()).isEmpty();
   }
 
-  // ------------------------------------------------------------------ rules 16 and 17
+  // ------------------------------------------------------------------ handovers (rules 16 and 17)
 
   @Test
   void rule16_aRevokedLeaseMovesAtOnceWhenItsHolderHasStopped() {
@@ -332,7 +333,7 @@ final class LeaderDutiesTest {
     cluster.run(2_000, old, next);
     cluster.accept(new OperatorCommand.Switchover(Cluster.GROUP, 0, "", "n", 0));
     cluster.run(5_040, old, next);
-    assertThat(cluster.holder()).as("it renews, but does not stop").isEqualTo("m");
+    assertThat(cluster.holder()).as("the holder renews, but does not stop").isEqualTo("m");
     cluster.run(60, old, next);
     assertThat(cluster.holder()).isEqualTo("n");
     assertThat(present("m")).isTrue();
@@ -372,7 +373,9 @@ final class LeaderDutiesTest {
     cluster.run(3_000, old, next);
     assertThat(cluster.holder()).isEqualTo("m");
     cluster.run(100, old, next);
-    assertThat(cluster.holder()).as("by its own note of the revocation").isEqualTo("n");
+    assertThat(cluster.holder())
+        .as("the new leader counts from when it applied the revocation")
+        .isEqualTo("n");
   }
 
   @Test

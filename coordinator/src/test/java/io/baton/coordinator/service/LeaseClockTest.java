@@ -5,7 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
-/** Rule 6: lease time is monotonic time minus what was lost. */
+/**
+ * Tests that lease time is monotonic time minus the time during which the leader was paused or
+ * could not commit (protocol rule 6).
+ */
 final class LeaseClockTest {
   private static final long START = 1_000;
 

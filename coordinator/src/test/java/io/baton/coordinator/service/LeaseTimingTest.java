@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.baton.coordinator.state.spec.GroupSpec;
 import org.junit.jupiter.api.Test;
 
-/** What is derived from a TTL. */
+/** Tests the timeouts and intervals that are derived from a TTL. */
 final class LeaseTimingTest {
   @Test
   void rule7_expiryIsTheTtlPlusTheDriftBound() {

@@ -10,17 +10,18 @@ import java.util.Optional;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+/** Tests the remaining minimum hold time of a lock after clock skew and restarts. */
 final class LockHoldTimesTest {
   private static final long BEGIN = 1_800_000_000_000L;
   private static final long REST = Duration.ofHours(23).toMillis();
 
   @ParameterizedTest(name = "{0}")
   @CsvSource({
-    "it is heard of at once, PT0S, PT23H",
-    "this clock is a little ahead, PT50S, PT23H",
-    "this clock is behind, -PT5H, PT23H",
+    "the entry is applied at once, PT0S, PT23H",
+    "the local clock is slightly ahead, PT50S, PT23H",
+    "the local clock is behind, -PT5H, PT23H",
     "the coordinator restarts, PT20H, PT3H1M",
-    "it is long over, PT48H, PT0S"
+    "the hold time ended long ago, PT48H, PT0S"
   })
   void aRestLastsAsLongAsWasAsked(String when, Duration heardAfter, Duration left) {
     LockHoldTimes rests = new LockHoldTimes(() -> BEGIN + heardAfter.toMillis());

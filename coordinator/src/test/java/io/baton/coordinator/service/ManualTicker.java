@@ -2,7 +2,7 @@ package io.baton.coordinator.service;
 
 import java.util.concurrent.TimeUnit;
 
-/** Time that passes when a test says so. */
+/** A ticker that advances only when the test advances it. */
 final class ManualTicker implements Ticker {
   private long nanos = TimeUnit.HOURS.toNanos(1);
 
@@ -15,7 +15,7 @@ final class ManualTicker implements Ticker {
     nanos += TimeUnit.MILLISECONDS.toNanos(millis);
   }
 
-  /** A paused process wakes up: time has gone on without it. */
+  /** Jumps to the other ticker's time, as happens when a paused process resumes. */
   void catchUpWith(ManualTicker other) {
     nanos = other.nanos;
   }

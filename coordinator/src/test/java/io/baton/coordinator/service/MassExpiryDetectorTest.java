@@ -9,7 +9,10 @@ import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
-/** Rule 10, second half: who loses most sessions at once doubts itself first. */
+/**
+ * Tests that a leader that loses most of its sessions at once tries to transfer leadership before
+ * it expires them (the second part of protocol rule 10).
+ */
 final class MassExpiryDetectorTest {
   private static final long TTL = TimeUnit.SECONDS.toNanos(5);
   private static final long ELECTION_MILLIS = 600;
@@ -69,7 +72,7 @@ final class MassExpiryDetectorTest {
     assertThat(judge(sessions(1, 12), ELECTION)).isEqualTo(Advice.WAIT);
     assertThat(judge(sessions(1, 12), ELECTION + 1)).isEqualTo(Advice.EXPIRE);
     assertThat(judge(sessions(1, 12), ELECTION + 2))
-        .as("once an incident")
+        .as("only one transfer per incident")
         .isEqualTo(Advice.EXPIRE);
   }
 
@@ -102,7 +105,7 @@ final class MassExpiryDetectorTest {
     renewed(1, 12);
     assertThat(judge(sessions(1, 12), 0)).isEqualTo(Advice.SUSPECT);
     renewed(1, 12);
-    assertThat(judge(Set.of(), 1)).as("all are back").isEqualTo(Advice.EXPIRE);
+    assertThat(judge(Set.of(), 1)).as("all sessions have renewed again").isEqualTo(Advice.EXPIRE);
     assertThat(judge(sessions(1, 12), 100 * TTL)).isEqualTo(Advice.SUSPECT);
   }
 

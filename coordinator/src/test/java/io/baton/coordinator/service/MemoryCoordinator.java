@@ -11,25 +11,25 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
 
-/** One coordinator of a {@link Cluster} in memory. */
+/** One coordinator of an in-memory {@link Cluster}. */
 final class MemoryCoordinator {
   static final long ELECTION_MILLIS_MAX = 600;
 
   final String id;
   final ManualTicker ticker = new ManualTicker();
-  final List<String> said = new ArrayList<>();
+  final List<String> lines = new ArrayList<>();
   final MemoryStore store = new MemoryStore();
   MemoryLog log = new MemoryLog();
   CoordinatorCore node;
   boolean readOnly;
 
-  /** Its process stands still; entries wait. */
+  /** Whether the process is paused. It then gets no ticks and applies no entries. */
   boolean paused;
 
-  /** Nothing reaches it from its peers. */
+  /** Whether the coordinator is partitioned from its peers. */
   boolean cutOff;
 
-  /** Entries applied. */
+  /** The number of log entries that the coordinator has applied. */
   int applied;
 
   private UUID proposer = UUID.randomUUID();
@@ -39,7 +39,7 @@ final class MemoryCoordinator {
     this.node = node(ClusterState.empty());
   }
 
-  /** The process ends and starts again from what is on its disk. */
+  /** Simulates a process restart, which keeps only the persisted state. */
   void restart() {
     ClusterState onDisk = copyOfState();
     log = new MemoryLog();
@@ -76,7 +76,7 @@ final class MemoryCoordinator {
     return new CoordinatorInfo(id, "dir-" + id, id + ":7000", id + ":7002", id + ":7001", false);
   }
 
-  /** Its present state; not to be kept across rounds. */
+  /** Returns the live state object. Do not keep it across rounds. */
   ClusterState state() {
     RecordedReply<ClusterState> reply = new RecordedReply<>();
     node.read(false, StateView::state, reply);
@@ -97,7 +97,7 @@ final class MemoryCoordinator {
     return reply;
   }
 
-  /** Asks for the revision, linearizably. */
+  /** Starts a linearizable read of the current revision. */
   RecordedReply<Long> read() {
     RecordedReply<Long> reply = new RecordedReply<>();
     node.read(true, view -> view.state().revision(), reply);
@@ -110,7 +110,7 @@ final class MemoryCoordinator {
 
     @Override
     public void said(String line) {
-      said.add(line);
+      lines.add(line);
     }
   }
 }

@@ -6,8 +6,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * One coordinator's end of a log in memory. Keeps what is proposed; the test decides what is
- * committed, fails, or is committed by a later leader.
+ * One coordinator's side of an in-memory log. It records the proposed rounds, and the test decides
+ * which of them are committed, fail, or are committed by a later leader.
  */
 final class MemoryLog implements ReplicatedLog {
   final List<Round> proposed = new ArrayList<>();
@@ -21,7 +21,7 @@ final class MemoryLog implements ReplicatedLog {
     return new LogStatus.LogCopy(id, id + ":7002", true, matchIndex, silentMillis);
   }
 
-  /** A leader's status: its own flushed index and its peers. */
+  /** Sets the status to that of a leader with the given flushed index and peers. */
   void leads(long flushedIndex, LogStatus.LogCopy... peers) {
     status = new LogStatus(LogStatus.RaftRole.LEADER, 1, "a", 0, 0, flushedIndex, List.of(peers));
   }

@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** History in memory; counts how often it is read. */
+/** An in-memory event store that counts its reads. */
 final class MemoryStore implements EventStore {
   private final TreeMap<Long, HistoryEvent> events = new TreeMap<>();
   int reads;
@@ -57,7 +57,7 @@ final class MemoryStore implements EventStore {
     return List.copyOf(events.values());
   }
 
-  /** An installed snapshot brings its history along. */
+  /** Replaces the history with that of another store, as installing a snapshot does. */
   void replaceBy(MemoryStore other) {
     events.clear();
     events.putAll(other.events);

@@ -13,7 +13,8 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /**
- * Rule 18: a restarted member takes its own place, and nobody else's. Keepalives come each second.
+ * Tests that a restarted member replaces its previous incarnation only if that one is silent or
+ * proven dead (protocol rule 18). The keepalive interval is one second.
  */
 final class PendingTakeoversTest {
   private final Cluster cluster = new Cluster(2);
@@ -27,7 +28,7 @@ final class PendingTakeoversTest {
     cluster.commit();
   }
 
-  /** A new incarnation of member {@code m} that asks to join. */
+  /** Creates a new incarnation of member {@code m} and sends its join request. */
   private Agent successor(String directory, String... dead) {
     Agent agent = cluster.agent("new");
     agent.directory = directory;
@@ -73,7 +74,10 @@ final class PendingTakeoversTest {
     assertThat(old.stream.last(ToAgent.SessionGone.class).cause()).isEqualTo(Cause.SUPERSEDED);
   }
 
-  /** It renews less often, and a duplicate must not take its place in between. */
+  /**
+   * A member without a lease renews less often, and a duplicate must not replace it between
+   * renewals.
+   */
   @Test
   void rule18_whoHoldsNoLeaseMayBeSilentForLonger() {
     Agent passive = cluster.member("passive");
@@ -91,7 +95,7 @@ final class PendingTakeoversTest {
     assertThat(passive.stream.last(ToAgent.SessionGone.class).cause()).isEqualTo(Cause.SUPERSEDED);
   }
 
-  /** An agent from before specs said so renews each second all the same. */
+  /** An agent that predates the keepalive setting in the spec still renews only once per second. */
   @Test
   void rule18_anAgentThatDoesNotKnowAShorterIntervalIsNotTakenForSilent() {
     cluster.accept(

@@ -15,10 +15,11 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A client of a group's picture: puts together what it is told, and takes as much as it is told to.
+ * A group watch client that assembles the updates it receives into complete views. Tests limit how
+ * many updates it accepts by setting {@link #room}.
  */
 final class PictureReader implements CoordinatorApi.GroupSink {
-  /** What is told of a group itself; null: there is none. */
+  /** The attributes of the group itself. A view has no outline if the group does not exist. */
   record Outline(long created, long spec, boolean deleting) {
     static @Nullable Outline of(@Nullable GroupInfo info) {
       return info == null
@@ -27,7 +28,7 @@ final class PictureReader implements CoordinatorApi.GroupSink {
     }
   }
 
-  /** A group's picture at a revision. */
+  /** A complete view of a group at one revision. */
   record Picture(
       long revision,
       @Nullable Outline outline,
@@ -65,7 +66,8 @@ final class PictureReader implements CoordinatorApi.GroupSink {
   }
 
   /**
-   * Without what clients are not told: when it became what it is, last gave up a lease, and failed.
+   * Returns the member without the fields that a watch omits: when its readiness changed, when it
+   * last gave up a lease, and whether it failed.
    */
   private static Member visible(Member member) {
     return new Member(
@@ -96,7 +98,7 @@ final class PictureReader implements CoordinatorApi.GroupSink {
   private final Map<String, GroupViewUpdate.Present> members = new TreeMap<>();
   private @Nullable Outline outline;
 
-  /** Goes on with a picture that another stream has left. */
+  /** Returns a reader that resumes from the last complete view of another reader. */
   static PictureReader goingOn(PictureReader before) {
     PictureReader reader = new PictureReader();
     before.pictures.stream().reduce((a, b) -> b).ifPresent(reader::adopt);

@@ -2,7 +2,7 @@ package io.baton.coordinator.service;
 
 import org.jspecify.annotations.Nullable;
 
-/** Keeps one answer or refusal, and objects to a second one. */
+/** Records one response or failure, and fails the test if a second one arrives. */
 final class RecordedReply<T> implements ResponseHandler<T> {
   private @Nullable T answer;
   private @Nullable RequestFailure refusal;
@@ -21,11 +21,11 @@ final class RecordedReply<T> implements ResponseHandler<T> {
 
   private void checkFirst(Object second) {
     if (!open()) {
-      throw new AssertionError("answered twice: " + answer + refusal + ", then " + second);
+      throw new AssertionError("completed twice: " + answer + refusal + ", then " + second);
     }
   }
 
-  /** Neither answered nor refused. */
+  /** Returns whether neither a response nor a failure has arrived yet. */
   boolean open() {
     return answer == null && refusal == null;
   }

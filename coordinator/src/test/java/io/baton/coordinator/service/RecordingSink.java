@@ -4,7 +4,10 @@ import io.baton.coordinator.state.model.HistoryEvent;
 import java.util.ArrayList;
 import java.util.List;
 
-/** A watch's receiver: keeps what is delivered, takes as much as it is told to. */
+/**
+ * A watch sink that records what it receives. Tests limit how many batches it accepts by setting
+ * {@link #room}.
+ */
 final class RecordingSink implements CoordinatorApi.WatchSink {
   final List<HistoryEvent> events = new ArrayList<>();
   final List<Long> heartbeats = new ArrayList<>();
@@ -23,7 +26,7 @@ final class RecordingSink implements CoordinatorApi.WatchSink {
       throw new AssertionError("delivered after COMPACTED");
     }
     if (revision < reached) {
-      throw new AssertionError("went back from " + reached + " to " + revision);
+      throw new AssertionError("the revision decreased from " + reached + " to " + revision);
     }
     reached = revision;
     if (batch.isEmpty()) {

@@ -4,7 +4,10 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** An agent's end of a stream: keeps what is said on it, and objects to anything after its end. */
+/**
+ * The agent's end of a stream. It records all messages, and fails the test if the stream is used
+ * after it was closed.
+ */
 final class RecordingStream implements AgentStream {
   final List<ToAgent> sent = new ArrayList<>();
   private @Nullable RequestFailure closed;
@@ -12,7 +15,7 @@ final class RecordingStream implements AgentStream {
   @Override
   public void send(ToAgent message) {
     if (closed != null) {
-      throw new AssertionError("after its end: " + message);
+      throw new AssertionError("sent after the stream was closed: " + message);
     }
     sent.add(message);
   }
@@ -36,12 +39,13 @@ final class RecordingStream implements AgentStream {
   <T extends ToAgent> T last(Class<T> type) {
     List<T> all = all(type);
     if (all.isEmpty()) {
-      throw new AssertionError("no " + type.getSimpleName() + " in " + sent + ", ended: " + closed);
+      throw new AssertionError(
+          "no " + type.getSimpleName() + " in " + sent + ", closed with: " + closed);
     }
     return all.get(all.size() - 1);
   }
 
-  /** The kinds of the messages from {@code from} on. */
+  /** Returns the type names of the messages, starting at index {@code from}. */
   List<String> kinds(int from) {
     return sent.subList(from, sent.size()).stream().map(m -> m.getClass().getSimpleName()).toList();
   }

@@ -18,7 +18,7 @@ import java.util.Map;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
 
-/** Graceful releases as agents and the leader's clock see them. The TTL is 5 s. */
+/** Tests the timing of graceful releases, as seen by the agents and the leader. The TTL is 5 s. */
 final class ReleaseTimingTest {
   private final Cluster cluster = new Cluster(3);
   private final Agent holder = member("m");
@@ -89,7 +89,7 @@ final class ReleaseTimingTest {
         .containsEntry("stop_detail", "killed");
   }
 
-  /** A report that the service has failed and stopped. */
+  /** Returns a report that the service has failed and stopped. */
   private FromAgent.Report report(FromAgent.Releases releases) {
     return new FromAgent.Report(
         Cluster.GROUP,

@@ -24,7 +24,10 @@ import java.util.Objects;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
-/** Rule 5: every coordinator notes its own time of what it applied. */
+/**
+ * Tests that each coordinator records the local time at which it applied a renewal, a revocation or
+ * a TTL reduction (protocol rule 5).
+ */
 final class RenewalTimesTest {
   private final RenewalTimes notes = new RenewalTimes();
   private final ClusterState state = ClusterState.empty();
@@ -84,7 +87,7 @@ final class RenewalTimesTest {
   }
 
   private long notedAt(long session) {
-    return Objects.requireNonNull(notes.renewed(session), "no note").atNanos;
+    return Objects.requireNonNull(notes.renewed(session), "no renewal is recorded").atNanos;
   }
 
   private List<Long> bySilence() {
@@ -93,7 +96,7 @@ final class RenewalTimesTest {
     return sessions;
   }
 
-  /** The holder's lease, revoked by itself. */
+  /** Reports the holder's lease as lapsed, which revokes it, and returns its epoch. */
   private long revoke(long leaseNanos, long session) {
     Lease lease = Objects.requireNonNull(Objects.requireNonNull(state.group("g")).lease(0));
     apply(
@@ -142,7 +145,7 @@ final class RenewalTimesTest {
     apply(2, new AgentCommand.CloseSession(session));
     assertThat(notes.renewed(session)).isNull();
     renew(3, session);
-    assertThat(notes.renewed(session)).as("a renewal of the dead is none").isNull();
+    assertThat(notes.renewed(session)).as("a renewal of an ended session is ignored").isNull();
   }
 
   @Test

@@ -23,14 +23,17 @@ import java.util.Objects;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
-/** What an agent's report asks for is proposed only where it is news to the state. */
+/** Tests that an agent's report produces a command only if the command would change the state. */
 final class ReportedCommandsTest {
   private static final String GROUP = "orders";
 
   private final ClusterState state = ClusterState.empty();
   private long rounds;
 
-  /** The lease was lost, and nobody knows whether its holder has stopped; another had it since. */
+  /**
+   * The lease was forced free without a stop report from its holder, and another member now holds
+   * the slot.
+   */
   @Test
   void onlyTheLastHolderIsAskedWhetherItHasStopped() {
     apply(new GroupCommand.CreateGroup(GROUP, holdIfPeersAgree()));

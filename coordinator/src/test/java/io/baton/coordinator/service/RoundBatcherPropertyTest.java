@@ -20,11 +20,14 @@ import net.jqwik.api.Property;
 import net.jqwik.api.constraints.IntRange;
 import net.jqwik.api.constraints.Size;
 
-/** Rules 1 and 2 under any interleaving of requests, commits, failures and changes of leader. */
+/**
+ * Checks batching (protocol rule 1), and that no response precedes its round (rule 2), under any
+ * interleaving of requests, commits, failures and leader changes.
+ */
 final class RoundBatcherPropertyTest {
   private static final long GATHER_NANOS = 5;
 
-  /** What may happen next. */
+  /** The steps that a run is generated from. */
   enum Happening {
     COMMAND,
     READ,
@@ -50,7 +53,7 @@ final class RoundBatcherPropertyTest {
     assertThat(history.reads).noneMatch(RecordedReply::open);
   }
 
-  /** One run. A reply that is answered twice fails by itself. */
+  /** The state of one run. {@link RecordedReply} detects duplicate responses. */
   private static final class Run {
     final List<RecordedReply<Outcome>> commands = new ArrayList<>();
     final List<RecordedReply<Long>> reads = new ArrayList<>();
@@ -103,7 +106,7 @@ final class RoundBatcherPropertyTest {
       rounds.read(
           () -> {
             assertThat(applying)
-                .as("sequence of the round that answers")
+                .as("sequence number of the round that completes the read")
                 .isGreaterThan(proposedBeforeRead.getOrDefault(number, 0));
             reply.answer(state.revision());
           },

@@ -22,8 +22,8 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
 /**
- * Rules 1 to 3: rounds are gathered, proposed, matched and answered. Long for its cases; each test
- * stands alone.
+ * Tests how requests are batched into rounds (protocol rule 1), when they get their responses (rule
+ * 2), and when an empty round is proposed (rule 3).
  */
 final class RoundBatcherTest {
   private static final long GATHER = TimeUnit.MILLISECONDS.toNanos(50);
@@ -57,7 +57,7 @@ final class RoundBatcherTest {
     rounds.propose(nowNanos, GATHER);
   }
 
-  /** Commits and applies the oldest round that waits, and answers what waited for it. */
+  /** Commits and applies the oldest uncommitted round, and completes its requests. */
   private void applyOne() {
     apply(log.waiting.remove());
   }
@@ -132,14 +132,14 @@ final class RoundBatcherTest {
     propose(100);
     submit();
     propose(124);
-    assertThat(log.proposed).as("the newest may be back any moment").hasSize(1);
+    assertThat(log.proposed).as("the last round was proposed too recently").hasSize(1);
     assertThat(rounds.nextProposeNanos(124, GATHER)).isEqualTo(125);
 
     propose(125);
     submit();
     propose(1_000);
 
-    assertThat(log.proposed).as("never more than two").hasSize(2);
+    assertThat(log.proposed).as("at most two rounds are in flight").hasSize(2);
     assertThat(rounds.nextProposeNanos(1_000, GATHER)).isEqualTo(NEVER);
     applyOne();
     propose(1_001);
@@ -211,7 +211,9 @@ final class RoundBatcherTest {
     rounds.renew(new Renewal(1, 1, Map.of("g", at(100), "h", at(7))), 0);
     propose(GATHER);
     rounds.failed(log.waiting.remove().id(), HINT);
-    assertThat(rounds.nextProposeNanos(0, GATHER)).as("no renewal is said again").isEqualTo(NEVER);
+    assertThat(rounds.nextProposeNanos(0, GATHER))
+        .as("a failed renewal is not proposed again")
+        .isEqualTo(NEVER);
 
     rounds.renew(new Renewal(1, 2, Map.of("g", at(200))), GATHER);
     propose(2 * GATHER);
@@ -400,7 +402,7 @@ final class RoundBatcherTest {
     assertThat(log.proposed).hasSize(2);
     assertThat(log.lastProposed().requests()).isEmpty();
     rounds.proposeIfIdle(300, 100);
-    assertThat(log.proposed).as("one in flight is enough").hasSize(2);
+    assertThat(log.proposed).as("no idle round while another round is in flight").hasSize(2);
   }
 
   @Test

@@ -18,7 +18,9 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /**
- * Who answers what: rule 2 across a change of leader, hints, draining, read-only, wrong cluster.
+ * Tests which coordinator serves which requests. It covers leader changes, during which no response
+ * may precede its round (protocol rule 2), leader hints, draining, read-only mode, clients of
+ * another cluster, and bootstrap.
  */
 final class ServingTest {
   private final Cluster cluster = new Cluster(3);
@@ -176,7 +178,7 @@ final class ServingTest {
     assertThat(read.answer()).isEqualTo(first.state().revision());
     assertThat(agent.stream.last(ToAgent.Welcome.class).session()).isEqualTo(agent.session());
     cluster.run(10_000, agent);
-    assertThat(cluster.holder()).as("those who are here live on").isEqualTo("m");
+    assertThat(cluster.holder()).as("existing sessions keep renewing").isEqualTo("m");
   }
 
   @Test
@@ -205,7 +207,7 @@ final class ServingTest {
     assertThat(server.state().cluster().id()).isEqualTo(Cluster.ID);
     server.ticker.advanceMillis(50);
     server.node.tick();
-    assertThat(server.log.waiting).as("once is enough").isEmpty();
+    assertThat(server.log.waiting).as("the cluster is bootstrapped only once").isEmpty();
   }
 
   @Test
@@ -223,7 +225,9 @@ final class ServingTest {
     assertThat(server.log.waiting).hasSize(1);
   }
 
-  /** Or an agent would not outlive the last coordinator that it was configured with. */
+  /**
+   * Otherwise an agent would lose the cluster once all its configured coordinators were replaced.
+   */
   @Test
   void whoWantsToKnowTheLeaderIsToldOfNewCoordinatorsToo() {
     int[] told = new int[1];
@@ -245,7 +249,7 @@ final class ServingTest {
     assertThat(first.store.appliedIndex).isEqualTo(77);
   }
 
-  /** A coordinator of an older version would end at that entry. */
+  /** A coordinator of an older version would exit when it applied such an entry. */
   @Test
   void whatTheFeatureLevelDoesNotKnowIsRefusedByNameAndNeverLogged() {
     GroupSpec spec = GroupSpec.DEFAULT.withSettings(Map.of(GroupSetting.HISTORY, 3_600_000L));

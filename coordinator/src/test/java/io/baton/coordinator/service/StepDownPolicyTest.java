@@ -7,7 +7,10 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
-/** Rule 10, first half: a leader that can't commit steps down, if another could. */
+/**
+ * Tests that a leader that cannot commit steps down if another coordinator could do better (the
+ * first part of protocol rule 10).
+ */
 final class StepDownPolicyTest {
   private final StepDownPolicy stepDown = new StepDownPolicy(600);
 
@@ -24,7 +27,8 @@ final class StepDownPolicyTest {
   @Test
   void rule10_itStepsDownWhereNoMajorityAnswers() {
     assertThat(stepDown.reason(leader(9, peer("b", 9, 601), peer("c", 9, 2_000))))
-        .hasValueSatisfying(why -> assertThat(why).contains("no majority answers: 1 of 3"));
+        .hasValueSatisfying(
+            why -> assertThat(why).contains("no contact with a majority: only 1 of 3"));
     assertThat(stepDown.reason(leader(9, peer("b", 9, -1), peer("c", 9, -1)))).isPresent();
   }
 
@@ -36,7 +40,7 @@ final class StepDownPolicyTest {
   @Test
   void rule10_itStepsDownWhereTheDisksOfAMajorityHavePassedItsOwn() {
     assertThat(stepDown.reason(leader(9, peer("b", 10, 0), peer("c", 10, 0))))
-        .hasValueSatisfying(why -> assertThat(why).contains("disk stalls at 9"));
+        .hasValueSatisfying(why -> assertThat(why).contains("disk has stalled at log index 9"));
   }
 
   @Test

@@ -20,9 +20,12 @@ import net.jqwik.api.Property;
 import net.jqwik.api.constraints.IntRange;
 import net.jqwik.api.constraints.Size;
 
-/** Promise 6 under any interleaving of events, slow sinks, broken streams and snapshots. */
+/**
+ * Checks that a watch delivers every event once and in order, or fails with COMPACTED (guarantee
+ * 6), under any interleaving of events, slow sinks, broken streams and snapshots.
+ */
 final class WatchRegistryPropertyTest {
-  /** What may happen next. */
+  /** The steps that a run is generated from. */
   enum Happening {
     EVENT,
     EVENT_OF_THE_GROUP,
@@ -51,7 +54,7 @@ final class WatchRegistryPropertyTest {
     }
   }
 
-  /** One run: a client, its watch, and the coordinator that serves it. */
+  /** The state of one run: a client, its watch, and the coordinator that serves it. */
   private static final class Run {
     final List<HistoryEvent> received = new ArrayList<>();
     private final List<HistoryEvent> all = new ArrayList<>();
@@ -100,7 +103,7 @@ final class WatchRegistryPropertyTest {
       }
     }
 
-    /** A new TTL each time, so that each is a change. */
+    /** Updates the group with a different TTL each time, so that every call produces an event. */
     private void change() {
       long ttlMillis = 5_000 + rounds;
       apply(new GroupCommand.UpdateGroup("h", GroupSpec.DEFAULT.withTtlMillis(ttlMillis), 0));
@@ -131,7 +134,7 @@ final class WatchRegistryPropertyTest {
       subscription.resume();
     }
 
-    /** The stream breaks; the client opens another after the last revision it heard of. */
+    /** Breaks the stream, and opens a new one after the last revision that the client received. */
     private void resume() {
       subscription.cancel();
       received.addAll(sink.events);
@@ -140,7 +143,7 @@ final class WatchRegistryPropertyTest {
       subscription = watches.open(next, group, sink, () -> state, now);
     }
 
-    /** The coordinator missed rounds and was given a state and a history that have them. */
+    /** Simulates a coordinator that missed some rounds and caught up by installing a snapshot. */
     private void installed() {
       for (int i = 0; i < 5; i++) {
         written(new AgentCommand.OpenSession("agent"));

@@ -10,7 +10,10 @@ import java.util.List;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
-/** Promise 6: every event once, in order, resumable from a revision, or COMPACTED. */
+/**
+ * Tests that a watch delivers every event once and in order, can resume from a revision, and fails
+ * with COMPACTED if that revision is no longer in the history (guarantee 6).
+ */
 final class WatchRegistryTest {
   private final Cluster cluster = new Cluster(2);
   private final MemoryCoordinator leader = cluster.servers.get(0);
@@ -21,7 +24,7 @@ final class WatchRegistryTest {
     return leader.node.watch(from, "", sink);
   }
 
-  /** Makes one event each. */
+  /** Opens sessions. Each one produces a single event. */
   private void open(int sessions) {
     for (int i = 0; i < sessions; i++) {
       cluster.accept(new AgentCommand.OpenSession("agent"));
@@ -155,7 +158,9 @@ final class WatchRegistryTest {
   @Test
   void aSilentWatchHasAHeartbeatASecondWithTheAppliedRevision() {
     watch(0);
-    assertThat(sink.heartbeats).as("its position, at once").containsExactly(revision());
+    assertThat(sink.heartbeats)
+        .as("the first heartbeat is sent immediately")
+        .containsExactly(revision());
     cluster.run(3_050);
     assertThat(sink.heartbeats).hasSize(4).containsOnly(revision());
   }
@@ -168,7 +173,7 @@ final class WatchRegistryTest {
     assertThat(sink.heartbeats).hasSize(1);
   }
 
-  /** A gRPC stream becomes ready on another thread's time, between any two questions. */
+  /** Another thread makes a gRPC stream ready, so readiness can change between any two checks. */
   @Test
   void aHeartbeatNeverRunsAheadOfEventsThatWereNotDelivered() {
     leader.node.watch(

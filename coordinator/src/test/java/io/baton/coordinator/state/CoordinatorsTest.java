@@ -14,7 +14,10 @@ import io.baton.coordinator.state.model.CoordinatorInfo;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** The cluster, its coordinators, and the leader that suspects itself (rule 10). */
+/**
+ * Tests the cluster-level commands: bootstrap, the feature level, registering and retiring
+ * coordinators, and a leader's report of a mass session loss (protocol rule 10).
+ */
 final class CoordinatorsTest {
   private static final CoordinatorInfo N1 = coordinator("n1", "dir-1");
   private static final CoordinatorInfo N2 = coordinator("n2", "dir-2");

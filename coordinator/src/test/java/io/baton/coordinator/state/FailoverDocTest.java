@@ -16,7 +16,10 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** docs/concepts/failover.md is the table of rules, and every rule happens in a transcript. */
+/**
+ * Checks that docs/concepts/failover.md lists every failover rule, and that every rule appears in a
+ * scenario transcript.
+ */
 final class FailoverDocTest {
   private static final Path PAGE = Path.of("../docs/concepts/failover.md");
   private static final Path SCENARIOS = Path.of("src/test/resources/scenarios");

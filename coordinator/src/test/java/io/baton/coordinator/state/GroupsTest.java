@@ -19,7 +19,7 @@ import io.baton.coordinator.state.model.Lease;
 import io.baton.coordinator.state.spec.GroupSpec;
 import org.junit.jupiter.api.Test;
 
-/** Creating, changing and deleting groups (rule 17). */
+/** Tests creating, updating and deleting groups. */
 final class GroupsTest {
   private final StateFixture cluster = new StateFixture();
 

@@ -32,7 +32,7 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** What history keeps, and how far back. */
+/** Tests which events the history keeps, and for how long. */
 final class HistoryTest {
   private final StateFixture cluster = new StateFixture();
 
@@ -76,7 +76,7 @@ final class HistoryTest {
     cluster.round(List.of(), requests);
   }
 
-  // ------------------------------------------------------------------ from feature level 2 on
+  // ------------------------------------------------------------------ retained history (level 2)
 
   @Test
   void whoWasActiveAndWhatOperatorsDidOutlivesTheNewestEvents() {
@@ -145,7 +145,7 @@ final class HistoryTest {
     assertThat(shards.pages()).hasSize(1);
   }
 
-  /** A sharded group whose slots are all active; returns its members' sessions. */
+  /** Creates a sharded group in which all slots are active, and returns its members' sessions. */
   private List<Long> shards(int slots, String... members) {
     cluster.create("shards", GroupSpec.of(GroupMode.SHARDED, slots));
     List<Long> sessions = new ArrayList<>();
@@ -162,7 +162,7 @@ final class HistoryTest {
     return sessions;
   }
 
-  /** As an agent does whose process will be back; returns the next session. */
+  /** Restarts a member as an agent does that announces its return, and returns the new session. */
   private long restart(long session, String member, String incarnation) {
     long joined = cluster.membership(session, "shards").joinRevision();
     cluster.accept(new AgentCommand.Returns(session, "shards", joined));

@@ -6,7 +6,10 @@ import io.baton.coordinator.state.model.Readiness;
 import java.util.List;
 import java.util.Map;
 
-/** Spells a join out: everything but who joins what has a harmless default. */
+/**
+ * Builds join commands for tests. Everything except the session, the group and the member has a
+ * default.
+ */
 public final class JoinBuilder {
   private final long session;
   private final String group;

@@ -14,7 +14,11 @@ import io.baton.coordinator.state.model.Cause;
 import io.baton.coordinator.state.model.Lease;
 import org.junit.jupiter.api.Test;
 
-/** How a lease starts, is revoked and ends (rules 14, 16 and 17). */
+/**
+ * Tests how a lease starts, is revoked and ends. An agent may repeat its reports (protocol rule
+ * 14), a revoked lease moves only after a stop or a forced release (rule 16), and a free slot is
+ * granted in the same round (rule 17).
+ */
 final class LeasesTest {
   private final StateFixture cluster = StateFixture.withGroup();
   private final long session = cluster.member("db-1");

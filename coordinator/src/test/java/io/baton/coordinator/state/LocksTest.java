@@ -19,7 +19,7 @@ import io.baton.coordinator.state.spec.StateLimits;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Who has a lock, and what ends it. */
+/** Tests how locks are granted, queued and released. */
 final class LocksTest {
   private static final String GROUP = "orders";
   private static final String NAME = "Reports/TaskScheduler_dailyReport";
@@ -210,7 +210,9 @@ final class LocksTest {
     }
 
     assertThat(new LockDecisions(cluster.state()).acquire((LockCommand.Acquire) tries(a, 1)))
-        .isEqualTo(Decision.refuse(Code.LIMIT, "", "a group has at most 50000 claims at once"));
+        .isEqualTo(
+            Decision.refuse(
+                Code.LIMIT, "", "a group can have at most 50000 lock claims at a time"));
   }
 
   @Test
@@ -243,10 +245,10 @@ final class LocksTest {
   }
 
   private Command acquire(
-      long session, long number, String name, int permits, long restMillis, boolean waits) {
+      long session, long number, String name, int permits, long restMillis, boolean mayWait) {
     long joined = cluster.membership(session, GROUP).joinRevision();
     return new LockCommand.Acquire(
-        session, GROUP, joined, number, name, permits, restMillis, waits);
+        session, GROUP, joined, number, name, permits, restMillis, mayWait);
   }
 
   private void release(long session, long number, long restMillis) {

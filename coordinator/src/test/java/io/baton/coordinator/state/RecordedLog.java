@@ -16,8 +16,8 @@ import java.util.List;
 import java.util.UUID;
 
 /**
- * Rounds as text, each followed by the digest of all that the state machine had decided up to
- * there: outcomes, events, and the image of the state.
+ * Reads and writes a log of rounds as text. Each round is followed by a digest of everything that
+ * the state machine has produced so far: outcomes, events, and the entities of the state.
  *
  * <pre>
  * round 1000
@@ -35,7 +35,7 @@ public final class RecordedLog {
   private final MessageDigest digest = sha256();
   private long rounds;
 
-  /** The rounds that stand in a recorded log. */
+  /** Parses the rounds of a recorded log. */
   public static List<Round> rounds(List<String> lines) {
     List<Round> rounds = new ArrayList<>();
     List<Renewal> renewals = new ArrayList<>();
@@ -59,7 +59,7 @@ public final class RecordedLog {
     return rounds;
   }
 
-  /** Applies a round and writes it down with the digest after it. */
+  /** Applies a round and returns its lines, the last of which is the digest. */
   List<String> record(Round round) {
     List<String> lines = new ArrayList<>();
     lines.add(ROUND + round.atMillis());
@@ -69,7 +69,7 @@ public final class RecordedLog {
     return lines;
   }
 
-  /** How many rounds were applied. */
+  /** Returns the number of rounds that were applied. */
   long applied() {
     return rounds;
   }
@@ -84,7 +84,10 @@ public final class RecordedLog {
     return HexFormat.of().formatHex(digestSoFar(), 0, 8);
   }
 
-  /** A refusal's message is for people, and may get better. */
+  /**
+   * Returns the text of an outcome for the digest. It omits a rejection's message, which may be
+   * reworded.
+   */
   private static String decided(Outcome outcome) {
     return outcome instanceof Outcome.Rejected refused
         ? refused.code() + " " + refused.field()

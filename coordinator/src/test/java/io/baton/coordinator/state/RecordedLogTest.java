@@ -101,7 +101,9 @@ final class RecordedLogTest {
         .toList();
   }
 
-  /** The lines of each cluster in the level's file, keyed by the position of the first one. */
+  /**
+   * Returns the lines of each cluster in the level's file, keyed by the position of its first line.
+   */
   private static Map<String, List<String>> clusters(int level) throws IOException {
     Path file = DIRECTORY.resolve("level-" + level + ".log");
     List<String> lines = Files.readAllLines(file);

@@ -17,7 +17,10 @@ import io.baton.coordinator.state.model.Cause;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Renewals and the expiries that they make void (rules 5 and 7). */
+/**
+ * Tests session renewal and expiry. An expiry command carries the last renewal that the leader saw,
+ * and a later renewal voids it (protocol rule 7).
+ */
 final class RenewalsTest {
   private final StateFixture cluster = StateFixture.withGroup();
 

@@ -23,7 +23,10 @@ import java.util.UUID;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** A retry gets the first answer, or is refused; it never runs again (rule 4). */
+/**
+ * Tests request deduplication. A retry gets the original response or is rejected, but it is never
+ * executed again (protocol rule 4).
+ */
 final class RequestIdsTest {
   private final StateFixture cluster = new StateFixture();
 
@@ -114,7 +117,7 @@ final class RequestIdsTest {
     assertThat(cluster.send(new RequestId("cli-2", 1, floor), open()))
         .isInstanceOf(Outcome.Applied.class);
     assertThat(cluster.send(last, open()))
-        .as("an answer that is kept is given whatever its base")
+        .as("a cached response is returned regardless of the base revision")
         .isInstanceOf(Outcome.Applied.class);
     assertThat(cluster.events()).isEmpty();
   }
@@ -130,7 +133,7 @@ final class RequestIdsTest {
       cluster.send(new RequestId("cli-1", i, base), nothingToDo);
     }
     assertThat(cluster.send(new RequestId("cli-2", 1, base), open()))
-        .as("a request of now is not stale")
+        .as("a request based on the current revision is not stale")
         .isInstanceOf(Outcome.Applied.class);
 
     assertStale(cluster.send(first, nothingToDo));
@@ -150,7 +153,7 @@ final class RequestIdsTest {
     assertThat(cluster.send(new RequestId("cli-1", 0, 0), open())).isEqualTo(answers.get(0));
     assertThat(cluster.state().cluster().answersFloor()).isZero();
 
-    // A round of the fixture is a second later than the last.
+    // Each round of the fixture advances the time by one second.
     for (int i = 0; i < 30; i++) {
       cluster.round(List.of());
     }
@@ -186,7 +189,10 @@ final class RequestIdsTest {
     }
   }
 
-  /** A late copy of a command must not run because its client has nothing else to say. */
+  /**
+   * The client's latest response stays cached, so that late duplicates of its earlier commands are
+   * still rejected.
+   */
   @Test
   void whatAClientHasSaidOutlivesItsOtherAnswers() {
     cluster.accept(new ClusterCommand.RaiseLevel(FeatureLevel.SECOND, "0.2.0"));
@@ -201,7 +207,7 @@ final class RequestIdsTest {
     }
   }
 
-  /** Nobody can have the answer to a command that has only just come. */
+  /** A client cannot have received the response to the command that it is sending right now. */
   @Test
   void aClientThatClaimsTooMuchGetsItsAnswerAllTheSame() {
     cluster.accept(new ClusterCommand.RaiseLevel(FeatureLevel.SECOND, "0.2.0"));
@@ -218,7 +224,10 @@ final class RequestIdsTest {
     }
   }
 
-  /** Many answers of one revision: a coordinator that has restarted forgets the same ones. */
+  /**
+   * A restarted coordinator must evict the same responses as the others, even if many of them share
+   * a revision.
+   */
   @Test
   void aRestoredStateForgetsAnswersInTheSameOrder() {
     GroupCommand nothingToDo = new GroupCommand.UpdateGroup("orders", GroupSpec.DEFAULT, 0);

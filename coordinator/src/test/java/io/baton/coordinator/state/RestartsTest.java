@@ -19,7 +19,10 @@ import io.baton.coordinator.state.model.Lease;
 import io.baton.coordinator.state.model.Readiness;
 import org.junit.jupiter.api.Test;
 
-/** A member that comes back as a new incarnation (rule 18). */
+/**
+ * Tests a member that rejoins as a new incarnation. It replaces its predecessor only with proof of
+ * death or after a takeover (protocol rule 18).
+ */
 final class RestartsTest {
   private final StateFixture cluster = StateFixture.withGroup();
   private final long old = cluster.member("orders", "db-1", "i-1", "dir-1");

@@ -18,8 +18,9 @@ import java.util.Random;
 import org.junit.jupiter.api.Test;
 
 /**
- * What is forgotten next does not depend on whether the state was restored, nor on the order in
- * which its entities came. The bounds are too far away for the random walks.
+ * Tests that the eviction order is the same in a restored state, regardless of the order in which
+ * its entities were loaded. The random walks do not cover this, because they never reach the
+ * limits.
  */
 final class RestoreTest {
   private final StateFixture cluster = StateFixture.withGroup();

@@ -40,45 +40,54 @@ import java.util.StringJoiner;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Plays a transcript: takes its comments and its command lines ({@code > switchover orders
- * to=db-2}), and writes below each command what it answered and the events it made.
+ * Runs a scenario transcript against the state machine. It keeps the transcript's comments and
+ * command lines ({@code > switchover orders to=db-2}), and writes each command's result and events
+ * below the command.
  *
- * <p>A session goes by its agent's name. Where a command has to name an epoch, a revision or a
- * renewal number, it takes the one that stands, unless the line gives another. Long, since it has a
- * method for each word of a transcript.
+ * <p>A session is identified by its agent's name. If a command needs an epoch, a revision or a
+ * renewal number, it uses the current one unless the line specifies another.
  *
  * <pre>
- * > open A                    opens the session of agent A
- * > renew A                   one keepalive
- * > create G ttl=5000         > update G ttl=2000 if=2       > delete G     > settle G revision=9
+ * > open A                     opens a session for agent A
+ * > renew A                    sends one keepalive
+ * > create G ttl=5000          > update G ttl=2000 if=2       > delete G      > settle G revision=9
  * > join A G M READY incarnation=i-2 directory=d dead=i-1
- * > ready A G UNHEALTHY       > leave A G                    > close A
- * > started A G epoch=4       > lapsed A G because=LAPSED    > stopped A G
- * > expire A G renewal=1      > expire-session A             > takeover A   > force G
+ * > ready A G UNHEALTHY        > leave A G                    > close A
+ * > started A G epoch=4        > lapsed A G because=LAPSED    > stopped A G
+ * > expire A G renewal=1       > expire-session A             > takeover A    > force G
  * > switchover G from=M to=M slot=1 wait=5000
  * > failover G to=M            > revoke G                     > ack G
  * > drain G M                  > undrain G M                  > drain-host H  > undrain-host H
  * > pause G millis=60000       > pause                        > resume G      > resume
  * > over G COOL_DOWN number=0  > disconnected A G
- * > peers A G                  acknowledges the list that is offered to it
- * > returns A G                says that it leaves and comes back
- * > raise level=3              the cluster's feature level; 2 by default
- * > enable A G                 its agent handles release requests (a join: releases=1)
+ * > peers A G                  acknowledges the peer list that is currently offered
+ * > returns A G                announces that the member is restarting and will return
+ * > raise level=3              raises the cluster's feature level, by default to 2
+ * > enable A G                 enables release requests for the agent (in a join: releases=1)
  * > releasing A G because=LEFT > overdue G                    demote-deadline has passed
  * > force-handover G           > abort-handover G member=M    > abort-handover host=H
- * > lease G                    the state of its lease
- * > progress A G position=7     > explain G                > withheld G
+ * > lease G                    prints the state of the group's lease
+ * > progress A G position=7    > explain G                    > withheld G
  * </pre>
  *
- * <p>A spec's options: mode slots min-active ttl demote failover grace lock-delay cool-down
- * flap-budget failback zones max-lag max-moves, {@code priority.M} and {@code weight.M} of member
- * M, and {@code set.SPREAD=2} of a {@link GroupSetting}. A join's: host zone weight, peer (its
- * address) and stopped (an epoch), and detail for a readiness; a failover's: holder-is-dead=1.
- * Anybody's: by and why. Rounds are a second apart; below an event that ends a handover stands its
- * record, its times counted from the first.
+ * <p>The commands accept these options:
+ *
+ * <ul>
+ *   <li>{@code create} and {@code update}: mode, slots, min-active, ttl, demote, failover, grace,
+ *       lock-delay, cool-down, flap-budget, failback, zones, max-lag and max-moves. {@code
+ *       priority.M} and {@code weight.M} apply to member M, and {@code set.SPREAD=2} sets a {@link
+ *       GroupSetting}.
+ *   <li>{@code join}: host, zone, weight, peer (the member's peer address) and stopped (an epoch).
+ *   <li>{@code ready}: detail.
+ *   <li>{@code failover}: holder-is-dead=1.
+ *   <li>Any command: by and why, which set the actor and the reason.
+ * </ul>
+ *
+ * <p>Rounds are one second apart. An event that completes a handover is followed by the handover
+ * record, with times in milliseconds since the detection.
  */
 final class Scenario {
-  /** What no scenario is about. */
+  /** Event details that are omitted from transcripts, because no scenario depends on them. */
   private static final Set<String> UNTOLD =
       Set.of("address", "mode", "slots", "failover", "promote_millis", "demote_millis");
 
@@ -86,7 +95,7 @@ final class Scenario {
   private final Map<String, Long> sessions = new LinkedHashMap<>();
   private final Map<Long, Long> keepalives = new LinkedHashMap<>();
 
-  /** The transcript as it happens now. */
+  /** Runs the transcript's commands, and returns the transcript with their actual output. */
   static String play(String transcript) {
     Scenario scenario = new Scenario();
     List<String> lines = new ArrayList<>();
@@ -270,11 +279,14 @@ final class Scenario {
               words.option("renewal", renewal(words)),
               words.option("spec", cluster.group(group).info().specRevision()),
               words.option("silent", 0));
-      default -> throw new IllegalArgumentException("what is: " + words);
+      default -> throw new IllegalArgumentException("unknown command: " + words);
     };
   }
 
-  /** From level 3 on a stop is clean, unless the line says {@code forced=reason}. */
+  /**
+   * Returns the stop record, or null below level 3. A stop is clean unless the line has {@code
+   * forced=reason}.
+   */
   private @Nullable StopRecord stop(ScenarioWords words) {
     if (!cluster.state().cluster().hasReleases()) {
       return null;
@@ -375,7 +387,7 @@ final class Scenario {
   private long session(ScenarioWords words) {
     Long session = sessions.get(words.word(1));
     if (session == null) {
-      throw new IllegalArgumentException("who is " + words.word(1) + ": " + words);
+      throw new IllegalArgumentException("unknown agent " + words.word(1) + " in: " + words);
     }
     return session;
   }
@@ -397,9 +409,12 @@ final class Scenario {
     return words.option("epoch", lease == null ? 0 : lease.epoch());
   }
 
-  // ------------------------------------------------------------------ events as lines
+  // ------------------------------------------------------------------ formatting
 
-  /** {@code 5 lease-granted orders#0 db-1 epoch=5 session=1 FREE_SLOT [db-1 ONLY_CANDIDATE]}. */
+  /**
+   * Formats an event, for example {@code 5 lease-granted orders#0 db-1 epoch=5 session=1 FREE_SLOT
+   * [db-1 ONLY_CANDIDATE]}.
+   */
   private static String line(HistoryEvent event) {
     StringJoiner line = new StringJoiner(" ");
     line.add(String.format("%4d", event.revision()));
@@ -430,7 +445,10 @@ final class Scenario {
     return line.toString().replaceAll("(?<=[^ ]) +", " ");
   }
 
-  /** {@code after db-1 epoch=5 session=2 LAPSED detail=disk: detected, decided +0 freed ...}. */
+  /**
+   * Formats a handover record, for example {@code after db-1 epoch=5 session=2 LAPSED detail=disk:
+   * detected, decided +0 freed ...}.
+   */
   private static String line(HandoverRecord record) {
     StringJoiner line = new StringJoiner(" ", "       after ", "");
     line.add(record.from()).add("epoch=" + record.epoch()).add("session=" + record.session());

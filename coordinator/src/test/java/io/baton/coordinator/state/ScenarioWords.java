@@ -7,8 +7,8 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * One command line of a scenario: a verb, words by position, and {@code name=value} options that
- * overrule what would be taken from the state.
+ * A parsed command line of a scenario. It consists of a verb, positional arguments, and {@code
+ * name=value} options that override the values taken from the state.
  */
 public final class ScenarioWords {
   private final String line;
@@ -31,17 +31,17 @@ public final class ScenarioWords {
 
   String word(int position) {
     if (position >= words.size()) {
-      throw new IllegalArgumentException("too few words: " + line);
+      throw new IllegalArgumentException("too few arguments: " + line);
     }
     return words.get(position);
   }
 
-  /** The same, or something else where there are not so many. */
+  /** Returns the word at the given position, or the default if the line has too few words. */
   String wordOr(int position, String otherwise) {
     return position < words.size() ? words.get(position) : otherwise;
   }
 
-  /** The options whose name begins so, by the rest of it. */
+  /** Returns the options whose names start with the prefix, keyed by the rest of the name. */
   Map<String, String> optionsOf(String prefix) {
     Map<String, String> found = new TreeMap<>();
     options.forEach(

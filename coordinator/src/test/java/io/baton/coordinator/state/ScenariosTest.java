@@ -12,8 +12,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Each transcript in {@code scenarios} happens as it is written. To write down what happens now,
- * for review: {@code mvn test -Dtest=ScenariosTest -Dscenarios.rewrite=true}.
+ * Runs each transcript in {@code scenarios} and compares the output with the file. To regenerate
+ * the files, run {@code mvn test -Dtest=ScenariosTest -Dscenarios.rewrite=true} and review the
+ * diff.
  */
 final class ScenariosTest {
   private static final Path SOURCES = Path.of("src/test/resources/scenarios");

@@ -4,11 +4,14 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** The records that a sealed interface permits, in families of its own or not. */
+/**
+ * Lists the records that implement a sealed interface, directly or through nested sealed
+ * interfaces.
+ */
 public final class SealedRecords {
   private SealedRecords() {}
 
-  /** All of them, as declared; a record is its own. */
+  /** Returns the records in declaration order, or just the type itself if it is not sealed. */
   public static List<Class<?>> of(Class<?> type) {
     return all(type).toList();
   }

@@ -12,7 +12,10 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** A spec in the words of a scenario: what is not said stays as it is. */
+/**
+ * Builds a group spec from the options of a scenario command. Omitted options keep their current
+ * values.
+ */
 public final class SpecWords {
   private SpecWords() {}
 
@@ -44,7 +47,9 @@ public final class SpecWords {
     return settings;
   }
 
-  /** {@code tcp=db:5432} is a check of that name. */
+  /**
+   * Returns the checks. The option {@code tcp=db:5432} replaces them with one TCP check named "db".
+   */
   private static List<GroupCheck> checks(ScenarioWords words, List<GroupCheck> now) {
     String address = words.option("tcp", "");
     return address.isEmpty()

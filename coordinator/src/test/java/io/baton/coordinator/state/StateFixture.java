@@ -27,8 +27,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A state machine and the few words in which tests talk to it: each call is one round, and {@link
- * #events()} are those of the last one.
+ * Wraps a {@link ClusterState} with convenience methods for tests. Each command is applied in a
+ * round of its own, and {@link #events()} returns the events of the last round.
  */
 public final class StateFixture {
   private static final UUID PROPOSER = new UUID(0, 1);
@@ -45,7 +45,7 @@ public final class StateFixture {
     this.state = state;
   }
 
-  /** A group {@code orders} (TTL 5 s) without members. */
+  /** Returns a fixture with one group, {@code orders}, which has a TTL of 5 s and no members. */
   public static StateFixture withGroup() {
     StateFixture fixture = new StateFixture();
     fixture.create("orders");
@@ -73,14 +73,17 @@ public final class StateFixture {
     return round(List.of(), new CommandRequest(id, Actor.SYSTEM, command)).outcomes().get(0);
   }
 
-  /** Sends a command that must be taken. */
+  /** Sends a command and asserts that it is applied. */
   public Outcome.Applied accept(Command command) {
     Outcome outcome = send(command);
     assertThat(outcome).isInstanceOf(Outcome.Applied.class);
     return (Outcome.Applied) outcome;
   }
 
-  /** Sends a command that must be refused with this code and field, and must change nothing. */
+  /**
+   * Sends a command, and asserts that it is rejected with the given code and field and changes
+   * nothing.
+   */
   public Outcome.Rejected refuse(Outcome.Code code, String field, Command command) {
     List<Entity> before = state.entities().toList();
     Outcome outcome = send(command);
@@ -94,16 +97,16 @@ public final class StateFixture {
     return rejected;
   }
 
-  /** Renews once and returns the renewal number; 0: the session is gone. */
+  /** Renews the session, and returns the renewal number, or 0 if the session has ended. */
   public long renew(long session) {
     return round(List.of(new Renewal(session, 1))).renewals().get(0).renewalNumber();
   }
 
-  // ------------------------------------------------------------------ what happened
+  // ------------------------------------------------------------------ results of the last round
 
   public RoundResult last() {
     if (last == null) {
-      throw new IllegalStateException("no round yet");
+      throw new IllegalStateException("no round has been applied yet");
     }
     return last;
   }
@@ -116,14 +119,14 @@ public final class StateFixture {
     return events().stream().map(HistoryEvent::type).toList();
   }
 
-  /** The only event of that type in the last round. */
+  /** Returns the last round's event of the given type, and asserts that there is exactly one. */
   public HistoryEvent event(HistoryEvent.Type type) {
     List<HistoryEvent> found = events().stream().filter(e -> e.type() == type).toList();
     assertThat(found).hasSize(1);
     return found.get(0);
   }
 
-  // ------------------------------------------------------------------ what exists
+  // ------------------------------------------------------------------ state queries
 
   public Group group(String name) {
     return state.groupThatExists(name);
@@ -136,12 +139,12 @@ public final class StateFixture {
   public Member member(String group, String id) {
     Member member = group(group).member(id);
     if (member == null) {
-      throw new AssertionError(id + " is not present in " + group);
+      throw new AssertionError(id + " is not a member of " + group);
     }
     return member;
   }
 
-  /** The lease of the group's first slot, which must be held. */
+  /** Returns the lease of the group's first slot, and fails if the slot is free. */
   public Lease lease(String group) {
     return lease(group, 0);
   }
@@ -149,12 +152,14 @@ public final class StateFixture {
   public Lease lease(String group, int slot) {
     Lease lease = group(group).lease(slot);
     if (lease == null) {
-      throw new AssertionError("nobody holds slot " + slot + " of " + group);
+      throw new AssertionError("no member holds slot " + slot + " of " + group);
     }
     return lease;
   }
 
-  /** Who holds the group's only slot; empty: nobody. */
+  /**
+   * Returns the member that holds the group's first slot, or an empty string if the slot is free.
+   */
   public String holder(String group) {
     Lease lease = group(group).lease(0);
     return lease == null ? "" : lease.member();
@@ -164,7 +169,7 @@ public final class StateFixture {
     return state.entities();
   }
 
-  // ------------------------------------------------------------------ the usual commands
+  // ------------------------------------------------------------------ common commands
 
   public long create(String group) {
     return create(group, GroupSpec.DEFAULT);
@@ -193,14 +198,17 @@ public final class StateFixture {
     return ((Outcome.Joined) accept(join.build()).result()).joinRevision();
   }
 
-  /** Opens a session and makes it a READY member of the group. */
+  /** Opens a session, joins the group as a READY member, and returns the session id. */
   public long member(String group, String member, String incarnation, String directory) {
     long session = open("agent-" + incarnation);
     join(JoinBuilder.of(session, group, member).as(incarnation).from(directory));
     return session;
   }
 
-  /** Opens a session and makes it a READY member of {@code orders}, without state directory. */
+  /**
+   * Opens a session, joins {@code orders} as a READY member without a state directory, and returns
+   * the session id.
+   */
   public long member(String member) {
     return member("orders", member, member + "-1", "");
   }
@@ -213,7 +221,7 @@ public final class StateFixture {
   Member membership(long session, String group) {
     String id = session(session).memberships().get(group);
     if (id == null) {
-      throw new AssertionError("session " + session + " is no member of " + group);
+      throw new AssertionError("session " + session + " is not a member of " + group);
     }
     return member(group, id);
   }

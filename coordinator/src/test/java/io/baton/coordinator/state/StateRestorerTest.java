@@ -13,7 +13,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Rule 20. */
+/**
+ * Tests restoring from a backup. The restored cluster skips past every epoch that the old cluster
+ * can have granted, and grants no lease until the longest TTL has passed (protocol rule 20).
+ */
 final class StateRestorerTest {
   private static final long NOW = 1_800_000_000;
 

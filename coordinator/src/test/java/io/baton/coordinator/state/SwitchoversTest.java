@@ -16,7 +16,7 @@ import io.baton.coordinator.state.model.Readiness;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** An operator moves the lease between two healthy members. */
+/** Tests switchovers, in which an operator moves a lease between two healthy members. */
 final class SwitchoversTest {
   private final StateFixture cluster = StateFixture.withGroup();
   private final long first = cluster.member("db-1");

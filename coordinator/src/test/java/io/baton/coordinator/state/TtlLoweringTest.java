@@ -11,7 +11,10 @@ import io.baton.coordinator.state.model.GroupInfo.Hold;
 import io.baton.coordinator.state.spec.GroupSpec;
 import org.junit.jupiter.api.Test;
 
-/** After each lowering the old TTL is remembered until it is settled (rule 8). */
+/**
+ * Tests that the state keeps the old TTL after each TTL reduction until the leader settles it,
+ * because agents may still be using the old TTL (protocol rule 8).
+ */
 final class TtlLoweringTest {
   private final StateFixture cluster = StateFixture.withGroup();
 

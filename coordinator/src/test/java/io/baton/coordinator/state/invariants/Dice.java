@@ -3,7 +3,7 @@ package io.baton.coordinator.state.invariants;
 import java.util.List;
 import java.util.SplittableRandom;
 
-/** Chance from a seed. */
+/** A seeded source of random choices. */
 final class Dice {
   private final SplittableRandom random;
 
@@ -28,7 +28,7 @@ final class Dice {
     return choices[below(choices.length)];
   }
 
-  /** The number, or now and then one beside it. */
+  /** Returns the number, or occasionally a number that is off by one. */
   long about(long number) {
     return oneIn(12) ? number + of(-1, 1) : number;
   }

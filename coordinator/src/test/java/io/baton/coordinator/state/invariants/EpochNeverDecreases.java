@@ -4,7 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.baton.coordinator.state.model.HistoryEvent;
 
-/** Each grant has a higher epoch than every one before it, in whatever group; sessions likewise. */
+/**
+ * Checks that each grant has a higher epoch than all earlier grants in any group, and that session
+ * ids increase too.
+ */
 final class EpochNeverDecreases implements Invariant {
   private long epoch;
   private long session;

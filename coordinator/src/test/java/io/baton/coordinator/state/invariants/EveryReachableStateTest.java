@@ -18,7 +18,10 @@ import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 import net.jqwik.api.RandomDistribution;
 
-/** The invariants hold along random walks; a walk that breaks one is shrunk to a short one. */
+/**
+ * Checks the invariants along random walks through the state machine. A walk that violates one is
+ * shrunk to a short one.
+ */
 final class EveryReachableStateTest {
 
   @Property(tries = 800)
@@ -45,7 +48,7 @@ final class EveryReachableStateTest {
         .ofMaxSize(100);
   }
 
-  /** Guards the walks themselves: walks that get nowhere break nothing. */
+  /** Checks the coverage of the walks, because walks that reach few states would pass trivially. */
   @Example
   void theWalksTakeEveryCommandAndMakeEveryEvent() {
     Set<HistoryEvent.Type> events = EnumSet.noneOf(HistoryEvent.Type.class);
@@ -61,7 +64,7 @@ final class EveryReachableStateTest {
         taken.addAll(taken(step));
       }
     }
-    // A walk has one past; StateRestorerTest has those that come of another.
+    // A walk never restores a backup or rolls back its data. StateRestorerTest covers both.
     events.addAll(Set.of(HistoryEvent.Type.CLUSTER_RESTORED, HistoryEvent.Type.OLD_COPY_NOTICED));
     taken.addAll(Set.of("Restore", "Witness"));
     assertThat(events).containsExactly(HistoryEvent.Type.values());

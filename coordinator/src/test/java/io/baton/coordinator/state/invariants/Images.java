@@ -6,7 +6,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.TreeMap;
 
-/** Images of the state made comparable where renewal numbers don't count. */
+/** Strips the renewal numbers from state entities, for comparisons that must ignore them. */
 final class Images {
   private Images() {}
 

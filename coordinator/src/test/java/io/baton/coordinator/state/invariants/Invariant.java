@@ -1,6 +1,9 @@
 package io.baton.coordinator.state.invariants;
 
-/** Looks at every step of a walk, and fails with an {@link AssertionError} where it is broken. */
+/**
+ * A property that is checked after every step of a walk. A violation throws an {@link
+ * AssertionError}.
+ */
 interface Invariant {
   void check(Step step);
 }

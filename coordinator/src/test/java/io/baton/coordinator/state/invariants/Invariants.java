@@ -2,7 +2,7 @@ package io.baton.coordinator.state.invariants;
 
 import java.util.List;
 
-/** All of them, fresh for one walk. */
+/** Checks all invariants. Some of them keep state, so each walk needs a new instance. */
 final class Invariants implements Invariant {
   private final List<Invariant> all =
       List.of(
@@ -29,7 +29,7 @@ final class Invariants implements Invariant {
         invariant.check(step);
       } catch (AssertionError | RuntimeException e) {
         throw new AssertionError(
-            invariant.getClass().getSimpleName() + " is broken by " + step.round(), e);
+            invariant.getClass().getSimpleName() + " is violated by " + step.round(), e);
       }
     }
   }

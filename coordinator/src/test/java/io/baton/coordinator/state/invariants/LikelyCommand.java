@@ -39,9 +39,9 @@ import java.util.TreeMap;
 import java.util.function.Supplier;
 
 /**
- * Draws a command that makes sense in a state: it names sessions, leases and revisions that are
- * there. Now and then a number is beside the right one, and names are few, so that commands meet.
- * Long, since it has a method for each command.
+ * Generates a random command that is plausible in the given state: it refers to sessions, leases
+ * and revisions that exist. Occasionally a number is off by one. The set of names is small, so that
+ * commands interact.
  */
 final class LikelyCommand {
   private static final List<String> GROUPS = List.of("orders", "mail");
@@ -51,7 +51,10 @@ final class LikelyCommand {
   private final Dice dice;
   private final int releaseWeight;
 
-  /** Commands about graceful releases get {@code releaseWeight} chances, next to some 15 others. */
+  /**
+   * Creates a generator. Commands about graceful releases have the weight {@code releaseWeight},
+   * and all other commands together have a weight of about 15.
+   */
   LikelyCommand(ClusterState state, Dice dice, int releaseWeight) {
     this.releaseWeight = releaseWeight;
     this.state = state;
@@ -187,7 +190,9 @@ final class LikelyCommand {
         : joinOf(agreement.group(), agreement);
   }
 
-  /** One that an agreement names returns, or its next process. */
+  /**
+   * Returns a join of a member that the agreement lists, as either the same or a new incarnation.
+   */
   private Command joinOf(String group, PeerAgreement agreement) {
     List<Peer> named = new ArrayList<>(agreement.acknowledged().peers());
     named.add(agreement.holder());
@@ -287,7 +292,7 @@ final class LikelyCommand {
         dice.of(0L, 0L, 5_000L));
   }
 
-  /** What operators order beside a switchover. */
+  /** Returns an operator command other than a switchover. */
   private Command ofOperator() {
     String group = dice.of(GROUPS);
     int slot = dice.oneIn(2) ? 0 : dice.below(4);
@@ -311,7 +316,7 @@ final class LikelyCommand {
     return dice.of(choices);
   }
 
-  /** What takes back, or ends, something that stands. */
+  /** Returns commands that end something pending: a delay, a history page, a drain or flapping. */
   private List<Command> answers() {
     List<Command> answers = new ArrayList<>();
     for (PendingDelay wait : state.waits()) {
@@ -338,7 +343,7 @@ final class LikelyCommand {
     return answers;
   }
 
-  /** Commands that create both groups, and make every open session a member of each. */
+  /** Returns commands that create both groups and join every open session to each. */
   List<Command> populate() {
     List<Command> commands = new ArrayList<>();
     for (String group : GROUPS) {
@@ -407,7 +412,10 @@ final class LikelyCommand {
         "");
   }
 
-  /** Nothing where the cluster does not know them yet, but for now and then. */
+  /**
+   * Returns random settings. Those that the feature level does not support yet are included only
+   * rarely.
+   */
   private Map<GroupSetting, Long> settings(GroupMode mode) {
     Map<GroupSetting, Long> settings = new EnumMap<>(GroupSetting.class);
     boolean known = state.cluster().featureLevel() >= FeatureLevel.SECOND;

@@ -7,7 +7,10 @@ import io.baton.coordinator.state.model.LockClaimState;
 import io.baton.coordinator.state.model.Member;
 import java.util.List;
 
-/** Draws what a member may ask of locks, and what ends one that is there. */
+/**
+ * Generates a random lock command: either an acquire by the member, or a command that ends an
+ * existing claim.
+ */
 final class LikelyLockCommand {
   private LikelyLockCommand() {}
 

@@ -15,7 +15,10 @@ import io.baton.coordinator.state.model.StopRecord;
 import java.util.List;
 import java.util.Objects;
 
-/** Draws a command of feature level 3, or one that starts or disturbs a graceful release. */
+/**
+ * Generates a random command of feature level 3, or one that starts or interferes with a graceful
+ * release.
+ */
 final class LikelyReleaseCommand {
   private LikelyReleaseCommand() {}
 

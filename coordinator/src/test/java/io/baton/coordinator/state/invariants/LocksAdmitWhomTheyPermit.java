@@ -8,8 +8,8 @@ import io.baton.coordinator.state.model.LockClaimState;
 import java.util.List;
 
 /**
- * No lock has more holders than one of them permits, nobody waits who could have it, and each claim
- * is of a group and a session that exist.
+ * Checks that no lock has more holders than any of its holders permits, that no claim waits
+ * although it could be granted, and that every claim belongs to an existing group and session.
  */
 final class LocksAdmitWhomTheyPermit implements Invariant {
   @Override

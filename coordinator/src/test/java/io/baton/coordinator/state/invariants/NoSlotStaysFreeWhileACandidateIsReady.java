@@ -18,8 +18,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * After every round: a free slot that nothing holds back means that nobody is READY who may have it
- * (rule 17).
+ * Checks that after every round a slot is free only if a rule blocks it or no eligible member is
+ * READY (protocol rule 17).
  */
 final class NoSlotStaysFreeWhileACandidateIsReady implements Invariant {
   @Override

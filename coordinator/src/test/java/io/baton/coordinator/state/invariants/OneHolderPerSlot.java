@@ -9,8 +9,8 @@ import io.baton.coordinator.state.model.Slot;
 import java.util.TreeMap;
 
 /**
- * A slot is granted only when its lease before has ended: told from history alone, and the state
- * agrees.
+ * Checks that a slot is granted only after its previous lease has ended. It derives the holders
+ * from the history alone, and checks that the state agrees.
  */
 final class OneHolderPerSlot implements Invariant {
   private final TreeMap<String, Long> epochs = new TreeMap<>();
@@ -33,7 +33,9 @@ final class OneHolderPerSlot implements Invariant {
   private void follow(HistoryEvent event) {
     String slot = event.group() + "#" + event.slot();
     if (event.type() == HistoryEvent.Type.LEASE_GRANTED) {
-      assertThat(epochs.put(slot, event.epoch())).as("holder at the grant: " + event).isNull();
+      assertThat(epochs.put(slot, event.epoch()))
+          .as("epoch of the lease that still existed at " + event)
+          .isNull();
     } else if (event.type() == HistoryEvent.Type.LEASE_ENDED) {
       assertThat(epochs.remove(slot)).as("lease that ended: " + event).isEqualTo(event.epoch());
     } else if (event.type() == HistoryEvent.Type.GROUP_REMOVED) {

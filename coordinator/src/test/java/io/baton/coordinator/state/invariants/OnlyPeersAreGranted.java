@@ -8,15 +8,15 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * While an active may be at work by its peers' word, only those processes are granted that it asks:
- * told from history alone.
+ * Checks that while a former holder may still be running under hold-if-peers-agree, the lease is
+ * granted only to processes on its acknowledged peer list. It uses only the history.
  */
 final class OnlyPeersAreGranted implements Invariant {
   private final TreeMap<String, String> incarnations = new TreeMap<>();
   private final TreeMap<String, Reliance> reliances = new TreeMap<>();
   private final TreeMap<String, String> succeeded = new TreeMap<>();
 
-  /** What an active relies on: incarnations by member. */
+  /** The peer lists of one lease, as maps from member id to incarnation. */
   private static final class Reliance {
     private final long epoch;
     private Map<String, String> offered = new TreeMap<>();

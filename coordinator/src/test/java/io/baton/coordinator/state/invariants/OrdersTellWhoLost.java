@@ -13,8 +13,9 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Each session whose lease came, was revoked, began or ended a release, or went in a round is named
- * among the round's orders, and the group among its views.
+ * Checks that a round reports every lease change. If a lease was granted, revoked or ended, or its
+ * release began or ended, the round must list the holder's assignment and the group's view as
+ * changed.
  */
 final class OrdersTellWhoLost implements Invariant {
   @Override

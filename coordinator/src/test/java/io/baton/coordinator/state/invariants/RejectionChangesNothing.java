@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.baton.coordinator.state.command.Outcome;
 
 /**
- * A round in which every command was refused has no event and leaves the state as it was, unless a
- * renewal said how far a member is.
+ * Checks that a round in which every command was rejected has no events and leaves the state
+ * unchanged, unless one of its renewals reported progress.
  */
 final class RejectionChangesNothing implements Invariant {
   @Override

@@ -13,8 +13,9 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Only a started lease of a capable agent has a release request, exactly the releases that are not
- * voluntary have a deadline, and nothing of either is stored below feature level 3.
+ * Checks that a release is requested only for a started lease whose agent handles such requests,
+ * that a release has a deadline if and only if it is not voluntary, and that neither is stored
+ * below feature level 3.
  */
 final class ReleasesAreWellFormed implements Invariant {
   @Override

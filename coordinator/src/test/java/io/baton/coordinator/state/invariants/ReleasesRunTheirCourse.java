@@ -13,9 +13,9 @@ import java.util.Objects;
 import java.util.Set;
 
 /**
- * Judged by history alone: ill health never cuts a release short, a released lease is revoked
- * before it ends, and after an abort no automatic move starts until an operator has acted, not even
- * under the new epoch that the former holder gets.
+ * Checks three properties of graceful releases, using only the history. An unhealthy holder never
+ * cuts a release short. A released lease is revoked before it ends. After an abort, no automatic
+ * move starts until an operator has acted, even if the former holder gets a new epoch.
  */
 final class ReleasesRunTheirCourse implements Invariant {
   private static final Set<Cause> AUTOMATIC =

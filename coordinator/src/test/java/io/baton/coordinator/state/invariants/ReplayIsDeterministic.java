@@ -4,7 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.baton.coordinator.state.ClusterState;
 
-/** Another coordinator that applies the same rounds says the same and has the same image. */
+/**
+ * Checks that another coordinator that applies the same rounds gets the same results and the same
+ * state.
+ */
 final class ReplayIsDeterministic implements Invariant {
   private final ClusterState other = ClusterState.empty();
 

@@ -10,8 +10,8 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * A state made from the image has the same image, in whatever order the entities come, and does the
- * same in the next round.
+ * Checks that a state restored from a snapshot has the same entities, regardless of the order in
+ * which they are loaded, and that it applies the next round identically.
  */
 final class RestoreEqualsOriginal implements Invariant {
   @Override

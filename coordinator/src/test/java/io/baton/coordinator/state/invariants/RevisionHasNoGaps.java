@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.baton.coordinator.state.model.HistoryEvent;
 
-/** Events take the revisions one by one, and nothing else takes any. */
+/**
+ * Checks that each event advances the revision by exactly one, and that nothing else advances it.
+ */
 final class RevisionHasNoGaps implements Invariant {
   private long revision;
 

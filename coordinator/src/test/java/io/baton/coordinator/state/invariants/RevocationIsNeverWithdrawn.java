@@ -6,7 +6,7 @@ import io.baton.coordinator.state.Group;
 import io.baton.coordinator.state.model.Lease;
 import io.baton.coordinator.state.model.Slot;
 
-/** A lease that was revoked keeps that very revocation until it has ended (rule 16). */
+/** Checks that a revoked lease keeps the same revocation until it ends (protocol rule 16). */
 final class RevocationIsNeverWithdrawn implements Invariant {
   @Override
   public void check(Step step) {

@@ -11,8 +11,9 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * What a session says that it belongs to and holds is what members and slots say, both ways; a
- * superseded one belongs to nothing and holds something.
+ * Checks that each session's index of memberships and leases matches the groups' members and slots
+ * exactly. Also checks that a superseded session has no memberships and still holds a lease or a
+ * lock.
  */
 final class SessionIndexesAgreeWithSlotsAndMembers implements Invariant {
   @Override

@@ -7,11 +7,11 @@ import io.baton.coordinator.state.model.Entity;
 import java.util.List;
 
 /**
- * One round as it was applied.
+ * One applied round of a walk.
  *
- * @param before the entities before it
- * @param result what it said that it changed
- * @param after the state after it; only to be looked at
+ * @param before the entities before the round
+ * @param result the result that the state machine returned for the round
+ * @param after the live state after the round, which invariants must not modify
  */
 record Step(List<Entity> before, RoundResult result, ClusterState after) {
   Round round() {

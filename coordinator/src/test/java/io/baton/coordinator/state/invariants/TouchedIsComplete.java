@@ -6,8 +6,8 @@ import io.baton.coordinator.state.model.Entity;
 import java.util.TreeMap;
 
 /**
- * Whoever writes down what each round touched has the whole image, but for renewal numbers; so has
- * the canonical order.
+ * Checks that a store that writes only each round's touched entities ends up with the complete
+ * state, except for renewal numbers, and that the state lists its entities in key order.
  */
 final class TouchedIsComplete implements Invariant {
   private final TreeMap<Entity.Key, Entity> written = new TreeMap<>();

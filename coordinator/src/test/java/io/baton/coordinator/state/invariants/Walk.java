@@ -21,7 +21,10 @@ import java.util.TreeMap;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/** A walk through states: each seed gives one round that makes sense where the walk has come to. */
+/**
+ * A random walk through the state machine. Each seed produces one round that is plausible in the
+ * current state.
+ */
 public final class Walk {
   private static final UUID PROPOSER = new UUID(0, 7);
 
@@ -46,17 +49,17 @@ public final class Walk {
         new Round(new RoundId(PROPOSER, ++rounds), 1_000 * rounds, List.of(), requests), state);
   }
 
-  /** Applies the round that the seed gives. */
+  /** Applies the round that the seed produces, and returns it as a step for the invariants. */
   Step step(long seed) {
     return Step.apply(round(new Dice(seed)), state);
   }
 
-  /** Where the walk has come to. */
+  /** Returns the current state. */
   public ClusterState state() {
     return state;
   }
 
-  /** Applies the round that the seed gives; what came of it. */
+  /** Applies the round that the seed produces, and returns its result. */
   public RoundResult apply(long seed) {
     return state.apply(round(new Dice(seed)));
   }

@@ -1,5 +1,6 @@
 /**
- * What holds in every state that can be reached, one class an invariant, and the walks that try.
+ * Invariants that hold in every reachable state, each in its own class, and the random walks that
+ * check them.
  */
 @NullMarked
 package io.baton.coordinator.state.invariants;

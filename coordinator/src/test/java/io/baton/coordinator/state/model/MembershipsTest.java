@@ -19,7 +19,7 @@ import io.baton.coordinator.state.spec.StateLimits;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Opening and closing sessions; joining, readiness and leaving. */
+/** Tests opening and closing sessions, joining and leaving groups, and readiness changes. */
 final class MembershipsTest {
   private final StateFixture cluster = StateFixture.withGroup();
 
@@ -123,7 +123,9 @@ final class MembershipsTest {
     assertThat(cluster.holder("orders")).isEqualTo("db-1");
   }
 
-  /** It would never report what it does not look at. */
+  /**
+   * Such an agent never reports check results, so waiting for them would block the member forever.
+   */
   @Test
   void aMemberWhoseAgentRunsNoChecksIsTakenAtItsWord() {
     GroupCheck check =

@@ -20,11 +20,13 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Records as one line of text, and back: {@code Join(session=3,group=orders,readiness=READY)}.
+ * Converts records to and from one line of text, such as {@code
+ * Join(session=3,group=orders,readiness=READY)}.
  *
- * <p>Parts that have their type's default (0, false, empty, null) are left out and read back as it,
- * as in protobuf: so a recorded text, and a digest of one, stay as they are when a record gets a
- * further part that they don't use. Lists and maps hold no empty texts.
+ * <p>As in protobuf, components with their type's default value (0, false, empty or null) are
+ * omitted on writing and restored on reading. A recorded text and its digest therefore stay the
+ * same when a record gains a component that they do not use. Lists and maps must not contain empty
+ * strings.
  */
 public final class RecordText {
   private static final Map<String, String> RECORDED =
@@ -47,7 +49,7 @@ public final class RecordText {
           Map.entry("WithheldFailovers", "Withheld"),
           Map.entry("operating", "standing"));
 
-  /** What records are when nothing was said. */
+  /** The default values of record-typed components. */
   private static final Map<Class<?>, Record> DEFAULTS =
       Map.of(
           MemberLocation.class, MemberLocation.UNKNOWN,
@@ -78,7 +80,10 @@ public final class RecordText {
     return recorded(record.getClass().getSimpleName()) + "(" + parts + ")";
   }
 
-  /** The name that it had when logs were recorded: their digests are made of names. */
+  /**
+   * Returns the name that a record or component had when the logs were recorded, because the
+   * digests depend on names.
+   */
   private static String recorded(String name) {
     return RECORDED.getOrDefault(name, name);
   }
@@ -144,7 +149,7 @@ public final class RecordText {
       String name = word();
       RecordComponent part = parts.get(name);
       if (part == null) {
-        throw new IllegalArgumentException(type.getSimpleName() + " has no " + name);
+        throw new IllegalArgumentException(type.getSimpleName() + " has no component " + name);
       }
       expect('=');
       values.put(name, value(part.getGenericType()));
@@ -158,7 +163,7 @@ public final class RecordText {
         .filter(c -> recorded(c.getSimpleName()).equals(name))
         .findFirst()
         .orElseThrow(
-            () -> new IllegalArgumentException(name + " is no " + declared.getSimpleName()));
+            () -> new IllegalArgumentException(name + " is not a " + declared.getSimpleName()));
   }
 
   private Object value(Type type) {
@@ -208,7 +213,7 @@ public final class RecordText {
       return Arrays.stream(type.getEnumConstants())
           .filter(c -> c.toString().equals(word))
           .findFirst()
-          .orElseThrow(() -> new IllegalArgumentException(word + " is no " + type));
+          .orElseThrow(() -> new IllegalArgumentException(word + " is not a constant of " + type));
     }
     return word;
   }
@@ -251,7 +256,7 @@ public final class RecordText {
     return type == int.class ? 0 : DEFAULTS.get(type);
   }
 
-  // ------------------------------------------------------------------ characters
+  // ------------------------------------------------------------------ tokens
 
   private String word() {
     int start = at;
@@ -277,6 +282,6 @@ public final class RecordText {
   }
 
   private IllegalArgumentException unexpected() {
-    return new IllegalArgumentException("unexpected at " + at + " of: " + text);
+    return new IllegalArgumentException("unexpected input at offset " + at + " of: " + text);
   }
 }

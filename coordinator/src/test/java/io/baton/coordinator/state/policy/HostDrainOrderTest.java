@@ -22,7 +22,10 @@ import java.util.List;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
-/** The drain of a host is derived from the state each time; its transcripts are policy-drain-*. */
+/**
+ * Tests the order in which groups leave a drained host, which is always derived from the current
+ * state. The {@code policy-drain-*} scenarios cover more cases.
+ */
 final class HostDrainOrderTest {
   private static final Path RECORDED = Path.of("src/test/resources/recorded/level-1.log");
   private static final int GROUPS = 1_000;

@@ -16,11 +16,14 @@ import io.baton.coordinator.state.spec.GroupSpec;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** What is said of a slot as it is now: what would be done were it free. */
+/**
+ * Tests the explanation of a slot, which predicts the member that would get the slot if it were
+ * free now.
+ */
 final class PlacementExplanationTest {
   private final StateFixture cluster = new StateFixture();
 
-  // ------------------------------------------------------------------ shared out
+  // ------------------------------------------------------------------ sharded groups
 
   @Test
   void aSharedOutSlotWouldGoToWhoseShareHasRoomWhateverItsPriority() {
@@ -56,7 +59,7 @@ final class PlacementExplanationTest {
     assertDone(why);
   }
 
-  /** The holder gives the slot up, and who was said to be next gets it. */
+  /** Makes the holder give up the slot, and asserts that the predicted member gets it. */
   private void assertDone(PlacementExplanation said) {
     Lease lease = cluster.lease("orders", said.slot());
     if (!lease.revoked()) {
@@ -118,7 +121,10 @@ final class PlacementExplanationTest {
     assertThat(why.heldBack()).isEqualTo(FailoverRule.PAUSED);
   }
 
-  /** The even slots are a's, whose priority is 10; the odd ones are b's. */
+  /**
+   * Creates a sharded group in which member a, with priority 10, holds the even slots, and b holds
+   * the odd ones.
+   */
   private void evenlyShared(int slots) {
     create("mode=sharded priority.a=10 slots=" + slots);
     cluster.accept(new OperatorCommand.Pause("orders", 0));
@@ -131,7 +137,10 @@ final class PlacementExplanationTest {
     }
   }
 
-  /** All are a's; b is back, and the cool-down after its failure lets nothing move. */
+  /**
+   * Creates a sharded group in which member a holds all slots. Member b has rejoined after a
+   * failure, but the cool-down prevents rebalancing.
+   */
   private void unevenlyShared() {
     evenlyShared(5);
     cluster.accept(cluster.expiry(cluster.lease("orders", 1).session(), "orders"));
@@ -141,7 +150,7 @@ final class PlacementExplanationTest {
     assertThat(moving()).isEmpty();
   }
 
-  // ------------------------------------------------------------------ all active
+  // ------------------------------------------------------------------ all-active groups
 
   @Test
   void whereSlotsComeAndGoTheNextOneIsExplainedIfNobodyHoldsTheFirst() {
@@ -182,7 +191,7 @@ final class PlacementExplanationTest {
     assertThat(PlacementExplanation.of(cluster.state(), "nope", 0)).isEmpty();
   }
 
-  // ------------------------------------------------------------------ what they ask
+  // ------------------------------------------------------------------ helpers
 
   private void create(String spec) {
     ScenarioWords words = new ScenarioWords("create orders " + spec);

@@ -14,7 +14,7 @@ import io.baton.coordinator.state.model.Readiness;
 import java.util.Arrays;
 import org.junit.jupiter.api.Test;
 
-/** Who gets a free slot, and what the grant's event says about every member. */
+/** Tests which member gets a free slot, and which rule the grant event records for each member. */
 final class PlacementTest {
   private final StateFixture cluster = StateFixture.withGroup();
 

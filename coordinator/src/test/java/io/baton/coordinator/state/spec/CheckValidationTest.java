@@ -18,7 +18,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The checks that a spec may hold. */
+/** Tests the validation of the health checks in a group spec. */
 final class CheckValidationTest {
   @ParameterizedTest
   @CsvSource({
@@ -107,7 +107,10 @@ final class CheckValidationTest {
         .isNull();
   }
 
-  /** By an operator's mistake: it is judged by every coordinator, in the state machine. */
+  /**
+   * Every coordinator validates targets in the state machine, so an accidentally huge one must not
+   * stall it.
+   */
   @Test
   @Timeout(10)
   void aTargetOfMegabytesIsJudgedAtOnce() {
@@ -121,7 +124,7 @@ final class CheckValidationTest {
     }
   }
 
-  /** What Java's own parser refuses would fail only when the check is run. */
+  /** A URL that Java's own parser rejects would otherwise fail only when the check runs. */
   @ParameterizedTest
   @ValueSource(
       strings = {

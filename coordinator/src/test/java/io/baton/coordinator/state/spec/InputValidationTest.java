@@ -15,7 +15,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Bad input gets an error that names the field, and changes nothing (promise 8). */
+/**
+ * Tests that invalid input is rejected with an error that names the field, and changes nothing
+ * (guarantee 8).
+ */
 final class InputValidationTest {
   private static final String LONG = "x".repeat(StateLimits.MAX_TEXT_CHARS + 1);
 
