@@ -34,8 +34,8 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * What {@code baton apply} does with files, and says of them. Long for its cases; each test stands
- * alone.
+ * Tests the requests that {@code baton apply} sends for a group file, and its output. Also covers
+ * {@code group diff} and {@code group edit}.
  */
 @Timeout(30)
 final class ApplyTest {
@@ -89,8 +89,8 @@ final class ApplyTest {
 
     assertThat(run.code()).isEqualTo(7);
     assertThat(run.err())
-        .contains("did not answer in time", "nothing was changed")
-        .doesNotContain("carried out");
+        .contains("is reachable, but the request timed out", "nothing was changed")
+        .doesNotContain("may have been executed");
   }
 
   @Test
@@ -104,7 +104,7 @@ final class ApplyTest {
 
     assertThat(run.code()).isEqualTo(1);
     assertThat(run.out()).contains("group a: created").doesNotContain("group b");
-    assertThat(run.err()).contains("not applied, as far as is known: b, c");
+    assertThat(run.err()).contains("not confirmed as applied: b, c");
   }
 
   @Test
@@ -147,13 +147,13 @@ final class ApplyTest {
         .startsWith("group g0: created\ngroup g1: created\n")
         .endsWith("\ngroup g599: created\n600 groups: 600 created, 0 changed, 0 unchanged.\n");
     assertThat(run.err())
-        .isEqualTo("baton: warning: 600 of the groups have warnings; see which: baton groups\n");
+        .isEqualTo("baton: warning: 600 of the groups have warnings; see: baton groups\n");
     List<ApplyGroupsRequest> requests = coordinator.requests(ApplyGroupsRequest.class);
     assertThat(requests)
         .extracting(ApplyGroupsRequest::getValidateOnly)
         .containsExactly(true, true, true, false, false, false);
     assertThat(requests.get(5).getId().getSequence() - requests.get(4).getId().getSequence())
-        .as("a request has as many numbers as groups")
+        .as("a request uses one sequence number per group")
         .isEqualTo(requests.get(4).getGroupsCount());
   }
 
@@ -189,7 +189,7 @@ final class ApplyTest {
     CommandRun run = editsTtl();
 
     assertThat(run.code()).isEqualTo(PRECONDITION);
-    Matcher kept = Pattern.compile("your text is kept in (\\S+)").matcher(run.err());
+    Matcher kept = Pattern.compile("your edits were saved in (\\S+)").matcher(run.err());
     assertThat(kept.find()).isTrue();
     Path file = Path.of(kept.group(1));
     assertThat(Files.readString(file)).contains("ttl: 3s");
@@ -212,7 +212,7 @@ final class ApplyTest {
     assertThat(run.err()).isEqualTo("baton: warning: a TTL of 3s is below the safe TTL\n");
   }
 
-  /** A group as it is stored, whose text can be read again. */
+  /** Returns a group with enough stored settings that its YAML form can be parsed again. */
   private static Group complete() {
     GroupSpec spec =
         group("a", 5_000).getSpec().toBuilder()
@@ -248,7 +248,7 @@ final class ApplyTest {
             "#".repeat((16 << 20) + 1), "-e", coordinator.address(), "apply", "-f", "-");
 
     assertThat(run.code()).isEqualTo(2);
-    assertThat(run.err()).isEqualTo("baton: stdin: is larger than 16777216 bytes\n");
+    assertThat(run.err()).isEqualTo("baton: stdin: the file is larger than 16777216 bytes\n");
   }
 
   @Test
@@ -259,7 +259,8 @@ final class ApplyTest {
     CommandRun run = run("group", "diff", "-f", file("group: a\nttl: 5s\n"));
 
     assertThat(run.code()).isEqualTo(1);
-    assertThat(run.err()).contains("takes no specs from files: upgrade the coordinators first");
+    assertThat(run.err())
+        .contains("does not support applying specs from files; upgrade the coordinators first");
     assertThat(coordinator.requests(CreateGroupRequest.class)).isEmpty();
   }
 
@@ -337,7 +338,7 @@ final class ApplyTest {
     assertThat(same.out()).isEmpty();
   }
 
-  /** The first release had no other form of it. */
+  /** The first release had no JSON form of a diff, so {@code -o json} prints text. */
   @Test
   void aDiffIsTheSameTextInTheFirstReleasesJson() throws IOException {
     coordinator
@@ -348,7 +349,7 @@ final class ApplyTest {
         .isEqualTo("group a\n-ttl: 5s\n+ttl: 3s\n");
   }
 
-  /** Though nobody can say any more how it is stored. */
+  /** The command succeeds with a warning if only the final read of the stored groups fails. */
   @Test
   void whatWasDoneIsTold() throws IOException {
     noSuchGroup().replies(tried("a", 5_000)).replies(created("a", 5_000));
@@ -371,7 +372,7 @@ final class ApplyTest {
         .isEqualTo("a");
   }
 
-  // ------------------------------------------------------------------ what is asked and answered
+  // Helpers
 
   private Path file = Path.of("");
 

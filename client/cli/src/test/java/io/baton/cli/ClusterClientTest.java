@@ -144,7 +144,7 @@ class ClusterClientTest {
             first.address());
 
     assertThat(run.code()).isEqualTo(7);
-    assertThat(run.err()).contains("may have been carried out");
+    assertThat(run.err()).contains("may have been executed");
     assertThat(first.requests(AddCoordinatorRequest.class)).hasSize(1);
   }
 
@@ -221,7 +221,7 @@ class ClusterClientTest {
     first.replies(describedWithTtl(8_000)).replies(updatedToTtl(5_000));
 
     assertThat(setTtl("5s").err())
-        .isEqualTo("baton: nothing expires under the new TTL before the old one (8s) has passed\n");
+        .isEqualTo("baton: no lease expires under the new TTL until the old TTL (8s) has passed\n");
   }
 
   @Test
@@ -276,6 +276,6 @@ class ClusterClientTest {
 
     assertThat(run.code()).isZero();
     assertThat(run.err())
-        .isEqualTo("baton: sched-b was active in group scheduler, and was told to stop\n");
+        .isEqualTo("baton: sched-b was active in group scheduler, and must now stop\n");
   }
 }

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** A proxy for the web, which machines set for every JVM, is none for coordinators. */
+/** Verifies that the CLI does not connect to coordinators through a JVM-wide HTTP proxy. */
 @Timeout(30)
 class CommandPastProxyTest {
   private static final int NOBODY_LISTENS = 1;

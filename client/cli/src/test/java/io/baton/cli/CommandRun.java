@@ -9,33 +9,39 @@ import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.Map;
 
-/** One run of the command, and what came of it. */
+/** Runs the CLI in this process, and holds its exit code and output. */
 record CommandRun(int code, String out, String err) {
   static CommandRun of(String... args) {
     return answering("", args);
   }
 
-  /** With somebody at the terminal, who types this where the text is not empty. */
+  /**
+   * Runs the CLI with {@code typed} as the user's input. The run is interactive unless the input is
+   * empty.
+   */
   static CommandRun answering(String typed, String... args) {
     return with(typed, !typed.isEmpty(), Map.of(), args);
   }
 
-  /** With these variables in its environment, and nobody at the terminal. */
+  /** Runs the CLI non-interactively, with additional environment variables. */
   static CommandRun within(Map<String, String> environment, String... args) {
     return with("", false, environment, args);
   }
 
-  /** With this text piped in. */
+  /** Runs the CLI with {@code piped} as standard input. */
   static CommandRun reading(String piped, String... args) {
     return with(piped, false, Map.of(), args);
   }
 
-  /** With its output shown there. */
+  /** Runs the CLI with its output formatted for the given terminal. */
   static CommandRun on(Terminal terminal, String... args) {
     return with("", false, Map.of(), terminal, new ByteArrayOutputStream(), args);
   }
 
-  /** The same; what is printed can be read while it runs. */
+  /**
+   * Runs the CLI for the given terminal and writes to {@code out}, which the test can read while
+   * the CLI runs.
+   */
   static CommandRun on(Terminal terminal, ByteArrayOutputStream out, String... args) {
     return with("", false, Map.of(), terminal, out, args);
   }

@@ -22,7 +22,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** From the wire to the terminal; {@code scripts/doctor-faults} has real coordinators. */
+/**
+ * Tests {@code baton doctor} from the gRPC API to the terminal, against a fake coordinator. {@code
+ * scripts/doctor-faults} tests it against real coordinators.
+ */
 @Timeout(300)
 final class DoctorVerbTest {
   private final Instant nextYear = Instant.now().plus(Duration.ofDays(365));
@@ -61,9 +64,9 @@ final class DoctorVerbTest {
           .containsSubsequence(
               "clocks OK",
               "disks WARNING n1 fsync 212 ms",
-              "WARNING: an fsync of n1 takes 212 ms",
-              "Try: give its data directory",
-              "NOTE: this command is");
+              "WARNING: an fsync on n1 takes 212 ms",
+              "Try: put its data directory",
+              "NOTE: the CLI version is");
     }
   }
 
@@ -129,7 +132,10 @@ final class DoctorVerbTest {
     }
   }
 
-  /** Each has a second to answer, which a slow machine may miss. */
+  /**
+   * Retries because each coordinator has only one second to respond, which a slow machine may
+   * exceed.
+   */
   @Test
   void theListOfCoordinatorsHasTheVersionOfEachThatAnswers() throws IOException {
     try (LoneCoordinator coordinator = old()) {

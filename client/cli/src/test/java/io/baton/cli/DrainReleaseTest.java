@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** {@code baton drain} with a holder that first finishes its work. */
+/** Tests {@code baton drain} with a holder that first finishes its work. */
 @Timeout(30)
 final class DrainReleaseTest {
   private static final DrainResponse TAKEN = DrainResponse.newBuilder().setRevision(50).build();
@@ -65,7 +65,8 @@ final class DrainReleaseTest {
 
     assertThat(String.join("\n", progress))
         .containsPattern(
-            "sched-a of scheduler: still finishing its work, .+ so far; the stop is forced in 4m 48s")
+            "sched-a of scheduler: still finishing its work, .+ so far; the stop is forced in 4m"
+                + " 48s")
         .containsOnlyOnce("to force: baton drain scheduler sched-a --force");
   }
 
@@ -76,7 +77,7 @@ final class DrainReleaseTest {
     CommandRun run = run("drain scheduler sched-a --timeout 500ms");
 
     assertThat(run.code()).isEqualTo(7);
-    assertThat(run.err()).contains("the drain goes on", "still finishing its work", "--abort");
+    assertThat(run.err()).contains("the drain continues", "still finishing its work", "--abort");
   }
 
   @Test

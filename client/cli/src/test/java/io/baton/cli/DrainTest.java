@@ -27,7 +27,10 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** A drain is done when nothing is left; its end says what still stands in the way. */
+/**
+ * Tests {@code baton drain} and {@code baton undrain}. A drain completes when its target holds no
+ * leases. An undrain reports any other drain that still applies.
+ */
 @Timeout(30)
 @Tag("long")
 final class DrainTest {
@@ -45,7 +48,7 @@ final class DrainTest {
     coordinator.close();
   }
 
-  // ------------------------------------------------------------------ a member
+  // Draining a member
 
   @Test
   void aMemberIsDrainedOnceItsLeaseHasLeft() {
@@ -57,7 +60,7 @@ final class DrainTest {
     CommandRun run = run("drain scheduler sched-a --reason kernel");
 
     assertThat(run.out()).isEqualTo("sched-a of scheduler is drained.\n");
-    assertThat(run.err()).isEqualTo("baton: waits for sched-a of scheduler\n");
+    assertThat(run.err()).isEqualTo("baton: waiting for sched-a of scheduler\n");
     assertThat(run.code()).isZero();
     assertThat(coordinator.requests(ListLeasesRequest.class)).hasSize(2);
     DrainRequest asked = coordinator.requests(DrainRequest.class).get(0);
@@ -75,8 +78,10 @@ final class DrainTest {
     assertThat(run.code()).isEqualTo(7);
     assertThat(run.out()).isEmpty();
     assertThat(run.err())
-        .contains("sched-a of scheduler is not empty after 1s; the drain goes on. What is left:")
-        .contains("nobody can take over yet; see why: baton explain scheduler");
+        .contains(
+            "sched-a of scheduler still holds leases after 1s; the drain continues. Remaining"
+                + " holders:")
+        .contains("no member can take over yet; for details, run: baton explain scheduler");
   }
 
   @Test
@@ -87,14 +92,17 @@ final class DrainTest {
 
     assertThat(run.code()).isZero();
     assertThat(run.out())
-        .isEqualTo("sched-a of scheduler is being drained. What it still holds: baton leases\n");
+        .isEqualTo(
+            "sched-a of scheduler is being drained. To see its remaining leases: baton leases\n");
     assertThat(coordinator.requests(ListLeasesRequest.class)).isEmpty();
   }
 
   @Test
   void aPauseBetweenTwoLeadersEndsNoWaiting() {
     coordinator.replies(TAKEN);
-    for (int attempt = 0; attempt < 5; attempt++) { // one more than a request has
+    for (int attempt = 0;
+        attempt < 5;
+        attempt++) { // one more than the attempts of a single request
       coordinator.isSilent();
     }
     coordinator.replies(leases());
@@ -114,10 +122,11 @@ final class DrainTest {
     CommandRun run = run("drain scheduler sched-a --timeout 1s");
 
     assertThat(run.code()).isEqualTo(4);
-    assertThat(run.err()).contains("none leads", "; the drain was ordered, and goes on\n");
+    assertThat(run.err())
+        .contains("there is no leader", "; the drain was accepted and continues\n");
   }
 
-  /** The order alone takes two attempts of 1.5 s, so that one second is left for the rest. */
+  /** The drain request loses two attempts of 1.5 s each, which leaves one second for the wait. */
   @Test
   void theTimeoutIsOneForTheOrderAndTheWaiting() {
     coordinator.isSilent().isSilent().replies(TAKEN).isSilent();
@@ -128,7 +137,7 @@ final class DrainTest {
     assertThat(coordinator.requests(ListLeasesRequest.class)).hasSizeLessThan(2);
   }
 
-  // ------------------------------------------------------------------ a host
+  // Draining a host
 
   @Test
   void aHostIsDrainedOnceEveryMemberOfItIsEmpty() {
@@ -150,7 +159,7 @@ final class DrainTest {
 
     assertThat(run.out()).isEqualTo("Host rack1 is drained.\n");
     assertThat(run.err())
-        .isEqualTo("baton: waits for a of cart, a of search\nbaton: waits for a of search\n");
+        .isEqualTo("baton: waiting for a of cart, a of search\nbaton: waiting for a of search\n");
     assertThat(run.code()).isZero();
     assertThat(coordinator.requests(DrainRequest.class).get(0).getHost()).isEqualTo("rack1");
   }
@@ -251,7 +260,7 @@ final class DrainTest {
         .isEqualTo("vm1.example.com");
   }
 
-  // ------------------------------------------------------------------ the end of a drain
+  // Undraining
 
   @Test
   void whoeverIsUndrainedMayBeActiveAgain() {
@@ -268,22 +277,22 @@ final class DrainTest {
 
     assertThat(run("undrain scheduler sched-a").out())
         .isEqualTo(
-            "sched-a of scheduler is drained still, with its host."
-                + " Try: baton undrain --host rack1\n");
+            "sched-a of scheduler is still drained, because its host is. Try: baton undrain --host"
+                + " rack1\n");
   }
 
   @Test
   void whoWasNotDrainedIsProbablyMisspelt() {
     coordinator.replies(status("rack2", "sched-a")).replies(TAKEN);
     assertThat(run("undrain scheduler shed-a").out())
-        .isEqualTo("shed-a of scheduler was not drained; drained are: sched-a\n");
+        .isEqualTo("shed-a of scheduler was not drained; currently drained: sched-a\n");
   }
 
   @Test
   void aHostThatWasNotDrainedIsProbablyMisspelt() {
     coordinator.replies(status("rack2", "sched-a")).replies(TAKEN);
     assertThat(run("undrain --host rak2").out())
-        .isEqualTo("Host rak2 was not drained; drained are: rack2\n");
+        .isEqualTo("Host rak2 was not drained; currently drained: rack2\n");
   }
 
   @Test
@@ -294,10 +303,12 @@ final class DrainTest {
 
     assertThat(run.out()).startsWith("{");
     assertThat(run.err())
-        .contains("is drained no more, but by themselves are still: sched-a of scheduler");
+        .contains(
+            "is no longer drained, but these members are still drained individually: sched-a of"
+                + " scheduler");
   }
 
-  // ------------------------------------------------------------------ what is there
+  // Helpers
 
   private static GetStatusResponse status(String drainedHost, String drainedMember) {
     GetStatusResponse.Builder status =

@@ -23,8 +23,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A coordinator that answers whatever it is asked with every field of the answer, each at its
- * least; a stream has an answer for each alternative, and ends.
+ * A fake coordinator that responds to every request with all fields of the response set to minimal
+ * values. A stream sends one response for each alternative of a oneof, and then fails.
  */
 final class EveryField implements AutoCloseable {
   private final Server server;
@@ -74,13 +74,16 @@ final class EveryField implements AutoCloseable {
     out.onCompleted();
   }
 
-  /** The refusal is one that no retry can cure. */
+  /** Sends the responses, then fails with an error that the CLI does not retry. */
   private static <A> void stream(List<A> answers, StreamObserver<A> out) {
     answers.forEach(out::onNext);
     out.onError(Status.PERMISSION_DENIED.asRuntimeException());
   }
 
-  /** One message, or one for each alternative of its oneof. */
+  /**
+   * Returns one filled message per alternative of the prototype's oneof, or a single message if it
+   * has no oneof.
+   */
   private static List<Message> answers(Message prototype) {
     Descriptor type = prototype.getDescriptorForType();
     List<Message> answers = new ArrayList<>();
@@ -118,7 +121,7 @@ final class EveryField implements AutoCloseable {
   private static Object least(FieldDescriptor field) {
     return switch (field.getJavaType()) {
       case INT -> 0;
-      // Events without a revision would be taken for old ones.
+      // Events without a revision would be dropped as already seen.
       case LONG -> field.getName().equals("revision") ? 1L : 0L;
       case BOOLEAN -> false;
       case ENUM -> field.getEnumType().getValues().get(0);
@@ -129,7 +132,7 @@ final class EveryField implements AutoCloseable {
 
   private static String text(String field) {
     return switch (field) {
-      // The command asks whether a coordinator can do what it needs.
+      // The CLI checks that the coordinator supports the features that it needs.
       case "features" -> "whole-specs";
       case "group" -> "g";
       default -> "";

@@ -16,7 +16,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.snakeyaml.engine.v2.api.Load;
 import org.snakeyaml.engine.v2.api.LoadSettings;
 
-/** The command takes each line in which a shipped example calls it. */
+/** Verifies that the CLI can parse every {@code baton} command line in the shipped examples. */
 class ExamplesTest {
   private static final Path EXAMPLES = Path.of("../../deploy/src/main/dist/examples");
   private static final String BATON = "/opt/baton/bin/baton";

@@ -45,7 +45,7 @@ class ExitCodesTest {
     "ERROR_CODE_READ_ONLY,        UNAVAILABLE,         1",
   })
   void everyErrorOfACoordinatorHasItsExitCode(ErrorCode code, Status.Code status, int exit) {
-    coordinator.refuses(status, code, "", "because so");
+    coordinator.refuses(status, code, "", "test error");
 
     CommandRun run = run("group", "create", "scheduler");
 
@@ -93,12 +93,13 @@ class ExitCodesTest {
 
     assertThat(run(line.split(" ")).err())
         .isEqualTo(
-            "baton: is 5; read it again (baton group describe) and repeat with its revision\n");
+            "baton: is 5; read the group again (baton group describe) and retry with its current"
+                + " revision\n");
   }
 
   @Test
   void anyOtherConflictIsToldInTheCoordinatorsWords() {
-    String words = "n1 was the leader and has handed leadership on: ask again in a moment";
+    String words = "n1 was the leader and is transferring leadership; retry in a moment";
     coordinator.refuses(Status.Code.ABORTED, ErrorCode.ERROR_CODE_CONFLICT, "id", words);
 
     assertThat(run("coordinator", "remove", "n1").err()).isEqualTo("baton: " + words + "\n");
@@ -107,17 +108,21 @@ class ExitCodesTest {
   @Test
   void whatIsNotThereComesWithTheVerbThatListsItsKind() {
     coordinator.refuses(
-        Status.Code.NOT_FOUND, ErrorCode.ERROR_CODE_NOT_FOUND, "id", "there is no coordinator n99");
+        Status.Code.NOT_FOUND,
+        ErrorCode.ERROR_CODE_NOT_FOUND,
+        "id",
+        "coordinator n99 does not exist");
     assertThat(run("coordinator", "remove", "n99").err())
         .isEqualTo(
-            "baton: there is no coordinator n99; see what there is: baton coordinator list\n");
+            "baton: coordinator n99 does not exist; to list what exists, run: baton coordinator"
+                + " list\n");
   }
 
   @Test
   void whatElseIsNotThereIsAGroupOrAMember() {
     coordinator.refuses(
         Status.Code.NOT_FOUND, ErrorCode.ERROR_CODE_NOT_FOUND, "name", "there is no group x");
-    assertThat(run("group", "describe", "x").err()).endsWith("baton groups, baton members\n");
+    assertThat(run("group", "describe", "x").err()).endsWith("baton groups or baton members\n");
   }
 
   @Test
@@ -126,10 +131,11 @@ class ExitCodesTest {
         Status.Code.UNKNOWN,
         ErrorCode.ERROR_CODE_OUTCOME_UNKNOWN,
         "",
-        "it may have happened or may yet: repeat it with the same request id");
+        "the outcome is unknown: the request may have been applied, or may be applied later; retry"
+            + " with the same request id");
 
     assertThat(run("group", "create", "scheduler").err())
-        .contains("may have been carried out", coordinator.address())
+        .contains("may have been executed", coordinator.address())
         .doesNotContain("request id");
   }
 
@@ -182,7 +188,7 @@ class ExitCodesTest {
     CommandRun run = run(line.split(" "));
 
     assertThat(run.code()).isEqualTo(7);
-    assertThat(run.err()).contains("may have been carried out", "baton history", "baton status");
+    assertThat(run.err()).contains("may have been executed", "baton history", "baton status");
     assertOneLine(run);
   }
 
@@ -200,12 +206,12 @@ class ExitCodesTest {
     CommandRun run = run("group", "create", "scheduler");
 
     assertThat(run.code()).isEqualTo(7);
-    assertThat(run.err()).contains("may have been carried out");
+    assertThat(run.err()).contains("may have been executed");
   }
 
   @Test
   void aCommandThatReachedNobodyIsUnreachable() throws IOException {
-    // A socket that takes connections and never says a word, as a stopped process does.
+    // This socket accepts connections but never responds, like a stopped process.
     try (ServerSocket stopped = new ServerSocket(0, 5, InetAddress.getLoopbackAddress())) {
       CommandRun run =
           CommandRun.of(
@@ -218,7 +224,7 @@ class ExitCodesTest {
               "500ms");
 
       assertThat(run.code()).isEqualTo(3);
-      assertThat(run.err()).doesNotContain("carried out");
+      assertThat(run.err()).doesNotContain("may have been executed");
     }
   }
 
@@ -230,7 +236,7 @@ class ExitCodesTest {
       CommandRun run = run("group", "create", "scheduler");
 
       assertThat(run.code()).isEqualTo(4);
-      assertThat(run.err()).doesNotContain("carried out");
+      assertThat(run.err()).doesNotContain("may have been executed");
     }
   }
 

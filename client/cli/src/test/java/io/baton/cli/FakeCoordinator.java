@@ -77,8 +77,9 @@ import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A coordinator that says what a test wants: replies and failures are queued; the last one stays.
- * What was asked is recorded. Long, since it has a method for every call of the API.
+ * A scripted coordinator that serves the admin and watch APIs on a loopback port. A test queues
+ * responses and failures, which are served in order; the last one is repeated. All requests are
+ * recorded.
  */
 final class FakeCoordinator implements AutoCloseable {
   static final Metadata.Key<byte[]> TRAILER =
@@ -88,7 +89,7 @@ final class FakeCoordinator implements AutoCloseable {
     FOR_EVER
   }
 
-  /** An answer: a reply, a failure, or silence. */
+  /** A queued outcome: a response, a failure, or no response at all. */
   private record Answer(Object value) {}
 
   final List<Message> requests = new CopyOnWriteArrayList<>();
@@ -102,10 +103,13 @@ final class FakeCoordinator implements AutoCloseable {
   private volatile List<String> features = List.of("whole-specs");
   private boolean frozen;
 
-  /** What it greets with until it is asked for something else. */
+  /** The revision that {@code Hello} reports until the first request of another kind arrives. */
   volatile long revisionUntilAsked = 17;
 
-  /** As a leader is that answers for a newer follower. */
+  /**
+   * If set, {@code ApplyGroups} is unimplemented even if it is advertised. This simulates an older
+   * leader behind a newer follower.
+   */
   volatile boolean isOlderThanItSays;
 
   /** If set, history is served from this list instead of from the queued replies. */
@@ -163,25 +167,25 @@ final class FakeCoordinator implements AutoCloseable {
     return status.toStatus().withDescription(detail.getMessage()).asRuntimeException(trailers);
   }
 
-  /** Answers the next request never. */
+  /** Queues a request that gets no response. */
   synchronized FakeCoordinator isSilent() {
     answers.add(new Answer(this));
     return this;
   }
 
-  /** Answers nothing more, not even a greeting, once it has been asked for something else. */
+  /** Queues a freeze: the request gets no response, and neither does any later {@code Hello}. */
   synchronized FakeCoordinator freezesWhenAsked() {
     answers.add(new Answer(Freeze.FOR_EVER));
     return this;
   }
 
-  /** What the next watch does; the last one stays. */
+  /** Queues the handler for a {@code Watch} call. The last handler is reused. */
   synchronized FakeCoordinator watch(BiConsumer<WatchRequest, StreamObserver<WatchResponse>> next) {
     watches.add(next);
     return this;
   }
 
-  /** What the next watch of a group's picture does; the last one stays. */
+  /** Queues the handler for a {@code WatchGroup} call. The last handler is reused. */
   synchronized FakeCoordinator picture(
       BiConsumer<WatchGroupRequest, StreamObserver<WatchGroupResponse>> next) {
     pictures.add(next);
@@ -192,7 +196,10 @@ final class FakeCoordinator implements AutoCloseable {
     return requests.stream().filter(type::isInstance).map(type::cast).toList();
   }
 
-  /** Whoever asks again, since an answer came too late, gets it again. */
+  /**
+   * Returns the next queued outcome. If that is a response of another type, the client is retrying
+   * a request whose response arrived too late, and gets the previous outcome again.
+   */
   private synchronized Object nextAnswer(Class<?> type) {
     Answer before = given.get(type);
     Object next = answers.element().value();
@@ -244,7 +251,7 @@ final class FakeCoordinator implements AutoCloseable {
     }
   }
 
-  /** What it says it can do. */
+  /** Sets the features that {@code Hello} advertises. */
   void features(String... names) {
     features = List.of(names);
   }
@@ -300,7 +307,7 @@ final class FakeCoordinator implements AutoCloseable {
       answer(request, DeleteGroupResponse.class, observer);
     }
 
-    /** Takes them all: each is new. */
+    /** Accepts every group, and reports each one as newly created. */
     @Override
     public void applyGroups(
         ApplyGroupsRequest request, StreamObserver<ApplyGroupsResponse> observer) {

@@ -32,7 +32,10 @@ import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** What is printed, to the letter: the files in {@code golden} are read in review. */
+/**
+ * Compares the CLI's output with the files in {@code golden}, so that every change of output is
+ * visible in review.
+ */
 class GoldenOutputTest {
   private final FakeCoordinator coordinator = new FakeCoordinator();
 
@@ -66,9 +69,9 @@ class GoldenOutputTest {
     Group group = Samples.group().toBuilder().setAgreement(agreement).build();
     Group open = group.toBuilder().setAgreement(agreement.toBuilder().setOpen(true)).build();
 
-    assertThat(GroupText.describe(group)).contains("\nRelies on peers:      a, on b, c\n");
+    assertThat(GroupText.describe(group)).contains("\nRelies on peers:      a relies on b, c\n");
     assertThat(GroupText.describe(open))
-        .contains("a may be active still, for as long as all of b, c let it\n");
+        .contains("a may still be active while all of b, c agree\n");
   }
 
   @Test
@@ -91,7 +94,7 @@ class GoldenOutputTest {
 
   @Test
   void statusAsksEachCoordinatorWhetherItAnswers() {
-    // Nobody listens at port 1.
+    // Nothing listens on port 1.
     GetStatusResponse status = Samples.status(coordinator.address(), "127.0.0.1:1");
 
     assertThat(printed(status, "status").lines())
@@ -200,7 +203,9 @@ class GoldenOutputTest {
             .addEvents(
                 Samples.event(54, "LEASE_REVOKED", "sched-b", 52, Cause.CAUSE_SWITCHOVER, 900)
                     .toBuilder()
-                    .setText("sched-b was told to give up group scheduler slot 0 for a switchover.")
+                    .setText(
+                        "sched-b was ordered to give up group scheduler slot 0 because of a"
+                            + " switchover.")
                     .setActor(Actor.newBuilder().setName("alice@desk").setReason("new kernel")))
             .addEvents(
                 Samples.event(53, "LEASE_STARTED", "sched-b", 52, Cause.CAUSE_UNSPECIFIED, 494)
@@ -211,8 +216,9 @@ class GoldenOutputTest {
                 Samples.event(52, "LEASE_GRANTED", "sched-b", 52, Cause.CAUSE_SESSION_EXPIRED, 318)
                     .toBuilder()
                     .setText(
-                        "Epoch 52 of group scheduler slot 0 was granted to sched-b after sched-a"
-                            + " because its session was silent for the TTL."))
+                        "sched-b was granted the lease on group scheduler slot 0 (epoch 52) after"
+                            + " sched-a lost the slot because the session was not renewed within"
+                            + " the TTL."))
             .addEvents(
                 Samples.event(51, "LEASE_ENDED", "sched-a", 42, Cause.CAUSE_STOPPED, 306)
                     .toBuilder()
@@ -226,7 +232,8 @@ class GoldenOutputTest {
     assertGolden("history.txt", printed(reply, "history"));
     assertGolden("history-of-group.txt", printed(reply, "history", "scheduler"));
     assertThat(printed(reply, "history", "scheduler", "-o", "json"))
-        .contains("slot 0 was granted to sched-b after sched-a because its session was silent");
+        .contains(
+            "slot 0 (epoch 52) after sched-a lost the slot because the session was not renewed");
   }
 
   @Test
@@ -254,7 +261,10 @@ class GoldenOutputTest {
     return run.out();
   }
 
-  /** What was printed is left in target/golden, to be compared and, where it is right, copied. */
+  /**
+   * Compares the output with a golden file. Also writes the output to {@code target/golden}, from
+   * where it can be copied if the change is intended.
+   */
   private static void assertGolden(String name, String printed) throws IOException {
     Path left = Path.of("target", "golden", name);
     Files.createDirectories(left.getParent());

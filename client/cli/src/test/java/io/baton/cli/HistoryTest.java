@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What is asked of history, and what of it is shown. */
+/** Tests the requests that {@code baton history} sends, and which events it shows. */
 @Timeout(30)
 class HistoryTest {
   private static final long SECOND = 1_000;
@@ -54,7 +54,7 @@ class HistoryTest {
 
     assertThat(run.code()).isZero();
     assertThat(run.err())
-        .isEqualTo("baton: there is no group shceduler now; see what there is: baton groups\n");
+        .isEqualTo("baton: there is no group shceduler at present; see: baton groups\n");
   }
 
   @Test
@@ -62,7 +62,7 @@ class HistoryTest {
     CommandRun run = CommandRun.of("history", "a", "--group", "b", "-e", coordinator.address());
 
     assertThat(run.code()).isEqualTo(2);
-    assertThat(run.err()).isEqualTo("baton: one group or all: a and b were named\n");
+    assertThat(run.err()).isEqualTo("baton: specify at most one group, not both a and b\n");
   }
 
   @Test
@@ -125,8 +125,8 @@ class HistoryTest {
         page(82, event(80, Cause.CAUSE_FORCED, 1), event(81, Cause.CAUSE_FORCED, 2)));
 
     String line = "history --limit 2 --since 2026-11-21T08:00:00Z";
-    assertThat(run(line).err()).contains("the newest 2 only");
-    assertThat(run(line + " --from-revision 80").err()).doesNotContain("the newest 2 only");
+    assertThat(run(line).err()).contains("only the newest 2 events");
+    assertThat(run(line + " --from-revision 80").err()).doesNotContain("only the newest 2 events");
   }
 
   @Test
@@ -164,8 +164,8 @@ class HistoryTest {
 
     assertThat(run("history --since 2026-11-21T08:00:00Z").err())
         .isEqualTo(
-            "baton: history reaches back to 2026-11-21T08:07:02.980Z only: events up to revision"
-                + " 77 are gone\n");
+            "baton: the history starts at 2026-11-21T08:07:02.980Z; events up to revision 77 have"
+                + " been compacted\n");
     assertThat(run("history --since 2026-11-21T09:00:00Z").err()).isEmpty();
   }
 
@@ -176,8 +176,9 @@ class HistoryTest {
         page(0, oldest).toBuilder().setCompactedRevision(77).setLastingRevision(3).build());
 
     assertThat(run("history --since 2026-11-21T08:00:00Z").err())
-        .startsWith("baton: up to revision 77 history keeps only who was active and why")
-        .endsWith("the oldest of that is revision 3\n");
+        .startsWith(
+            "baton: up to revision 77, the history retains only changes of the active member")
+        .endsWith("the oldest retained event is at revision 3\n");
     assertThat(run("history --since 2026-11-21T09:00:00Z").err()).isEmpty();
   }
 
@@ -188,7 +189,7 @@ class HistoryTest {
         page(0, oldest).toBuilder().setCompactedRevision(77).setLastingRevision(90).build());
 
     assertThat(run("history --since 2026-11-21T08:00:00Z").err())
-        .startsWith("baton: history reaches back to");
+        .startsWith("baton: the history starts at");
   }
 
   @Test
@@ -205,11 +206,11 @@ class HistoryTest {
   @CsvSource(
       delimiter = '|',
       value = {
-        "--cause SNEEZED | 'SNEEZED' is no cause: write one of REQUESTED, SWITCHOVER,",
-        "--since tuesday | 'tuesday' is no time: write 30m, 1d, yesterday, 08:15 or",
-        "--since 2026-13-01T00:00:00Z | is no time",
-        "--limit 0 | --limit: 0 is not 1 or more",
-        "--limit -3 | --limit: -3 is not 1 or more",
+        "--cause SNEEZED | 'SNEEZED' is not a valid cause; use one of REQUESTED, SWITCHOVER,",
+        "--since tuesday | 'tuesday' is not a valid time; use 30m, 1d, yesterday, 08:15 or",
+        "--since 2026-13-01T00:00:00Z | is not a valid time",
+        "--limit 0 | --limit: 0 must be at least 1",
+        "--limit -3 | --limit: -3 must be at least 1",
       })
   void whatMakesNoSenseIsRefused(String options, String words) {
     CommandRun run = run("history " + options);
@@ -236,7 +237,7 @@ class HistoryTest {
 
   private static List<Long> revisions(CommandRun run) {
     List<Long> revisions = new ArrayList<>();
-    // The events' own, which are further in than the reply's.
+    // Match the events' revisions, which are indented further than the response's revision.
     run.out()
         .lines()
         .filter(line -> line.matches(" {4}\"revision\": \"[0-9]+\",?"))

@@ -24,8 +24,9 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * What {@code bin/baton} tells the JVM. Its Java prints its arguments; where it is to make an
- * archive of classes, it waits as long as there is a file {@code wait}, and writes an empty one.
+ * Tests the options that {@code bin/baton} passes to the JVM, using a fake {@code java} that prints
+ * its arguments. When called to create an AppCDS archive, the fake blocks while a file named {@code
+ * wait} exists, and then writes an empty archive.
  */
 @Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 final class LauncherTest {
@@ -90,7 +91,10 @@ final class LauncherTest {
     return archives.size() == 1 && archives.get(0).toString().endsWith(".jsa");
   }
 
-  /** With what is being made, and without the unpacked libraries beside them. */
+  /**
+   * Lists the archives, including unfinished ones, but not the unpacked native libraries next to
+   * them.
+   */
   private List<Path> archives() throws IOException {
     try (Stream<Path> files = Files.list(home.resolve("archive"))) {
       return files.filter(file -> !file.toString().endsWith(".lib")).toList();
@@ -148,7 +152,7 @@ final class LauncherTest {
     long end = System.nanoTime() + PATIENCE.toNanos();
     while (archives().stream().noneMatch(file -> file.toString().endsWith(".jsa"))
         || archives().size() > 1) {
-      assertThat(System.nanoTime()).as("time to make an archive").isLessThan(end);
+      assertThat(System.nanoTime()).as("time to create an archive").isLessThan(end);
       Thread.onSpinWait();
     }
     assertThat(start(Map.of(), "server")).contains("-Xshare:auto");
@@ -257,7 +261,10 @@ final class LauncherTest {
         .containsExactly("other");
   }
 
-  /** The arguments of Java, in order. */
+  /**
+   * Runs the launcher and returns the lines that it printed, which normally are the JVM's arguments
+   * in order.
+   */
   private List<String> start(Map<String, String> environment, String... arguments)
       throws IOException, InterruptedException {
     String[] command = new String[arguments.length + 1];

@@ -28,13 +28,14 @@ import java.net.InetSocketAddress;
 import java.util.Optional;
 
 /**
- * The one coordinator of a cluster, as far as the doctor asks it. It knows the doctor's calls only
- * where it is given a disk to tell of.
+ * A fake single-coordinator cluster that serves the calls that {@code baton doctor} makes. It
+ * implements the doctor service only if it is given a disk examination; otherwise it acts like an
+ * older release.
  */
 final class LoneCoordinator implements AutoCloseable {
   private final Server server;
 
-  /** Whether it leads. */
+  /** Whether this coordinator is the leader. */
   volatile boolean leads = true;
 
   volatile long aheadMillis;

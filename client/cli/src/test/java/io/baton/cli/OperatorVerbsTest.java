@@ -28,7 +28,10 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What operators order by hand: what is asked, under whose name, and what is said of it. */
+/**
+ * Tests the requests, the recorded actor and the output of the operator subcommands: failover,
+ * revoke, pause, resume, ack and explain.
+ */
 @Timeout(30)
 final class OperatorVerbsTest {
   private final FakeCoordinator coordinator = new FakeCoordinator();
@@ -46,8 +49,8 @@ final class OperatorVerbsTest {
 
     assertThat(out)
         .isEqualTo(
-            "The failover of scheduler goes on. Follow it:"
-                + " baton watch scheduler --from-revision 41\n");
+            "Started the failover of scheduler. To follow it: baton watch scheduler --from-revision"
+                + " 41\n");
     FailoverRequest asked = asked(FailoverRequest.class);
     assertThat(asked.getSlot()).isEqualTo(2);
     assertThat(asked.getTo()).isEqualTo("sched-b");
@@ -74,8 +77,8 @@ final class OperatorVerbsTest {
 
     assertThat(out)
         .isEqualTo(
-            "sched-a was told to step down. Follow it:"
-                + " baton watch scheduler --from-revision 41\n");
+            "Revoked the lease of sched-a. To follow the handover: baton watch scheduler"
+                + " --from-revision 41\n");
     assertThat(asked(RevokeRequest.class).getFrom()).isEqualTo("sched-a");
   }
 
@@ -96,8 +99,8 @@ final class OperatorVerbsTest {
 
     assertThat(out("pause scheduler --for 90s")).isEqualTo("Group scheduler is paused for 90s\n");
     assertThat(out("pause --cluster"))
-        .isEqualTo("The cluster is paused until: baton resume --cluster\n");
-    assertThat(out("resume --cluster")).isEqualTo("The cluster is paused no more.\n");
+        .isEqualTo("The cluster is paused until you run: baton resume --cluster\n");
+    assertThat(out("resume --cluster")).isEqualTo("The cluster is no longer paused.\n");
     assertThat(coordinator.requests(PauseRequest.class))
         .extracting(PauseRequest::getMillis)
         .containsExactly(90_000L, 0L, 0L);
@@ -114,8 +117,8 @@ final class OperatorVerbsTest {
 
     assertThat(out("resume scheduler"))
         .isEqualTo(
-            "Group scheduler is paused no more, but the whole cluster is: baton resume"
-                + " --cluster.\n");
+            "Group scheduler is no longer paused, but the whole cluster is still paused: baton"
+                + " resume --cluster.\n");
   }
 
   @Test
@@ -126,7 +129,9 @@ final class OperatorVerbsTest {
         .replies(PauseResponse.getDefaultInstance());
 
     assertThat(out("resume --cluster"))
-        .isEqualTo("The cluster is paused no more, but by themselves are still: scheduler.\n");
+        .isEqualTo(
+            "The cluster is no longer paused, but these groups are still paused individually:"
+                + " scheduler.\n");
   }
 
   @Test
@@ -158,7 +163,7 @@ final class OperatorVerbsTest {
     assertThat(coordinator.requests).isEmpty();
   }
 
-  // ------------------------------------------------------------------ explain
+  // Explain
 
   @Test
   void explainOfWhatWouldBeDecidedNow() {
@@ -174,10 +179,10 @@ final class OperatorVerbsTest {
         .startsWith(
             """
             Slot 0 of scheduler is held by sched-a under epoch 40.
-            If it were free now: sched-b would get it, for it is held back: the group waits for an operator.
+            If it were free now: sched-b would get it, because it is held back: the group waits for an operator.
             """)
-        .contains("sched-b  MOST_CAUGHT_UP        12  its data are furthest\n")
-        .contains("sched-c  UNHEALTHY                 its checks fail\n");
+        .contains("sched-b  MOST_CAUGHT_UP        12  it has the highest position\n")
+        .contains("sched-c  UNHEALTHY                 a health check is failing\n");
     assertThat(asked(ExplainRequest.class).getAtRevision()).isZero();
   }
 
@@ -206,8 +211,8 @@ final class OperatorVerbsTest {
     assertThat(run.code()).isEqualTo(6);
     assertThat(run.err())
         .isEqualTo(
-            "baton: group web has no slot 9; it has 0-3; see what there is: baton groups, baton"
-                + " members\n");
+            "baton: group web has no slot 9; it has 0-3; to list what exists, run: baton groups or"
+                + " baton members\n");
     assertThat(asked(ExplainRequest.class).getSlot()).isEqualTo(9);
   }
 
@@ -228,7 +233,7 @@ final class OperatorVerbsTest {
         .startsWith(
             """
             Revision 38, 2026-11-21T08:06:57.980Z: slot 0 was granted to sched-b.
-            History keeps 1 candidates of a decision; 7 more were looked at.
+            The history keeps 1 candidates per decision; 7 more were considered.
             """);
     assertThat(asked(ExplainRequest.class).getAtRevision()).isEqualTo(38);
   }
@@ -243,11 +248,11 @@ final class OperatorVerbsTest {
                 .setChosen(true)
                 .setPosition(12))
         .addCandidates(Candidate.newBuilder().setMember("sched-c").setRule("UNHEALTHY"))
-        .putRules("MOST_CAUGHT_UP", "its data are furthest")
-        .putRules("UNHEALTHY", "its checks fail");
+        .putRules("MOST_CAUGHT_UP", "it has the highest position")
+        .putRules("UNHEALTHY", "a health check is failing");
   }
 
-  // ------------------------------------------------------------------ one run
+  // Helpers
 
   private String out(String line) {
     CommandRun run = run(line);

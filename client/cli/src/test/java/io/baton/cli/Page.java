@@ -13,7 +13,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** A page of the manual, taken apart. */
+/**
+ * A Markdown page of the manual, with access to its code blocks, inline code, links and anchors.
+ */
 record Page(Path path, String text) {
   // Tests run in the module's directory.
   static final Path ROOT = Path.of("../..");
@@ -48,7 +50,7 @@ record Page(Path path, String text) {
     }
   }
 
-  /** What stands in its blocks of this language. */
+  /** Returns the contents of the code blocks in the given language. */
   List<String> blocks(String language) {
     return BLOCK
         .matcher(text)
@@ -58,7 +60,7 @@ record Page(Path path, String text) {
         .toList();
   }
 
-  /** The lines that are typed, each whole. */
+  /** Returns the commands in the {@code sh} blocks, with continuation lines joined. */
   List<String> typed() {
     return blocks("sh").stream()
         .flatMap(block -> block.replaceAll("\\\\\\n\\s*", "").lines())
@@ -67,7 +69,7 @@ record Page(Path path, String text) {
         .toList();
   }
 
-  /** What stands between backticks within its sentences and tables. */
+  /** Returns the inline code spans outside of code blocks. */
   List<String> code() {
     return CODE.matcher(BLOCK.matcher(text).replaceAll(""))
         .results()
@@ -82,7 +84,7 @@ record Page(Path path, String text) {
         .toList();
   }
 
-  /** Where a link can lead on it, named as GitHub names it. */
+  /** Returns the anchors of the page's headings, as GitHub generates them. */
   Set<String> anchors() {
     return HEADING
         .matcher(BLOCK.matcher(text).replaceAll(""))
@@ -92,7 +94,10 @@ record Page(Path path, String text) {
         .collect(Collectors.toUnmodifiableSet());
   }
 
-  /** A line's words as a shell has them, up to where another command or a file begins. */
+  /**
+   * Splits a command line into words as a shell would, up to the first pipe, redirection or command
+   * separator.
+   */
   static List<String> words(String line) {
     List<String> words = new ArrayList<>();
     StringBuilder word = new StringBuilder();

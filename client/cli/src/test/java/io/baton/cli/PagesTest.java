@@ -34,13 +34,13 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine.MissingParameterException;
 
-/** What the manual's pages say of the command, its output and each other is so. */
+/** Verifies the command lines, jq queries, group files, class names and links in the manual. */
 final class PagesTest {
   private static final String SERVER = "server";
 
-  /** What stands for something else on the pages, and an example of it. */
+  /** Maps the placeholders that the manual uses to example values. */
   private static final Map<String, String> PLACEHOLDERS =
-      Map.of("VERB", "status", "EPOCH", "42", "HOST:PORT", "10.0.0.1:8080");
+      Map.of("SUBCOMMAND", "status", "VERB", "status", "EPOCH", "42", "HOST:PORT", "10.0.0.1:8080");
 
   static List<Page> pages() throws IOException {
     return Page.all();
@@ -74,7 +74,7 @@ final class PagesTest {
     parse(line);
   }
 
-  /** It may leave out what the sentence is not about. */
+  /** A command that is mentioned in a sentence may omit required arguments. */
   @ParameterizedTest
   @MethodSource("mentioned")
   void aCallThatIsMentionedExists(String line) {
@@ -119,8 +119,8 @@ final class PagesTest {
   }
 
   /**
-   * Those that stand in a column or sentence of their own, as {@code Rounds} or {@code
-   * state.Lease}.
+   * Checks the class names that fill a code span, such as {@code RoundBatcher} or {@code
+   * state.ClusterState}.
    */
   @ParameterizedTest
   @ValueSource(
@@ -176,7 +176,7 @@ final class PagesTest {
       CommandRun run = CommandRun.of(asked);
       assertThat(run.code()).as(run.err()).isZero();
 
-      assertThat(jq(query, run.out())).as(query + " of\n" + run.out()).isNotEmpty();
+      assertThat(jq(query, run.out())).as(query + " applied to\n" + run.out()).isNotEmpty();
     }
   }
 
@@ -202,7 +202,7 @@ final class PagesTest {
     };
   }
 
-  /** What the program of that name would print. */
+  /** Returns the results that {@code jq} would print for the query. */
   private static List<JsonNode> jq(String query, String json) throws IOException {
     Scope scope = Scope.newEmptyScope();
     BuiltinFunctionLoader.getInstance().loadFunctions(Versions.JQ_1_7, scope);

@@ -14,7 +14,7 @@ final class ReleaseSamples {
 
   private ReleaseSamples() {}
 
-  /** A lease with 4m 48s left until its deadline. */
+  /** Returns a lease with a pending release that has 4m 48s left until its deadline. */
   static Lease releasing(Cause cause, OnDemoteDeadline onDeadline) {
     return Samples.lease().toBuilder()
         .setMember("sched-a")
@@ -30,7 +30,7 @@ final class ReleaseSamples {
         .build();
   }
 
-  /** An event of the old lease, with details as alternating names and values. */
+  /** Returns an event of the old lease. The details are alternating names and values. */
   static Event ofHolder(long revision, String type, Cause cause, long atMillis, String... details) {
     Event.Builder event = Samples.event(revision, type, "sched-a", 42, cause, atMillis).toBuilder();
     for (int i = 0; i < details.length; i += 2) {

@@ -26,7 +26,10 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** How the read-only commands show starts, pending releases and stops; and the new setting. */
+/**
+ * Tests how the read-only subcommands show starts, pending releases and stops, and how {@code
+ * on-demote-deadline} is set.
+ */
 @Timeout(30)
 final class ReleaseViewsTest {
   private static final Lease PENDING = releasing(Cause.CAUSE_SWITCHOVER, ON_DEMOTE_DEADLINE_FORCE);
@@ -47,7 +50,7 @@ final class ReleaseViewsTest {
     assertThat(check.code()).isEqualTo(11);
     assertThat(check.out())
         .startsWith("DOWN: group scheduler\n")
-        .contains("has no active yet; starting: sched-b");
+        .contains("has no active member yet; starting: sched-b");
     assertThat(run("status").out()).contains("granted to sched-b").doesNotContain("active sched-b");
     assertThat(run("top").out()).containsPattern("DOWN +0 of 1 .*starting: sched-b");
   }
@@ -61,8 +64,8 @@ final class ReleaseViewsTest {
     assertThat(check.code()).isEqualTo(10);
     assertThat(check.out())
         .contains(
-            "sched-a of scheduler is finishing its work (SWITCHOVER to sched-b, by bob@desk), 12s so"
-                + " far; the stop is forced in 4m 48s");
+            "sched-a of scheduler is finishing its work (SWITCHOVER to sched-b, by bob@desk), 12s"
+                + " so far; the stop is forced in 4m 48s");
     assertThat(run("status").out()).contains("RELEASING (SWITCHOVER)");
     assertThat(run("top").out()).contains("releasing: sched-a");
   }

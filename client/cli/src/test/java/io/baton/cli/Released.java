@@ -9,8 +9,9 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * What was released, a promise a line, stands in {@code proto/src/recorded/released}; {@code
- * scripts/record-release} writes it.
+ * Compares the current CLI with the record of earlier releases in {@code
+ * proto/src/recorded/released}. Each recorded line is a version followed by one compatibility
+ * guarantee. {@code scripts/record-release} writes the record.
  */
 final class Released {
   private static final Path RECORDED = Path.of("../../proto/src/recorded/released");
@@ -18,18 +19,21 @@ final class Released {
 
   private Released() {}
 
-  /** The promises of a file, without the release that each is from. */
+  /** Returns the guarantees recorded in a file, without their versions. */
   static List<String> promises(String file) throws IOException {
     return Files.readAllLines(RECORDED.resolve(file)).stream().map(Released::promise).toList();
   }
 
-  /** Fails where something that was released is not offered any more, or means something else. */
+  /**
+   * Fails if a recorded guarantee is missing from {@code offered}, because it was removed or has
+   * changed.
+   */
   static void assertKept(String file, Set<String> offered) throws IOException {
     Files.createDirectories(NOW);
     Files.write(NOW.resolve(file), offered);
     assertThat(Files.readAllLines(RECORDED.resolve(file)))
         .filteredOn(line -> !offered.contains(promise(line)))
-        .as("promised since the release named first, and gone or changed")
+        .as("removed or changed since the release at the start of the line")
         .isEmpty();
   }
 

@@ -24,11 +24,17 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParameterException;
 
-/** A script written for any release finds its verbs, flags, defaults and exit codes. */
+/**
+ * Verifies that the subcommands, flags, defaults and exit codes of every release still work, so
+ * that existing scripts do not break.
+ */
 class ReleasedCommandTest {
   private static final String FILE = "command.txt";
 
-  /** The help names defaults that are only worked out when a verb runs. */
+  /**
+   * Extracts a default from the help text, for defaults that are only computed when the subcommand
+   * runs.
+   */
   private static final Pattern SAID_DEFAULT = Pattern.compile("Default: (?:.* )?([0-9]\\S*?)\\.?$");
 
   private final CommandLine command = BatonCommand.commandLine(ProcessStreams.ofThisProcess());
@@ -48,7 +54,10 @@ class ReleasedCommandTest {
     Released.assertKept(FILE, offered);
   }
 
-  /** Calls with no more than it needs, with each flag, and with all arguments. */
+  /**
+   * Records the valid calls of a subcommand and its children: with only the required arguments,
+   * with all positional arguments, and with each flag.
+   */
   private void verb(CommandLine line) {
     CommandSpec spec = line.getCommandSpec();
     String least =
@@ -67,7 +76,12 @@ class ReleasedCommandTest {
     flags.forEach(
         (flag, option) -> {
           values(option).forEach(value -> call(least + " " + flag + value));
-          offered.add("default of " + spec.qualifiedName() + " " + flag + ": " + byDefault(option));
+          String prefix = "default of " + spec.qualifiedName() + " " + flag + ": ";
+          offered.add(prefix + byDefault(option));
+          // A release whose help did not state the default recorded the initial value instead.
+          if (option.initialValue() instanceof Duration initial && !initial.isZero()) {
+            offered.add(prefix + initial);
+          }
         });
     line.getSubcommands().values().forEach(this::verb);
   }
@@ -80,7 +94,7 @@ class ReleasedCommandTest {
         offered.add(call);
       }
     } catch (ParameterException refused) {
-      // Not offered.
+      // The call is not valid, so it is not recorded as offered.
     }
   }
 

@@ -10,8 +10,8 @@ import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
 /**
- * A file of groups that any release applied can be applied today. What is not known is refused with
- * what is.
+ * Verifies that the group files of every release are still accepted. The test discovers the valid
+ * keys and values from the errors for an unknown one.
  */
 class ReleasedGroupFileTest {
   private static final String UNKNOWN = "no-such-word-at-all";
@@ -20,14 +20,14 @@ class ReleasedGroupFileTest {
 
   @Test
   void whatWasReleasedIsThereAndMeansTheSame() throws IOException {
-    for (String key : known(UNKNOWN + ": 1", "there are: ")) {
+    for (String key : known(UNKNOWN + ": 1", "valid keys: ")) {
       offered.add("key " + key);
       known(key + ": " + UNKNOWN, " is not one of ")
           .forEach(word -> offered.add("key " + key + ": " + word));
     }
-    known("members: {m: {" + UNKNOWN + ": 1}}", "there are: ")
+    known("members: {m: {" + UNKNOWN + ": 1}}", "valid keys: ")
         .forEach(key -> offered.add("key " + key));
-    known("checks: {c: {" + UNKNOWN + ": 1}}", "there are: ")
+    known("checks: {c: {" + UNKNOWN + ": 1}}", "valid keys: ")
         .forEach(key -> offered.add("key " + key));
     Released.assertKept("groups.txt", offered);
   }

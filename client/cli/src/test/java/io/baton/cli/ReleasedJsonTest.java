@@ -15,8 +15,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * A program that reads what any release printed as JSON finds the same fields. Words such as
- * ROLE_ACTIVE are the wire's.
+ * Verifies that the JSON output still has every field of every release, with the same type. Enum
+ * values such as {@code ROLE_ACTIVE} are part of the gRPC API, and are checked with it.
  */
 @Timeout(300)
 class ReleasedJsonTest {
@@ -50,7 +50,7 @@ class ReleasedJsonTest {
           "watch --from-revision=1",
           "watch g --snapshot");
 
-  /** Verbs since release 0.2.0. */
+  /** Subcommands that were added in release 0.2.0. */
   private static final List<String> LATER_CALLS =
       List.of("access list", "cluster raise-level", "locks");
 

@@ -25,7 +25,7 @@ import io.baton.proto.v1.Role;
 import java.time.Instant;
 import java.util.List;
 
-/** A cluster in the state that the golden files show. */
+/** Sample API messages for the cluster that the golden files show. */
 final class Samples {
   static final long AT = Instant.parse("2026-11-21T08:06:57.980Z").toEpochMilli();
 
@@ -53,7 +53,7 @@ final class Samples {
         .build();
   }
 
-  /** The same cluster with everything that makes an operator look: see {@link #troubledGroups}. */
+  /** Returns the status of a cluster with many kinds of problems. See {@link #troubledGroups}. */
   static GetStatusResponse troubled() {
     GetStatusResponse.Builder status =
         status("n1:7000", "n1:7000").toBuilder().clearGroups().clearMembers();
@@ -78,9 +78,9 @@ final class Samples {
   }
 
   /**
-   * One that waits for an operator, has flapped and is paused; a shared out one with slots that are
-   * held back, and some that nobody can have; one where all are active; one that lacks members; one
-   * that is only observed.
+   * Returns five groups: one that is paused, flapping and waiting for a manual failover; a sharded
+   * group with held-back and unfilled slots; an all-active group; one with too few members; and one
+   * in observe mode.
    */
   private static List<Group> troubledGroups() {
     Group.Builder waits =
@@ -116,7 +116,7 @@ final class Samples {
     return List.of(waits.build(), orders.build(), web.build(), pair.build(), observed(3));
   }
 
-  /** One that is only observed, and would have failed over so often. */
+  /** Returns a group in observe mode that would have failed over the given number of times. */
   static Group observed(int times) {
     Group.Builder trial =
         kind("trial", Mode.MODE_ACTIVE_PASSIVE, 1)
@@ -236,7 +236,7 @@ final class Samples {
         .setRenewedMillisAgo(210);
   }
 
-  /** A failover of a session that expired. */
+  /** Returns the event that completes a failover after a session expired. */
   static Event failedOver() {
     return event(53, "LEASE_STARTED", "sched-b", 52, Cause.CAUSE_UNSPECIFIED, 340).toBuilder()
         .setHandover(
@@ -255,7 +255,7 @@ final class Samples {
         .build();
   }
 
-  /** A failover that an operator ordered, of a holder that did not stop. */
+  /** Returns the event that completes a manual failover from a holder that did not stop. */
   static Event handedOver() {
     return event(60, "LEASE_STARTED", "sched-a", 58, Cause.CAUSE_UNSPECIFIED, 70_000).toBuilder()
         .setHandover(

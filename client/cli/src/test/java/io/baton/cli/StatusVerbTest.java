@@ -12,10 +12,13 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** What a status says to scripts, and where nobody can know who is active. */
+/**
+ * Tests the output of {@code baton status} for scripts, and when the active members are unknown
+ * because there is no leader.
+ */
 @Timeout(30)
 final class StatusVerbTest {
-  // ------------------------------------------------------------------ for scripts
+  // Output for scripts
 
   @Test
   void aCheckEndsWithTheHealth() {
@@ -24,13 +27,13 @@ final class StatusVerbTest {
     assertThat(run.code()).isZero();
 
     run = run("status --check", status(well("orders"), alone("web")));
-    assertThat(run.out()).startsWith("WARNING: cluster prod, groups: 2\n  web has no stand-by");
+    assertThat(run.out()).startsWith("WARNING: cluster prod, groups: 2\n  web has no standby");
     assertThat(run.code()).isEqualTo(10);
 
     run = run("status --check", status(well("orders"), alone("web"), down("cart")));
     assertThat(run.out())
         .startsWith("DOWN: cluster prod, groups: 3\n")
-        .contains("cart has no active");
+        .contains("cart has no active member");
     assertThat(run.code()).isEqualTo(11);
   }
 
@@ -44,7 +47,7 @@ final class StatusVerbTest {
 
     assertThat(orders.out()).isEqualTo("OK: group orders, active: sched-b\n");
     assertThat(orders.code()).isZero();
-    assertThat(cart.out()).startsWith("DOWN: group cart\n  cart has no active");
+    assertThat(cart.out()).startsWith("DOWN: group cart\n  cart has no active member");
     assertThat(cart.code()).isEqualTo(11);
     assertThat(nobody.err()).contains("there is no group card");
     assertThat(nobody.code()).isEqualTo(6);
@@ -58,7 +61,7 @@ final class StatusVerbTest {
     assertThat(run.code()).isZero();
     assertThat(json.get("health").getAsString()).isEqualTo("DOWN");
     assertThat(json.getAsJsonArray("problems").get(0).getAsString())
-        .startsWith("cart has no active");
+        .startsWith("cart has no active member");
     assertThat(json.getAsJsonArray("groups"))
         .extracting(group -> group.getAsJsonObject().get("health").getAsString())
         .containsExactly("OK", "DOWN");
@@ -66,16 +69,16 @@ final class StatusVerbTest {
     assertThat(json.get("drainedHosts").getAsJsonArray()).isEmpty();
   }
 
-  // ------------------------------------------------------------------ without a leader
+  // Without a leader
 
   @Test
   void whoHearsNoLeaderDoesNotKnowWhoIsActive() {
     CommandRun run = run("status --local", leaderless());
 
     assertThat(run.out())
-        .contains("GROUP orders   UNKNOWN since 2026-11-21T08:06:38.980Z   active was sched-b\n")
+        .contains("GROUP orders   UNKNOWN since 2026-11-21T08:06:38.980Z   last active sched-b\n")
         .contains("  LAST ROLE  ")
-        .contains("n1 hears no leader: who is active is not known since 2026-11-21T08:06:38.980Z")
+        .contains("n1 has no leader: the active members are unknown since 2026-11-21T08:06:38.980Z")
         .doesNotContain("OK", "No problems");
     assertThat(run("status --local --check orders", leaderless()).code()).isEqualTo(4);
     assertThat(run("top --local", leaderless()).out()).contains("  UNKNOWN  ");
@@ -87,7 +90,7 @@ final class StatusVerbTest {
       coordinator.replies(ListLeasesResponse.getDefaultInstance());
 
       assertThat(CommandRun.of("leases", "--local", "-e", coordinator.address()).err())
-          .contains("hears no leader");
+          .contains("has no leader, so this output may be stale");
       assertThat(CommandRun.of("leases", "-e", coordinator.address()).err()).isEmpty();
     }
   }
@@ -107,7 +110,7 @@ final class StatusVerbTest {
         .setKnownAtMillis(Samples.AT - 19_000);
   }
 
-  // ------------------------------------------------------------------ what is there
+  // Helpers
 
   private static GetStatusResponse.Builder status(Group.Builder... groups) {
     GetStatusResponse.Builder status =
@@ -135,7 +138,7 @@ final class StatusVerbTest {
     return well(name).clearLeases();
   }
 
-  /** One run against a coordinator that answers so. */
+  /** Runs a command line against a coordinator that responds with the given status. */
   private static CommandRun run(String line, GetStatusResponse.Builder status) {
     try (FakeCoordinator coordinator = new FakeCoordinator()) {
       coordinator.replies(

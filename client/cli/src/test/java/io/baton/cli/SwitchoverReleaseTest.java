@@ -36,7 +36,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** {@code baton switchover} with a holder that first finishes its work. */
+/** Tests {@code baton switchover} with a holder that first finishes its work. */
 @Timeout(30)
 final class SwitchoverReleaseTest {
   private static final SwitchoverResponse BEGUN =
@@ -72,7 +72,7 @@ final class SwitchoverReleaseTest {
             08:07:06.980  sched-a       reported PASSIVE, lease released     (9.00 s)
             08:07:06.980  sched-b       granted epoch 53
             08:07:07.180  sched-b       reported ACTIVE                      (200 ms)
-            Done in 9.20 s. Without an active: 200 ms.
+            Done in 9.20 s. Time without an active member: 200 ms.
             """);
     assertThat(run("switchover scheduler -o json=v2").out()).contains("\"forced\": false");
   }
@@ -203,7 +203,8 @@ final class SwitchoverReleaseTest {
   @CsvSource({
     "3, 1, 0, Aborted the handover of scheduler. sched-a keeps the role",
     "3, 0, 5, no handover of scheduler was aborted",
-    "2, 0, 5, 'feature level 3 is required, but the cluster is at level 2; run baton cluster raise-level'"
+    "2, 0, 5, 'feature level 3 is required, but the cluster is at level 2; run baton cluster"
+        + " raise-level'"
   })
   void abortSucceedsOnlyIfAHandoverWasAborted(int level, int aborted, int code, String message) {
     coordinator
@@ -243,7 +244,10 @@ final class SwitchoverReleaseTest {
     coordinator.watch((request, observer) -> observer.onNext(batch(events)));
   }
 
-  /** Sends the request, heartbeats until the condition holds, and then a clean handover. */
+  /**
+   * Scripts the watch: it sends the release request, then heartbeats until the condition holds, and
+   * then a clean handover.
+   */
   private void finishesOnce(BooleanSupplier condition) {
     coordinator.watch(
         (request, observer) -> {

@@ -22,10 +22,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/**
- * How {@code baton switchover} follows its order to the end. Long for its cases; each test stands
- * alone.
- */
+/** Tests how {@code baton switchover} follows a handover until it completes or fails. */
 @Timeout(30)
 class SwitchoverTest {
   private static final Event REVOKED =
@@ -73,7 +70,7 @@ class SwitchoverTest {
             08:06:58.286  sched-a       reported PASSIVE, lease released     (306 ms)
             08:06:58.298  sched-b       granted epoch 52
             08:06:58.474  sched-b       reported ACTIVE                      (176 ms)
-            Done in 494 ms. Without an active: 188 ms.
+            Done in 494 ms. Time without an active member: 188 ms.
             """);
     assertThat(coordinator.requests(WatchRequest.class).get(0).getFromRevision()).isEqualTo(50);
     SwitchoverRequest request = coordinator.requests(SwitchoverRequest.class).get(0);
@@ -142,7 +139,7 @@ class SwitchoverTest {
     assertThat(run.err()).contains("sched-a is active, not sched-b");
   }
 
-  // ------------------------------------------------------------------ one of several slots
+  // Groups with several slots
 
   @Test
   void anotherSlotThanTheFirstIsNamed() {
@@ -161,7 +158,7 @@ class SwitchoverTest {
             08:06:58.286  sched-a       slot 2: reported PASSIVE, lease released (306 ms)
             08:06:58.298  sched-b       slot 2: granted epoch 52
             08:06:58.474  sched-b       slot 2: reported ACTIVE              (176 ms)
-            Done in 494 ms. Slot 2 without an active: 188 ms.
+            Done in 494 ms. Time of slot 2 without an active member: 188 ms.
             """);
     assertThat(asked().getSlot()).isEqualTo(2);
   }
@@ -181,11 +178,11 @@ class SwitchoverTest {
   void whoDoesNotWaitIsToldOfWhichSlot() {
     assertThat(switchover("--no-wait", "--slot", "2").out())
         .isEqualTo(
-            "sched-a was told to step down from slot 2 of scheduler. Follow the handover:"
-                + " baton watch scheduler --from-revision 50\n");
+            "sched-a is stepping down from slot 2 of scheduler. Follow the handover: baton watch"
+                + " scheduler --from-revision 50\n");
   }
 
-  // ------------------------------------------------------------------ a target that is waited for
+  // Waiting for the target to become a candidate
 
   @Test
   void aTargetThatIsNoCandidateYetIsWaitedFor() {
@@ -198,12 +195,12 @@ class SwitchoverTest {
     assertThat(run.out())
         .isEqualTo(
             """
-            08:06:57.980  sched-a       waits up to 30s until sched-b is a candidate: SYNCING, its data are not up to date yet, or it resigned a moment ago
+            08:06:57.980  sched-a       waiting up to 30s for sched-b to become a candidate: SYNCING, it is still syncing its data, or it resigned recently
             08:07:04.980  sched-a       told to step down                    (7.00 s)
             08:07:05.286  sched-a       reported PASSIVE, lease released     (306 ms)
             08:07:05.298  sched-b       granted epoch 52
             08:07:05.474  sched-b       reported ACTIVE                      (176 ms)
-            Done in 494 ms. Without an active: 188 ms.
+            Done in 494 ms. Time without an active member: 188 ms.
             """);
     assertThat(asked().getWaitMillis()).isEqualTo(30_000);
   }
@@ -223,7 +220,8 @@ class SwitchoverTest {
     assertThat(run.code()).isZero();
     assertThat(run.out())
         .contains(
-            "waits up to 30s until somebody is a candidate: sched-b SYNCING, sched-c DRAINED\n");
+            "waiting up to 30s for any member to become a candidate: sched-b SYNCING, sched-c"
+                + " DRAINED\n");
     assertThat(asked().getTo()).isEmpty();
     assertThat(asked().getWaitMillis()).isEqualTo(30_000);
   }
@@ -238,8 +236,9 @@ class SwitchoverTest {
     assertThat(run.code()).isEqualTo(1);
     assertThat(run.err())
         .isEqualTo(
-            "baton: the switchover of scheduler did not begin: sched-b was no candidate within 30s,"
-                + " so the order was dropped; see what is there: baton explain scheduler\n");
+            "baton: the switchover of scheduler did not begin: sched-b did not become a candidate"
+                + " within 30s, so the switchover was dropped; for details, run: baton explain"
+                + " scheduler\n");
   }
 
   @Test
@@ -253,7 +252,7 @@ class SwitchoverTest {
     CommandRun run = switchover("--to", "sched-b", "--deadline", "30s", "--slot", "2");
 
     assertThat(run.code()).isEqualTo(1);
-    assertThat(run.out()).contains("slot 2: waits up to 30s until sched-b is a candidate");
+    assertThat(run.out()).contains("slot 2: waiting up to 30s for sched-b to become a candidate");
     assertThat(run.err())
         .contains(
             "the switchover of slot 2 of scheduler did not begin",
@@ -277,13 +276,13 @@ class SwitchoverTest {
   @Test
   void thatNobodyCanSayWhyItWaitsIsNoReasonToFail() {
     coordinator.refuses(
-        Status.Code.INTERNAL, ErrorCode.ERROR_CODE_UNSPECIFIED, "", "a mistake of ours");
+        Status.Code.INTERNAL, ErrorCode.ERROR_CODE_UNSPECIFIED, "", "internal error");
     happens(PLANNED, at(REVOKED, 7_000), at(ENDED, 7_306), at(GRANTED, 7_318), at(STARTED, 7_494));
 
     CommandRun run = switchover("--to", "sched-b", "--deadline", "30s");
 
     assertThat(run.code()).isZero();
-    assertThat(run.out()).contains("until sched-b is a candidate\n");
+    assertThat(run.out()).contains("for sched-b to become a candidate\n");
   }
 
   @Test
@@ -307,18 +306,19 @@ class SwitchoverTest {
     assertThat(run.code()).isZero();
     assertThat(run.out())
         .isEqualTo(
-            "sched-a is to hand over scheduler once sched-b is a candidate, within 30s. Follow the"
+            "sched-a will hand over scheduler if sched-b is a candidate within 30s. Follow the"
                 + " handover: baton watch scheduler --from-revision 50\n");
     assertThat(coordinator.requests(WatchRequest.class)).isEmpty();
     assertThat(switchover("--no-wait", "--deadline", "30s", "--slot", "2").out())
-        .startsWith("sched-a is to hand over slot 2 of scheduler once somebody is a candidate,");
+        .startsWith(
+            "sched-a will hand over slot 2 of scheduler if another member is a candidate within");
   }
 
   @ParameterizedTest
   @CsvSource({
-    "--slot, -1, --slot: -1 is less than 0",
+    "--slot, -1, --slot: -1 must not be negative",
     "--slot, two, 'two' is not an int",
-    "--deadline, 0s, '0s' is no time at all",
+    "--deadline, 0s, '0s' must be greater than zero",
     "--deadline, soon, 'soon' is not a duration"
   })
   void whatTheClusterWouldRefuseIsAskedOfNobody(String option, String value, String words) {
@@ -336,7 +336,7 @@ class SwitchoverTest {
             .addCandidates(candidate("sched-a", "HOLDS_A_LEASE"))
             .addCandidates(candidate("sched-b", "SYNCING"))
             .addCandidates(candidate("sched-c", "DRAINED"))
-            .putRules("SYNCING", "its data are not up to date yet, or it resigned a moment ago")
+            .putRules("SYNCING", "it is still syncing its data, or it resigned recently")
             .build());
   }
 

@@ -22,7 +22,10 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** How the picture is asked for; the picture itself is TimelineTest's. */
+/**
+ * Tests the requests and options of {@code baton timeline}. {@code TimelineTest} covers the diagram
+ * itself.
+ */
 @Timeout(30)
 class TimelineVerbTest {
   private static final String SINCE = " --since 2026-11-21T08:00:00Z";
@@ -118,7 +121,7 @@ class TimelineVerbTest {
     assertThat(columns(Terminal.NONE, "")).isEqualTo(60);
   }
 
-  /** Its lines stand beneath one another, or say nothing. */
+  /** The rows of the diagram are only readable if they line up, so they must not be wrapped. */
   @Test
   void thePictureIsNotBroken() {
     coordinator.replies(page(0, event(1, "GROUP_CREATED", ""), joined(2), granted(3), started(3)));
@@ -128,7 +131,7 @@ class TimelineVerbTest {
         .satisfies(out -> assertThat(out.lines()).allMatch(line -> line.length() <= 80, "fits"));
   }
 
-  /** Of the last hour. */
+  /** Returns the number of columns in the diagram of the last hour. */
   private int columns(Terminal terminal, String width) {
     String line =
         run(terminal, "timeline scheduler" + width)

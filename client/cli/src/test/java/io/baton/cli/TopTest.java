@@ -18,7 +18,10 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** How the screen is shown; what is on it is GoldenOutputTest's. */
+/**
+ * Tests how {@code baton top} draws and refreshes the screen. {@code GoldenOutputTest} covers the
+ * contents.
+ */
 @Timeout(30)
 class TopTest {
   private static final String OPEN = "\u001b[?1049h\u001b[?25l\u001b[?7l";
@@ -120,7 +123,7 @@ class TopTest {
   @CsvSource(
       delimiter = '|',
       value = {
-        "--count -1 | --count: -1 is not 1 or more",
+        "--count -1 | --count: -1 must be at least 1",
         "--interval 20ms | --interval: 20ms is less than 100ms",
         "--interval soon | is not a duration",
       })
@@ -136,7 +139,7 @@ class TopTest {
     return interruptedAfter(60, words);
   }
 
-  /** Runs it live until this is on the screen. */
+  /** Runs the live view until the given text is on the screen, then interrupts it. */
   private List<CommandRun> interruptedAfter(int rows, String words) throws Exception {
     CompletableFuture<CommandRun> ended = new CompletableFuture<>();
     String[] line = ("top --interval 100ms -e " + coordinator.address()).split(" ");

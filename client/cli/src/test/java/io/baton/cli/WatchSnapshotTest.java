@@ -109,7 +109,7 @@ class WatchSnapshotTest {
 
     assertThat(run.out().lines().map(line -> line.substring(0, 2)))
         .containsExactly("10", "10", "10", "41", "41", "41");
-    assertThat(run.err()).contains("it is behind");
+    assertThat(run.err()).contains("it lags behind the revisions already received");
   }
 
   @Test
@@ -176,7 +176,9 @@ class WatchSnapshotTest {
             .build());
   }
 
-  /** A watch never ends by itself; a refusal that no retry can cure ends the command. */
+  /**
+   * Ends the command with an error that is not retried, because a watch never completes normally.
+   */
   private static void end(StreamObserver<WatchGroupResponse> observer) {
     observer.onError(Status.PERMISSION_DENIED.asRuntimeException());
   }

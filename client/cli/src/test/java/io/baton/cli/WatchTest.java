@@ -92,7 +92,7 @@ class WatchTest {
     CommandRun run = watch("nosuch");
 
     assertThat(run.err())
-        .startsWith("baton: there is no group nosuch now; waits for one of that name\n");
+        .startsWith("baton: there is no group nosuch at present; waiting for it to be created\n");
     assertThat(first.requests(WatchRequest.class)).hasSize(1);
   }
 
@@ -114,8 +114,8 @@ class WatchTest {
     assertThat(run.code()).isEqualTo(1);
     assertThat(run.err())
         .isEqualTo(
-            "baton: COMPACTED: the history from revision 5 on is no longer complete; the oldest"
-                + " kept is 401: use --from-revision 401\n");
+            "baton: COMPACTED: the history from revision 5 is no longer complete; the oldest"
+                + " retained revision is 401, so use --from-revision 401\n");
   }
 
   @Test
@@ -150,7 +150,9 @@ class WatchTest {
     return batch.build();
   }
 
-  /** A watch never ends by itself; a refusal that no retry can cure ends the command. */
+  /**
+   * Ends the command with an error that is not retried, because a watch never completes normally.
+   */
   private static void end(StreamObserver<WatchResponse> observer) {
     observer.onError(Status.PERMISSION_DENIED.asRuntimeException());
   }

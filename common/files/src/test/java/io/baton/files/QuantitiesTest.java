@@ -46,19 +46,19 @@ class QuantitiesTest {
       delimiter = '|',
       textBlock =
           """
-      soon   | 'soon' is not a duration: write 500ms, 3s, 1.5s, 5m or 1h
-      ''     | '' is not a duration: write 500ms, 3s, 1.5s, 5m or 1h
-      -5s    | '-5s' is not a duration: write 500ms, 3s, 1.5s, 5m or 1h
-      5 s x  | '5 s x' is not a duration: write 500ms, 3s, 1.5s, 5m or 1h
-      5 y    | '5 y' is not a duration: write 500ms, 3s, 1.5s, 5m or 1h
-      PTS    | 'PTS' is not a duration: write 500ms, 3s, 1.5s, 5m or 1h
-      PT99999999999999999S | 'PT99999999999999999S' is not a duration: write 500ms, 3s, 1.5s, 5m or 1h
-      PT0.0001S | 'PT0.0001S' is shorter than 1ms
-      5      | '5' has no unit: write 5s or 5ms
-      1,5s   | '1,5s' has a comma: write 1.5s, if that is meant
-      0.4ms  | '0.4ms' is shorter than 1ms
-      999999999999999w | '999999999999999w' is not a duration: write 500ms, 3s, 1.5s, 5m or 1h
-      """)
+          soon   | 'soon' is not a duration: write 500ms, 3s, 1.5s, 5m or 1h
+          ''     | '' is not a duration: write 500ms, 3s, 1.5s, 5m or 1h
+          -5s    | '-5s' is not a duration: write 500ms, 3s, 1.5s, 5m or 1h
+          5 s x  | '5 s x' is not a duration: write 500ms, 3s, 1.5s, 5m or 1h
+          5 y    | '5 y' is not a duration: write 500ms, 3s, 1.5s, 5m or 1h
+          PTS    | 'PTS' is not a duration: write 500ms, 3s, 1.5s, 5m or 1h
+          PT99999999999999999S | 'PT99999999999999999S' is not a duration: write 500ms, 3s, 1.5s, 5m or 1h
+          PT0.0001S | 'PT0.0001S' is shorter than 1ms
+          5      | '5' has no unit: write 5s or 5ms
+          1,5s   | '1,5s' contains a comma: write 1.5s if that is what you mean
+          0.4ms  | '0.4ms' is shorter than 1ms
+          999999999999999w | '999999999999999w' is not a duration: write 500ms, 3s, 1.5s, 5m or 1h
+          """)
   void whatIsNoneSaysWhy(String text, String why) {
     assertThatThrownBy(() -> Quantities.duration(text))
         .isInstanceOf(IllegalArgumentException.class)
@@ -86,7 +86,7 @@ class QuantitiesTest {
     assertThatThrownBy(() -> Quantities.bytes("64"))
         .hasMessage("'64' has no unit: write 64MB or 64GB");
     assertThatThrownBy(() -> Quantities.bytes("1,5GB"))
-        .hasMessage("'1,5GB' has a comma: write 1.5gb, if that is meant");
+        .hasMessage("'1,5GB' contains a comma: write 1.5gb if that is what you mean");
     for (String none : new String[] {"10%", "", "many", "-1MB", "999999999999999TB"}) {
       assertThatThrownBy(() -> Quantities.bytes(none))
           .hasMessage("'" + none + "' is not a size: write 64KB, 512MB or 2GB");
@@ -118,7 +118,7 @@ class QuantitiesTest {
   void whatCanBeReadInTwoWaysIsAskedAbout() {
     for (String thousand : new String[] {"1.000", "1,000"}) {
       assertThatThrownBy(() -> Quantities.wholeNumber(thousand))
-          .hasMessage("'" + thousand + "' can be read in two ways: write 1000, if that is meant");
+          .hasMessage("'" + thousand + "' is ambiguous: write 1000 if that is what you mean");
     }
   }
 

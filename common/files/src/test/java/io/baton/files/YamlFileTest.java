@@ -34,7 +34,9 @@ class YamlFileTest {
   void whatExpandsToNothingIsLeftOut() {
     assertThat(settings("name: ${NAME:-}\nttl: ${TTL:-}\nlock-delay: ''\n"))
         .containsOnlyKeys("ttl", "lock-delay");
-    assertThat(settings("name: ${NAME}\n")).as("a mistake, said later").containsOnlyKeys("name");
+    assertThat(settings("name: ${NAME}\n"))
+        .as("the error is reported later")
+        .containsOnlyKeys("name");
   }
 
   @Test
@@ -42,13 +44,13 @@ class YamlFileTest {
   void aMappingThatMergesItselfIsAMistake() {
     assertThat(file.parse("named: &a [&a again, *a]")).isPresent();
     assertThat(file.parse("members: &a\n  <<: *a\n")).isEmpty();
-    assertThat(found()).containsExactly("f.yaml:2:7: *a stands within what it names");
+    assertThat(found()).containsExactly("f.yaml:2:7: alias *a refers to a node that contains it");
   }
 
   @Test
   void anEscapeThatIsNoCharacterIsAMistake() {
     assertThat(file.parse("name: \"a\\U")).isEmpty();
-    assertThat(found()).singleElement().asString().contains("an escape that is no character");
+    assertThat(found()).singleElement().asString().contains("an invalid escape sequence");
   }
 
   @Test
@@ -73,6 +75,6 @@ class YamlFileTest {
   @Test
   void aControlCharacterIsNamedWhereItIs() {
     assertThat(file.parse("name: a # \u00c3\u0084\n")).isEmpty();
-    assertThat(found()).containsExactly("f.yaml:1:12: has a control character there (U+0084)");
+    assertThat(found()).containsExactly("f.yaml:1:12: contains a control character (U+0084)");
   }
 }

@@ -19,7 +19,9 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Clients that are slow, that speak something else, or that are many. */
+/**
+ * Tests the HTTP server with slow clients, clients that use another protocol, and too many clients.
+ */
 @Timeout(60)
 class HttpServerPortTest {
   private static final byte[] TLS_HELLO = {0x16, 0x03, 0x01, 0x02, 0x00, 0x01, 0x00, 0x01};
@@ -55,7 +57,7 @@ class HttpServerPortTest {
     return send(port, text.getBytes(StandardCharsets.US_ASCII));
   }
 
-  /** All that comes until the other side closes. */
+  /** Reads from the socket until the server closes it. */
   private static String answer(Socket socket) throws IOException {
     return new String(socket.getInputStream().readAllBytes(), StandardCharsets.US_ASCII);
   }
@@ -70,7 +72,7 @@ class HttpServerPortTest {
       assertThat(answer(send(port, "GET /health HTTP/1.1\r\nHost: n1\r\n\r\n")))
           .startsWith("HTTP/1.1 200 OK\r\n")
           .endsWith("\r\n\r\nGET /health");
-      assertThat(answer(sockets.get(0))).as("the oldest made room").isEmpty();
+      assertThat(answer(sockets.get(0))).as("the oldest connection was evicted").isEmpty();
     }
   }
 
@@ -86,7 +88,7 @@ class HttpServerPortTest {
     try (HttpServerPort port = open(Duration.ofHours(1))) {
       assertThat(answer(send(port, TLS_HELLO)))
           .startsWith("HTTP/1.1 400 Bad Request\r\n")
-          .contains("this port speaks plain HTTP");
+          .contains("this port serves plain HTTP, not HTTPS");
     }
   }
 
@@ -151,7 +153,7 @@ class HttpServerPortTest {
         outlets.add(opened.take());
       }
       assertThat(answer(send(port, "GET /stream HTTP/1.1\r\n\r\n"))).startsWith("HTTP/1.1 503 ");
-      assertThat(write(opened.take(), "no place")).isFalse();
+      assertThat(write(opened.take(), "over the limit")).isFalse();
       for (int i = 0; i <= HttpServerPort.CONNECTIONS; i++) {
         send(port, "");
       }
@@ -161,7 +163,7 @@ class HttpServerPortTest {
       outlets.get(0).end();
       assertThat(answer(sockets.get(0))).startsWith("HTTP/1.1 200 ").endsWith("still there");
       send(port, "GET /stream HTTP/1.1\r\n\r\n");
-      assertThat(write(opened.take(), "in its place")).isTrue();
+      assertThat(write(opened.take(), "replacement")).isTrue();
     }
   }
 
@@ -170,7 +172,8 @@ class HttpServerPortTest {
     try (HttpServerPort port = open(Duration.ofSeconds(1))) {
       BlockingQueue<ResponseStream> opened = streaming(port);
       ResponseStream outlet = null;
-      while (outlet == null) { // a slow machine may let the limit pass before it has answered
+      while (outlet
+          == null) { // on a slow machine, the time limit may pass before the server responds
         send(port, "GET /stream HTTP/1.1\r\n\r\n");
         outlet = opened.poll(1, TimeUnit.SECONDS);
       }
@@ -182,7 +185,7 @@ class HttpServerPortTest {
       }
 
       ended.await();
-      assertThat(megabytes).as("what the system's buffers hold").isLessThan(100);
+      assertThat(megabytes).as("megabytes held in the socket buffers").isLessThan(100);
     }
   }
 

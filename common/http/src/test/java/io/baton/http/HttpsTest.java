@@ -55,11 +55,11 @@ final class HttpsTest {
       assertThat(audit)
           .singleElement()
           .asString()
-          .contains("refused", "read /role", "authority that is trusted");
+          .contains("refused", "read /role", "is not a client certificate from a trusted CA");
 
       readers.clear();
       assertThat(ask(port, tls(own.keys(), List.of(own.keys()))))
-          .contains(" 503 ", "no role")
+          .contains(" 503 ", "no known role")
           .doesNotContain("members");
       assertThat(audit.get(1)).startsWith("refused who=\"own\" from=127.0.0.1");
 
@@ -72,7 +72,8 @@ final class HttpsTest {
                   CompletableFuture.completedFuture(
                       RouteResponse.json(200, "for " + request.provenName().orElseThrow()))));
       assertThat(ask(port, SocketFactory.getDefault())).contains(" 403 ");
-      assertThat(ask(port, tls(own.keys(), List.of(own.keys())))).contains(" 403 ", "no role");
+      assertThat(ask(port, tls(own.keys(), List.of(own.keys()))))
+          .contains(" 403 ", "no known role");
       readers.add("own");
       assertThat(ask(port, tls(own.keys(), List.of(own.keys())))).contains(" 200 ", "for own");
     }

@@ -60,7 +60,7 @@ class MeterGroupTest {
     List<Long> heard = new ArrayList<>();
     times.feed(
         nanos -> {
-          throw new NoSuchMethodError("of another version");
+          throw new NoSuchMethodError("incompatible Micrometer version");
         });
     times.feed(heard::add);
 

@@ -102,10 +102,10 @@ class MetricsPageTest {
   void aFailureIsToldAndTheNextRequestIsServed() {
     onRefresh =
         () -> {
-          throw new IllegalStateException("made up");
+          throw new IllegalStateException("test failure");
         };
     assertThat(get().join().status()).isEqualTo(500);
-    assertThat(failures).extracting(Throwable::getMessage).containsExactly("made up");
+    assertThat(failures).extracting(Throwable::getMessage).containsExactly("test failure");
 
     onRefresh = () -> {};
     assertThat(get().join().status()).isEqualTo(200);

@@ -38,7 +38,8 @@ final class CredentialsTest {
     issue("new");
     Files.writeString(own.resolve("tls.crt"), old);
 
-    assertThatThrownBy(credentials::reload).hasMessageContaining("tls.key: is not the key");
+    assertThatThrownBy(credentials::reload)
+        .hasMessageContaining("tls.key: does not match the certificate");
     assertThat(credentials.keys().ownName()).isEqualTo("old");
 
     issue("new");

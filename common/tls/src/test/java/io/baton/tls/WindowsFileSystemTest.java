@@ -15,7 +15,10 @@ import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Like Windows, Jimfs cannot open a directory, and here it has no POSIX attributes. */
+/**
+ * Tests issuing certificates on a simulated Windows file system. Like Windows, Jimfs cannot open a
+ * directory, and in this configuration it has no POSIX attributes.
+ */
 final class WindowsFileSystemTest {
   @Test
   void certificatesAreIssuedAndRenewed() throws Exception {

@@ -21,8 +21,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /**
- * Agents, commands and coordinators of every release understand each other. What was released
- * stands in {@code proto/src/recorded/released}; {@code scripts/record-release} writes it.
+ * Verifies that the gRPC API is compatible with the agents, CLIs and coordinators of every release.
+ * {@code scripts/record-release} records each released API in {@code proto/src/recorded/released}.
  */
 class ReleasedWireTest {
   private static final Path SOURCES = Path.of("src/main/protobuf/baton/v1");
@@ -43,11 +43,14 @@ class ReleasedWireTest {
 
     assertThat(Files.readAllLines(RELEASED))
         .filteredOn(promise -> !wire.contains(promise.substring(promise.indexOf(' ') + 1)))
-        .as("promised since the release named first, and gone or changed")
+        .as("removed or changed since the release at the start of the line")
         .isEmpty();
   }
 
-  /** The descriptor of admin.proto is that of the class Admin. */
+  /**
+   * Returns the descriptor of each proto file. For example, the generated class {@code Admin} has
+   * the descriptor of {@code admin.proto}.
+   */
   private static List<FileDescriptor> files() throws IOException, ReflectiveOperationException {
     try (Stream<Path> sources = Files.list(SOURCES)) {
       List<FileDescriptor> files = new ArrayList<>();

@@ -12,7 +12,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What is an address is one to gRPC, too. */
+/**
+ * Verifies that gRPC accepts every address that {@code Endpoint} accepts, and that invalid
+ * addresses are rejected.
+ */
 class EndpointTest {
   @ParameterizedTest
   @CsvSource({

@@ -46,9 +46,9 @@ class BatonCommandTest {
     assertThat(BatonCommand.noVerb("stauts")).endsWith("'stauts' (did you mean 'baton status'?)");
     assertThat(BatonCommand.noVerb("ls")).endsWith("(did you mean 'baton status'?)");
     assertThat(BatonCommand.noVerb("uncordon")).endsWith("(did you mean 'baton undrain'?)");
-    assertThat(BatonCommand.noVerb("sing")).isEqualTo("there is no verb 'sing'");
+    assertThat(BatonCommand.noVerb("sing")).isEqualTo("unknown subcommand 'sing'");
     assertThat(ArgumentAliases.joinedHyphens("status", "\u2013check"))
-        .contains("'\u2013check' has a dash where two hyphens belong: --check");
+        .contains("'\u2013check' starts with a dash instead of two hyphens; use --check");
     assertThat(ArgumentAliases.joinedHyphens("ack", "g", "--reason", "\u2013x")).isEmpty();
     assertThat(ArgumentAliases.joinedHyphens("run", "g", "--", "x", "\u2013y")).isEmpty();
   }

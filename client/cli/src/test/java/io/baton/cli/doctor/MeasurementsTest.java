@@ -8,7 +8,7 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Where the doctor draws the line for what was measured, from both sides. */
+/** Tests the thresholds of the doctor's checks, with values on both sides of each. */
 final class MeasurementsTest {
   private static final Duration YEAR = Duration.ofDays(365);
 
@@ -47,15 +47,15 @@ final class MeasurementsTest {
     assertThat(patient.found()).isEmpty();
 
     patient.clocks.put("n3", Patient.clock(0, 0.993, 1));
-    assertThat(patient.said()).contains("of n3 runs 0.7 % slower", "two may be active");
+    assertThat(patient.said()).contains("of n3 runs 0.7 % slower", "two members may be active");
   }
 
   @Test
   void ratesThatSlowAnswersLeaveOpenAreNotCalledGood() {
-    assertThat(clocks()).contains("their rates at most 0.");
+    assertThat(clocks()).contains("rates within 0.");
 
     patient.clocks.put("n2", Patient.clock(0, 1.02, 100));
-    assertThat(clocks()).contains("their rates are not judged");
+    assertThat(clocks()).contains("rates not checked");
   }
 
   private String clocks() {
@@ -73,7 +73,7 @@ final class MeasurementsTest {
     assertThat(patient.found()).isEmpty();
 
     disk.setFsyncMicros(1, 60_000);
-    assertThat(patient.said()).contains("an fsync of n2 takes 60 ms", "SSD");
+    assertThat(patient.said()).contains("an fsync on n2 takes 60 ms", "SSD");
   }
 
   @Test
@@ -102,7 +102,7 @@ final class MeasurementsTest {
     assertThat(patient.said()).contains("takes 1.50 s", "web (5s)", "baton group set web --ttl 7s");
 
     patient.status.setMaxTtlMillis(6_000);
-    assertThat(patient.said()).contains("shorten the way").doesNotContain("--ttl");
+    assertThat(patient.said()).contains("reduce the latency").doesNotContain("--ttl");
   }
 
   @Test
@@ -145,7 +145,7 @@ final class MeasurementsTest {
       patient.certificates.put(id, List.of(Patient.certificate("ca", YEAR, Duration.ofDays(3))));
     }
 
-    assertThat(patient.said()).contains("used by n1, n2, this command, ends in 3d", "certs init");
+    assertThat(patient.said()).contains("used by n1, n2, this CLI, expires in 3d", "certs init");
   }
 
   @Test

@@ -25,7 +25,10 @@ import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 
-/** The facts of a healthy cluster of n1, n2 and n3, which a test then spoils. n1 leads. */
+/**
+ * Builds the facts of a healthy cluster, into which a test then injects faults. By default the
+ * coordinators are n1, n2 and n3. The leader is n1.
+ */
 final class Patient {
   static final Instant NOW = Instant.parse("2026-11-21T08:00:00Z");
   static final long MB = 1 << 20;
@@ -46,7 +49,7 @@ final class Patient {
   final Map<String, List<CertificateFacts>> certificates = new TreeMap<>();
   final Map<String, String> httpFailures = new TreeMap<>();
 
-  /** By address, in the place of the healthy one or beside them. */
+  /** Contact results by address, which replace or add to the healthy defaults. */
   final Map<String, ContactResult> contacts = new LinkedHashMap<>();
 
   final List<String> endpoints = new ArrayList<>();
@@ -99,7 +102,7 @@ final class Patient {
     return told;
   }
 
-  /** With an active, and a stand-by. */
+  /** Returns a group with an active member and a standby. */
   static Group.Builder group(String name, long ttlMillis) {
     return Group.newBuilder()
         .setName(name)
@@ -108,7 +111,10 @@ final class Patient {
         .addLeases(Lease.newBuilder().setGroup(name).setMember("one").setStarted(true));
   }
 
-  /** Two readings, two seconds apart, each taken half way through its round trip. */
+  /**
+   * Returns two clock readings that are two seconds apart, each taken halfway through its round
+   * trip.
+   */
   static List<ClockReading> clock(long aheadMillis, double rate, long roundTripMillis) {
     return LongStream.of(0, 2_000)
         .mapToObj(
@@ -135,7 +141,7 @@ final class Patient {
     return Objects.requireNonNull(told.get(id));
   }
 
-  /** Changes every way that leads to it. */
+  /** Applies a change to the link from every other coordinator to the given one. */
   void waysTo(String id, Consumer<WayExamination.Builder> change) {
     told.values().stream()
         .flatMap(each -> each.getWaysBuilderList().stream())
@@ -143,9 +149,9 @@ final class Patient {
         .forEach(change);
   }
 
-  /** This command gets no further there. */
+  /** Makes the CLI's attempt to contact the address fail in the given way. */
   void meets(String address, ContactFailure.Kind kind, Optional<ContactResult.Shown> shown) {
-    ContactFailure obstacle = new ContactFailure(kind, "as it said");
+    ContactFailure obstacle = new ContactFailure(kind, "test failure");
     contacts.put(
         address,
         new ContactResult(
@@ -199,12 +205,12 @@ final class Patient {
     return assessment().subjects().stream().flatMap(each -> each.findings().stream()).toList();
   }
 
-  /** Each as its id, and whom it is about. */
+  /** Returns each finding as its id followed by the name of the thing that it concerns. */
   List<String> found() {
     return findings().stream().map(each -> (each.id() + " " + each.about()).strip()).toList();
   }
 
-  /** The only finding's text and advice. */
+  /** Asserts that there is exactly one finding, and returns its text and advice. */
   String said() {
     assertThat(findings()).hasSize(1);
     return findings().get(0).text() + ". Try: " + findings().get(0).advice();

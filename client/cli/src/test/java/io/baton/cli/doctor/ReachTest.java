@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** What the doctor makes of who answers, and who does not. */
+/** Tests the doctor's findings about reachable and unreachable coordinators. */
 final class ReachTest {
   private final Patient patient = new Patient();
 
@@ -26,7 +26,10 @@ final class ReachTest {
     patient.kill(3);
 
     assertThat(patient.said())
-        .contains("n3 does not answer at n3:7000", "the loss of one more", "start it again");
+        .contains(
+            "n3 does not respond at n3:7000",
+            "one more failure would lose the quorum",
+            "restart it");
     assertThat(patient.assessment().code()).isEqualTo(ExitCode.WARNING);
   }
 
@@ -58,7 +61,7 @@ final class ReachTest {
     assertThat(patient.found())
         .containsExactly("api-unreachable n1", "api-unreachable n3", "leader-unreachable n1");
     assertThat(patient.findings().get(0).advice()).contains("firewall");
-    assertThat(patient.findings().get(1).advice()).contains("resolves");
+    assertThat(patient.findings().get(1).advice()).contains("can resolve it");
   }
 
   @Test
@@ -102,7 +105,7 @@ final class ReachTest {
 
   @Test
   void anEvenNumberSurvivesNoMoreThanOneFewer() {
-    assertThat(new Patient(4).said()).contains("the loss of 1, as 3 would");
+    assertThat(new Patient(4).said()).contains("the loss of 1, the same as 3 voters");
     assertThat(new Patient(2).said()).contains("the loss of none").doesNotContain("remove");
   }
 
@@ -126,7 +129,7 @@ final class ReachTest {
   @Test
   void tooFewEndpointsAreANoteUnlessTheyAreOneCalls() {
     patient.endpoints.remove("n3:7000");
-    assertThat(patient.said()).contains("BATON_ENDPOINTS lacks n3");
+    assertThat(patient.said()).contains("BATON_ENDPOINTS does not include n3");
     assertThat(patient.assessment().code()).isEqualTo(ExitCode.OK);
 
     patient.standing = false;
@@ -137,7 +140,7 @@ final class ReachTest {
   void anAddressMayLeadToAnotherCoordinator() {
     patient.contacts.put("n3:7000", Patient.answer("n3:7000", "n2", patient.status.build()));
 
-    assertThat(patient.said()).contains("the address of n3, answers n2");
+    assertThat(patient.said()).contains("the address of n3, but the response came from n2");
   }
 
   @Test
@@ -146,7 +149,7 @@ final class ReachTest {
     patient.roundMicros = List.of();
 
     assertThat(patient.said())
-        .contains("n1:7000, n2:7000, n3:7000: as it said", "BATON_CREDENTIALS");
+        .contains("n1:7000, n2:7000, n3:7000: test failure", "BATON_CREDENTIALS");
     assertThat(patient.assessment().code()).isEqualTo(ExitCode.PERMISSION);
   }
 

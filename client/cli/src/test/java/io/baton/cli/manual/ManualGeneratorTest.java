@@ -11,7 +11,7 @@ import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 
-/** Man pages and completion say what the help says. */
+/** Verifies that the man pages and the shell completion match the help. */
 final class ManualGeneratorTest {
   private static final LocalDate DAY = LocalDate.of(2026, 1, 2);
   private static final String SERVER_HELP =

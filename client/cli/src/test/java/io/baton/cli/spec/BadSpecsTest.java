@@ -15,13 +15,17 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 
 /**
- * Files with one mistake each, and what is said of it: place, key, and what is allowed. They stand
- * in {@code specs/bad.txt}, to be read in review.
+ * Tests the errors for invalid group files: each gives the position, the key and the allowed
+ * values. The cases are in {@code specs/bad.txt}, where they are easy to review. Each case has a
+ * description, a file with one error, and the expected message.
  */
 final class BadSpecsTest {
   private static final String FILE = "groups.yaml";
 
-  /** At the end of what grows with every setting. */
+  /**
+   * Ends an expected message that is only a prefix, because the full message grows with every new
+   * setting.
+   */
   private static final String GOES_ON = " ...";
 
   @TestFactory
@@ -65,9 +69,9 @@ final class BadSpecsTest {
   }
 
   /**
-   * A file and its one mistake.
+   * An invalid file and its expected error.
    *
-   * @param what the mistake, in words
+   * @param what a description of the error
    */
   private record Case(String what, String yaml, String said) {
     static Case of(String block) {

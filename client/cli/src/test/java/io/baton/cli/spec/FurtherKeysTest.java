@@ -11,7 +11,10 @@ import io.baton.proto.v1.Spread;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** Settings that are in the contract alone are keys of a file, too. */
+/**
+ * Verifies that settings that are declared only in the protobuf definition are also keys of a group
+ * file.
+ */
 final class FurtherKeysTest {
   private static GroupSpec read(String lines) throws InvalidSettingsException {
     return SpecFile.read("g.yaml", "group: orders\n" + lines, Map.of()).get(0).spec();
@@ -51,8 +54,8 @@ final class FurtherKeysTest {
   void theClustersRefusalStandsAtItsPlaceInTheFile() throws InvalidSettingsException {
     GroupFile file = SpecFile.read("g.yaml", "group: orders\nhistory: 5s\n", Map.of()).get(0);
 
-    assertThat(file.refused(refusal("needs feature level 2")))
-        .isEqualTo("g.yaml:2:10: history: needs feature level 2");
+    assertThat(file.refused(refusal("requires feature level 2")))
+        .isEqualTo("g.yaml:2:10: history: requires feature level 2");
     assertThat(file.refused(refusal("5000 is not between 3600000 and 86400000")))
         .isEqualTo("g.yaml:2:10: history: 5s is not between 1h and 24h");
   }

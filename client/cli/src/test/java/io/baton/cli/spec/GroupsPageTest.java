@@ -14,8 +14,9 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
 /**
- * {@code docs/reference/groups.yaml} shows every setting that there is, with every word that it may have.
- * That a coordinator takes it, and what it says of defaults, is looked at with real ones.
+ * Verifies that {@code docs/reference/groups.yaml} shows every setting and every enumerated value.
+ * Tests with real coordinators verify that the file can be applied and that its defaults are
+ * correct.
  */
 final class GroupsPageTest {
   private static final Path PAGE = Path.of("../../docs/reference/groups.yaml");
@@ -34,7 +35,7 @@ final class GroupsPageTest {
     keys.addAll(CheckKey.names());
 
     assertThat(keys)
-        .as("settings that docs/reference/groups.yaml has to show, with a comment")
+        .as("settings that docs/reference/groups.yaml must show, with a comment")
         .allMatch(key -> Pattern.compile("(?m)(^ *|[{,] *)" + key + ":").matcher(settings).find());
   }
 
@@ -47,7 +48,10 @@ final class GroupsPageTest {
         .isSubsetOf(words);
   }
 
-  /** What is allowed, by the refusal of something else; none where any number or duration is. */
+  /**
+   * Returns a key's allowed values, taken from the error for an invalid one. The list is empty if
+   * the key is not an enumeration.
+   */
   private static List<String> choices(SpecKey key) {
     try {
       key.wire().read(GroupSpec.newBuilder(), "?");

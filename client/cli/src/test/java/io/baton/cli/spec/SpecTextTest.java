@@ -104,7 +104,7 @@ final class SpecTextTest {
     assertThat(SpecDiff.between("g", spec, read.get(0).spec())).isEmpty();
   }
 
-  /** What a file of that mode can't say takes its default. */
+  /** Returns the spec without the settings that a file cannot contain in the spec's mode. */
   private static GroupSpec stored(GroupSpec spec) {
     GroupSpec.Builder stored = spec.toBuilder();
     if (!SpecKey.WITH_SLOTS.contains(spec.getMode())) {
@@ -265,14 +265,13 @@ final class SpecTextTest {
 
     assertThat(FailoverTime.lines(spec))
         .containsExactly(
-            "worst-case failover, where the active dies without a word:",
-            "  granted to another: ttl + drift + tick + lock-delay = 5s + 50ms + 100ms + 2s ="
-                + " 7.15s",
-            "  active there: that + promote-deadline = 7.15s + 30s = 37.15s",
-            "  and the coordinator leader with it: granted after max(that, election + grace + tick"
-                + " + lock-delay) = max(7.15s, 1.8s + 2.5s + 100ms + 2s) = 7.15s",
-            "  assumed, since each cluster may be set up otherwise: drift of 1%, election in 1.8s"
-                + " (three timeouts of 600ms)");
+            "worst-case failover if the active member crashes:",
+            "  new lease granted: ttl + drift + tick + lock-delay = 5s + 50ms + 100ms + 2s = 7.15s",
+            "  new member active: granted + promote-deadline = 7.15s + 30s = 37.15s",
+            "  granted if the coordinator leader also fails: max(granted, election + grace + tick +"
+                + " lock-delay) = max(7.15s, 1.8s + 2.5s + 100ms + 2s) = 7.15s",
+            "  assumptions (your cluster may differ): drift of 1%, election in 1.8s (three timeouts"
+                + " of 600ms)");
   }
 
   @Test
@@ -286,7 +285,7 @@ final class SpecTextTest {
 
     assertThat(FailoverTime.lines(peers))
         .contains(
-            "  active there: that + what it has promised + promote-deadline = 5.15s + 2.02s + 30s ="
+            "  new member active: granted + peer promise + promote-deadline = 5.15s + 2.02s + 30s ="
                 + " 37.17s");
   }
 
@@ -299,7 +298,7 @@ final class SpecTextTest {
             .build();
 
     assertThat(FailoverTime.lines(manual))
-        .containsExactly("worst-case failover: until an operator orders it (baton failover)");
+        .containsExactly("worst-case failover: unbounded, until an operator runs baton failover");
   }
 
   @ParameterizedTest
@@ -315,12 +314,11 @@ final class SpecTextTest {
 
     assertThat(FailoverTime.lines(all))
         .containsExactly(
-            "no failover: every healthy member is active, and nobody follows one that dies without"
-                + " a word",
-            "  its lease ends: ttl + drift + tick = 5s + 50ms + 100ms = 5.15s",
-            "  and the coordinator leader with it: max(that, election + grace + tick) = max(5.15s,"
-                + " 1.8s + 2.5s + 100ms) = 5.15s",
-            "  assumed, since each cluster may be set up otherwise: drift of 1%, election in 1.8s"
-                + " (three timeouts of 600ms)");
+            "no failover: every healthy member is active, and a crashed member is not replaced",
+            "  lease expiry: ttl + drift + tick = 5s + 50ms + 100ms = 5.15s",
+            "  if the coordinator leader also fails: max(expiry, election + grace + tick) ="
+                + " max(5.15s, 1.8s + 2.5s + 100ms) = 5.15s",
+            "  assumptions (your cluster may differ): drift of 1%, election in 1.8s (three timeouts"
+                + " of 600ms)");
   }
 }

@@ -15,14 +15,14 @@ final class ExplanationTextTest {
           .addCandidates(candidate("c", "NOT_FIRST"))
           .addCandidates(candidate("d", "PRIORITY").toBuilder().setChosen(true))
           .addCandidates(candidate("e", "DRAINED"))
-          .putRules("SYNCING", "its data are not up to date yet, or it resigned a moment ago")
+          .putRules("SYNCING", "it is still syncing its data, or it resigned recently")
           .build();
 
   @Test
   void whyNotNamesThoseThatARuleExcludes() {
     assertThat(ExplanationText.whyNot("", NOW)).isEqualTo("b SYNCING, e DRAINED");
     assertThat(ExplanationText.whyNot("b", NOW))
-        .isEqualTo("SYNCING, its data are not up to date yet, or it resigned a moment ago");
+        .isEqualTo("SYNCING, it is still syncing its data, or it resigned recently");
   }
 
   @Test

@@ -9,7 +9,7 @@ import io.baton.proto.v1.Event;
 import io.baton.proto.v1.SwitchoverRequest;
 import org.junit.jupiter.api.Test;
 
-/** How a switchover that waits for its target ends before it has begun. */
+/** Tests the ways in which a pending switchover can end before its handover begins. */
 final class HandoverTest {
   private static final long EPOCH = 42;
 
@@ -30,7 +30,8 @@ final class HandoverTest {
     handover.on(planned("m2"));
     String line = handover.on(dropped(Cause.CAUSE_DEADLINE_PASSED));
 
-    assertThat(line).endsWith("m2 was no candidate within 30s, so the order was dropped");
+    assertThat(line)
+        .endsWith("m2 did not become a candidate within 30s, so the switchover was dropped");
     assertThat(handover.state()).isEqualTo(HandoverTracker.State.NOT_BEGUN);
     assertThat(handover.isOpen()).isFalse();
   }
@@ -38,11 +39,12 @@ final class HandoverTest {
   @Test
   void anOrderThatNamesNobodyIsDroppedForWantOfAnybody() {
     HandoverTracker anybody = toldTo("");
-    assertThat(anybody.on(planned(""))).endsWith("waits up to 30s until somebody is a candidate");
+    assertThat(anybody.on(planned("")))
+        .endsWith("waiting up to 30s for any member to become a candidate");
     anybody.on(dropped(Cause.CAUSE_DEADLINE_PASSED));
 
     assertThat(anybody.why())
-        .isEqualTo("nobody was a candidate within 30s, so the order was dropped");
+        .isEqualTo("no member became a candidate within 30s, so the switchover was dropped");
   }
 
   @Test
@@ -50,7 +52,7 @@ final class HandoverTest {
     handover.on(planned("m2"));
     handover.on(dropped(Cause.CAUSE_LEFT));
 
-    assertThat(handover.why()).isEqualTo("the order was dropped: LEFT");
+    assertThat(handover.why()).isEqualTo("the switchover was dropped: LEFT");
   }
 
   @Test
@@ -59,7 +61,8 @@ final class HandoverTest {
     handover.on(planned("m3").toBuilder().setActor(Actor.newBuilder().setName("bob@desk")).build());
 
     assertThat(handover.state()).isEqualTo(HandoverTracker.State.NOT_BEGUN);
-    assertThat(handover.why()).isEqualTo("another order took its place, to m3, by bob@desk");
+    assertThat(handover.why())
+        .isEqualTo("it was replaced by another switchover, to m3, by bob@desk");
   }
 
   @Test
@@ -75,8 +78,8 @@ final class HandoverTest {
     assertThat(handover.state()).isEqualTo(HandoverTracker.State.NOT_BEGUN);
     assertThat(handover.why())
         .isEqualTo(
-            "m2 is gone (LEFT); if it is back within 30s of the order, the handover may still"
-                + " begin");
+            "m2 is gone (LEFT); the handover may still begin if it returns within 30s of the"
+                + " request");
   }
 
   @Test
@@ -93,7 +96,7 @@ final class HandoverTest {
     handover.on(revoked(Cause.CAUSE_UNHEALTHY, ""));
 
     assertThat(handover.state()).isEqualTo(HandoverTracker.State.NOT_BEGUN);
-    assertThat(handover.why()).isEqualTo("m1 was told to step down meanwhile: UNHEALTHY");
+    assertThat(handover.why()).isEqualTo("m1 was told to step down in the meantime: UNHEALTHY");
   }
 
   @Test
@@ -101,7 +104,8 @@ final class HandoverTest {
     handover.on(planned("m2"));
     handover.on(revoked(Cause.CAUSE_SWITCHOVER, "m3"));
 
-    assertThat(handover.why()).isEqualTo("m1 was told to step down meanwhile: SWITCHOVER, to m3");
+    assertThat(handover.why())
+        .isEqualTo("m1 was told to step down in the meantime: SWITCHOVER, to m3");
   }
 
   @Test
@@ -121,7 +125,7 @@ final class HandoverTest {
 
     handover.on(of("LEASE_ENDED", Cause.CAUSE_SESSION_EXPIRED));
     assertThat(handover.state()).isEqualTo(HandoverTracker.State.NOT_BEGUN);
-    assertThat(handover.why()).isEqualTo("m1's lease ended meanwhile: SESSION_EXPIRED");
+    assertThat(handover.why()).isEqualTo("m1's lease ended in the meantime: SESSION_EXPIRED");
   }
 
   @Test

@@ -29,15 +29,15 @@ class ProblemFinderTest {
 
     assertThat(ProblemFinder.of(status, Set.of()))
         .contains(
-            "db-1 of orders, and 1 more, waits: its host is drained one group after another, and"
-                + " mail is on its way",
-            "db-1 of queue waits: its host is drained one group after another, and shop is on its"
-                + " way");
+            "db-1 of orders (and 1 more) is waiting: its host is drained one group at a time, and"
+                + " mail is in progress",
+            "db-1 of queue is waiting: its host is drained one group at a time, and shop is in"
+                + " progress");
   }
 
   @ParameterizedTest
   @CsvSource({
-    // What the coordinator counts decides, not who is ready.
+    // The coordinator's candidate count decides, not the number of ready members.
     "ACTIVE_PASSIVE, 1, 2, 0, true",
     "ACTIVE_PASSIVE, 1, 2, 1, false",
     "N_ACTIVE,       2, 3, 0, true",
@@ -47,7 +47,7 @@ class ProblemFinderTest {
     "ALL_ACTIVE,     1, 2, 0, true",
     "ALL_ACTIVE,     1, 2, 1, false",
     "ALL_ACTIVE,     2, 2, 0, false",
-    // An older one does not count.
+    // An older coordinator sends no candidate count.
     "ACTIVE_PASSIVE, 1, 1, , true",
     "ACTIVE_PASSIVE, 1, 2, , false",
     "SHARDED,        2, 1, , true",
@@ -80,7 +80,7 @@ class ProblemFinderTest {
 
     List<String> problems = ProblemFinder.ofGroup(status.build(), group.build());
 
-    String problem = "db has no stand-by that could take over. Try: baton members db";
+    String problem = "db has no standby that could take over. Try: baton members db";
     assertThat(problems.contains(problem)).isEqualTo(lacks);
   }
 
@@ -90,11 +90,11 @@ class ProblemFinderTest {
         Group.newBuilder().setName("db").setMembersPresent(2).setMembersReady(1).build();
 
     assertThat(noActive(lagging.toBuilder().setCandidates(0)))
-        .isEqualTo("db has no active: no member is a candidate. Try: baton members db");
+        .isEqualTo("db has no active member: no member is a candidate. Try: baton members db");
     assertThat(noActive(lagging.toBuilder().setCandidates(1)))
-        .isEqualTo("db has no active: a handover is under way. Try: baton members db");
+        .isEqualTo("db has no active member: a handover is in progress. Try: baton members db");
     assertThat(noActive(lagging.toBuilder()))
-        .isEqualTo("db has no active: a handover is under way. Try: baton members db");
+        .isEqualTo("db has no active member: a handover is in progress. Try: baton members db");
   }
 
   private static String noActive(Group.Builder group) {

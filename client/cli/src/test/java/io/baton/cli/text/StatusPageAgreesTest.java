@@ -24,7 +24,10 @@ import java.util.function.Consumer;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** The status page and the command have their own words, and come to the same health. */
+/**
+ * Verifies that the status page and the CLI, which each have their own messages, agree on a group's
+ * health.
+ */
 final class StatusPageAgreesTest {
   private static final long NOW_MILLIS = 100_000;
   private static final List<Consumer<Group.Builder>> STATES =

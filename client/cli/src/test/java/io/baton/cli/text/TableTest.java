@@ -39,7 +39,8 @@ class TableTest {
             """
             NAME                                          COUNT  ADDRESS           NOTE
             ip-10-0-12-133.eu-central-1.compute.internal      3  10.0.12.133:8080
-            ip-10-0-9-7.eu-central-1.compute.internal        12  10.0.9.7:8080     check db: connection refused by 10.0.3.4, port 5432; 12 slots""");
+            ip-10-0-9-7.eu-central-1.compute.internal        12  10.0.9.7:8080     check db: connection refused by 10.0.3.4, port 5432; 12 slots\
+            """);
   }
 
   @Test
@@ -50,7 +51,8 @@ class TableTest {
             NAME                                          COUNT  NOTE
             ip-10-0-12-133.eu-central-1.compute.internal      3
             ip-10-0-9-7.eu-central-1.compute.internal        12  check db: connection refused by
-                                                                 10.0.3.4, port 5432; 12 slots""");
+                                                                 10.0.3.4, port 5432; 12 slots\
+            """);
   }
 
   @Test
@@ -62,7 +64,8 @@ class TableTest {
             ip-10-0-12-133.e..ompute.internal      3
             ip-10-0-9-7.eu-c..ompute.internal     12
                 check db: connection refused by
-                10.0.3.4, port 5432; 12 slots""");
+                10.0.3.4, port 5432; 12 slots\
+            """);
   }
 
   @Test

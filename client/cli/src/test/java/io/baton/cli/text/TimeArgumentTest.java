@@ -37,6 +37,7 @@ class TimeArgumentTest {
   void whatIsNoneIsRefused(String text) {
     assertThatThrownBy(() -> TimeArgument.parse(text, NOW))
         .isInstanceOf(IllegalArgumentException.class)
-        .hasMessageStartingWith("'" + text + "' is no time: write 30m, 1d, yesterday, 08:15 or");
+        .hasMessageStartingWith(
+            "'" + text + "' is not a valid time; use 30m, 1d, yesterday, 08:15 or");
   }
 }

@@ -22,7 +22,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Pictures made from a few events; whole ones are in {@code golden}. */
+/** Tests the timeline diagram with short histories. The complete diagrams are in {@code golden}. */
 class TimelineTest {
   private static final long START = Instant.parse("2026-11-21T08:00:00Z").toEpochMilli();
   private static final long MINUTE = 60_000;
@@ -144,7 +144,7 @@ class TimelineTest {
     created();
     joined("a", "READY");
 
-    assertThat(picture(60, 20, 80, false)).doesNotContain("reaches back").doesNotContain("?");
+    assertThat(picture(60, 20, 80, false)).doesNotContain("history starts at").doesNotContain("?");
   }
 
   @Test
@@ -222,7 +222,7 @@ class TimelineTest {
         .allMatch(line -> line.length() <= width);
   }
 
-  // ------------------------------------------------------------------ a history
+  // Building a history
 
   private TimelineTest at(long minutes) {
     minute = minutes;
@@ -297,7 +297,7 @@ class TimelineTest {
         .setMember(member);
   }
 
-  // ------------------------------------------------------------------ its picture
+  // Rendering it
 
   private Timeline timeline(long now) {
     Map<String, String> hosts = Map.of("a", "h1", "b", "h2");
@@ -345,7 +345,10 @@ class TimelineTest {
     return cells.toString();
   }
 
-  /** What was printed is left in target/golden, to be compared and, where it is right, copied. */
+  /**
+   * Compares the output with a golden file. Also writes the output to {@code target/golden}, from
+   * where it can be copied if the change is intended.
+   */
   private static void assertGolden(String name, String printed) throws IOException {
     Path left = Path.of("target", "golden", name);
     Files.createDirectories(left.getParent());
