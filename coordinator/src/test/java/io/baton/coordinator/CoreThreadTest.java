@@ -30,13 +30,15 @@ class CoreThreadTest {
 
     assertThat(core.offer(done::incrementAndGet)).isTrue();
     assertThat(core.offer(done::incrementAndGet)).isTrue();
-    assertThat(core.offer(done::incrementAndGet)).as("the third").isFalse();
+    assertThat(core.offer(done::incrementAndGet)).as("the third task exceeds the limit").isFalse();
     core.execute(done::incrementAndGet);
     busy.countDown();
 
     await().until(() -> done.get() == 3);
-    assertThat(core.served()).as("what shows that it is busy, and not stuck").isEqualTo(2);
-    assertThat(core.offer(done::incrementAndGet)).as("there is room again").isTrue();
+    assertThat(core.served())
+        .as("completed client tasks, which distinguish a busy thread from a stuck one")
+        .isEqualTo(2);
+    assertThat(core.offer(done::incrementAndGet)).as("the queue has room again").isTrue();
   }
 
   @Test
@@ -65,7 +67,7 @@ class CoreThreadTest {
     await().until(() -> ticks.get() > before + 50);
   }
 
-  /** A clock that goes on by a microsecond whenever somebody looks at it. */
+  /** Uses a clock that advances by one microsecond on every read. */
   @Test
   void whatIsDueNowDoesNotWaitForTheNextTick() {
     AtomicLong nanos = new AtomicLong();
@@ -80,7 +82,9 @@ class CoreThreadTest {
     driven.stop();
   }
 
-  /** While a coordinator starts there is nothing to drive yet, and much else to do. */
+  /**
+   * No tick is scheduled during startup, and the thread must not spin while startup needs the CPU.
+   */
   @Test
   void whoHasNothingToDriveRests() {
     AtomicInteger looks = new AtomicInteger();

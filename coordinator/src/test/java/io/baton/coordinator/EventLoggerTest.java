@@ -50,7 +50,8 @@ class EventLoggerTest {
     assertThat(log.list).hasSize(202);
     assertThat(log.list.get(199).getFormattedMessage()).contains("rev=200 ");
     assertThat(log.list.get(200).getFormattedMessage())
-        .isEqualTo("more changes follow at once, from rev=201 on: see baton events");
+        .isEqualTo(
+            "event logging is throttled from rev=201 for up to one second; see 'baton history'");
     assertThat(log.list.get(201).getFormattedMessage()).contains("rev=1001 ");
   }
 

@@ -12,7 +12,7 @@ import org.slf4j.LoggerFactory;
 
 @Timeout(60)
 final class HaltingFaultHandlerTest {
-  /** A process that logs without pause on several threads, and meets a fatal fault. */
+  /** A process that logs continuously on several threads and then hits a fatal error. */
   static final class Chatterbox {
     private static final Logger LOG = LoggerFactory.getLogger(Chatterbox.class);
     private static final int THREADS = 4;
@@ -31,7 +31,7 @@ final class HaltingFaultHandlerTest {
 
     private static void chat() {
       while (true) {
-        LOG.error("and so on");
+        LOG.error("background message");
       }
     }
   }
@@ -51,6 +51,6 @@ final class HaltingFaultHandlerTest {
     assertThat(process.waitFor()).isEqualTo(1);
     assertThat(output.lines().reduce((before, last) -> last))
         .contains("baton: fatal: the disk is full");
-    assertThat(output).contains("and so on");
+    assertThat(output).contains("background message");
   }
 }

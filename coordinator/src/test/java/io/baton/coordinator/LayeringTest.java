@@ -11,7 +11,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** The picture of docs/architecture, for the build. */
+/** Enforces the package dependencies that docs/internals/architecture.md describes. */
 @AnalyzeClasses(
     packages = "io.baton.coordinator",
     importOptions = ImportOption.DoNotIncludeTests.class)
@@ -67,7 +67,10 @@ class LayeringTest {
 
   @ArchTest static final ArchRule hookKnowsNoOtherAdapter = adapter("hook", "config");
 
-  /** An adapter may know the service, the state and the named helpers; nothing else of ours. */
+  /**
+   * Returns a rule that the named adapter does not depend on the root package or on another
+   * adapter, except for the given helper packages.
+   */
   private static ArchRule adapter(String name, String... helpers) {
     String[] forbidden =
         Stream.of(
@@ -91,7 +94,7 @@ class LayeringTest {
 
   @ArchTest static final ArchRule ratisStaysInRaft = only("org.apache.ratis..", "raft");
 
-  /** Or it would be loaded at the start. */
+  /** A direct dependency on Micrometer would load it at startup instead of at the first scrape. */
   @ArchTest static final ArchRule micrometerStaysBehindMeters = only("io.micrometer..");
 
   @ArchTest static final ArchRule rocksStaysInStorage = only("org.rocksdb..", "storage");

@@ -8,8 +8,8 @@ import java.nio.file.Path;
 import java.util.Set;
 
 /**
- * What was released, a promise a line, stands in {@code proto/src/recorded/released}; {@code
- * scripts/record-release} writes it.
+ * Checks compatibility with earlier releases. The files in {@code proto/src/recorded/released} list
+ * the released features, one per line. {@code scripts/record-release} writes them.
  */
 public final class Released {
   private static final Path RECORDED = Path.of("../proto/src/recorded/released");
@@ -17,13 +17,18 @@ public final class Released {
 
   private Released() {}
 
-  /** Fails where something that was released is not offered any more, or means something else. */
+  /**
+   * Asserts that every released feature in {@code file} is still offered, unchanged. Also writes
+   * the current features to {@code target/released}.
+   */
   public static void assertKept(String file, Set<String> offered) throws IOException {
     Files.createDirectories(NOW);
     Files.write(NOW.resolve(file), offered);
     assertThat(Files.readAllLines(RECORDED.resolve(file)))
         .filteredOn(promise -> !offered.contains(promise.substring(promise.indexOf(' ') + 1)))
-        .as("promised since the release named first, and gone or changed")
+        .as(
+            "released features that were removed or changed (each line starts with its first"
+                + " release)")
         .isEmpty();
   }
 }

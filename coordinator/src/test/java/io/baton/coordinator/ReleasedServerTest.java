@@ -15,7 +15,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
-/** A configuration and a command line of every release start today's coordinator the same way. */
+/**
+ * Checks that the configuration keys and command-line flags of every release still have the same
+ * meaning.
+ */
 class ReleasedServerTest {
   private static final String FILE =
       """
@@ -55,12 +58,12 @@ class ReleasedServerTest {
     }
   }
 
-  /** The refusal of an unknown key names the known ones. */
+  /** Collects the valid keys from the error message for an unknown key. */
   private void keysOf(String file) {
     InvalidSettingsException refusal =
         catchThrowableOfType(InvalidSettingsException.class, () -> load(file, Map.of(), Map.of()));
     for (String problem : refusal.mistakes()) {
-      String[] parts = problem.split("there are: ", 2);
+      String[] parts = problem.split("valid keys: ", 2);
       if (parts.length == 2) {
         List.of(parts[1].split(", ")).forEach(key -> offered.add("key " + key));
       }

@@ -54,12 +54,12 @@ class ServerArgumentsTest {
   void whatMakesNoSenseIsRefused() {
     assertThatThrownBy(() -> parse("server"))
         .isInstanceOf(UsageException.class)
-        .hasMessage("say either --config FILE or --dev");
+        .hasMessage("specify either --config FILE or --dev");
     assertThatThrownBy(() -> parse("--dev", "--config=x")).isInstanceOf(UsageException.class);
     assertThatThrownBy(() -> parse("--dev", "--check")).hasMessageContaining("--config");
     assertThatThrownBy(() -> parse("--config")).hasMessage("--config needs a value");
     assertThatThrownBy(() -> parse("--config=x", "--api=h:1")).hasMessageContaining("--dev");
-    assertThatThrownBy(() -> parse("--dev", "n1")).hasMessage("'n1' is no flag");
+    assertThatThrownBy(() -> parse("--dev", "n1")).hasMessage("unexpected argument 'n1'");
   }
 
   @Test

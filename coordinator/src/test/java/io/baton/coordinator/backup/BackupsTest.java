@@ -76,7 +76,7 @@ final class BackupsTest {
         create("g" + half);
         schedule.saveIfDue(Instant.ofEpochSecond(half * 1_800L));
       }
-      // Nothing has changed, so the last file holds the state of that moment, too.
+      // The state has not changed, so the newest backup is still current at this later time.
       assertThat(schedule.saveIfDue(Instant.ofEpochSecond(86_400)))
           .contains(Instant.ofEpochSecond(86_400));
     }

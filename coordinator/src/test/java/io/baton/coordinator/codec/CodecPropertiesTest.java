@@ -58,7 +58,10 @@ class CodecPropertiesTest {
     assertThat(LogCodec.decode(LogCodec.encode(round))).isEqualTo(asItsLevelHasIt(round));
   }
 
-  /** The first level does not know which answers a client has. */
+  /**
+   * Returns the round as its feature level stores it. Level 1 does not record which responses a
+   * client has acknowledged.
+   */
   private static Round asItsLevelHasIt(Round round) {
     if (round.level() >= FeatureLevel.SECOND) {
       return round;
@@ -73,7 +76,7 @@ class CodecPropertiesTest {
     return new Round(round.id(), round.atMillis(), round.renewals(), requests, round.level());
   }
 
-  /** Quadratic work would take a minute. */
+  /** A quadratic algorithm would take about a minute. */
   @Example
   void aRenewalThatSaysMuchIsReadInTimeThatGrowsWithIt() {
     Map<String, ReplicationProgress> said = new TreeMap<>();
@@ -161,7 +164,7 @@ class CodecPropertiesTest {
     for (Class<?> type : Entity.class.getPermittedSubclasses()) {
       Entity entity = (Entity) records.of(type);
       if (entity instanceof Slot slot && slot.lease() != null) {
-        continue; // a lease names its slot again; the next property has one that fits
+        continue; // a lease repeats its slot's key, so the next property builds a matching pair
       }
 
       assertThat(EntityCodec.decode(EntityCodec.encode(entity))).isEqualTo(entity);
@@ -234,13 +237,13 @@ class CodecPropertiesTest {
         .hasMessageContaining("feature level " + (FeatureLevel.LATEST + 1));
     assertThatThrownBy(() -> LogCodec.decode(LogCodec.encode(raise)))
         .isInstanceOf(CorruptDataException.class)
-        .hasMessageContaining("start Baton 9.1.0 or later");
+        .hasMessageContaining("requires Baton 9.1.0 or later");
     assertThatThrownBy(() -> EntityCodec.decode(image))
         .isInstanceOf(CorruptDataException.class)
-        .hasMessageContaining("start Baton 9.1.0 or later");
+        .hasMessageContaining("requires Baton 9.1.0 or later");
   }
 
-  /** Version 0.1.0 reads field 1 only, and ends where there is none. */
+  /** Version 0.1.0 reads only field 1 and exits if it is absent. */
   @Example
   void theFirstVersionFindsNoClusterInTheImageOfALaterLevel() throws Exception {
     ClusterInfo cluster = ClusterInfo.unfounded();
@@ -263,7 +266,7 @@ class CodecPropertiesTest {
 
     assertThatThrownBy(() -> LogCodec.decode(entry(request)))
         .isInstanceOf(CorruptDataException.class)
-        .hasMessageContaining("OpenSessionCommand has field 77");
+        .hasMessageContaining("OpenSessionCommand has unknown field 77");
   }
 
   @Example

@@ -18,8 +18,7 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Fills records at random, so that a field which a codec forgets is found without a test of its
- * own.
+ * Creates records with random values, so that a round-trip test finds any field that a codec omits.
  */
 final class RandomRecords {
   private static final String ALPHABET = "ab\0\u00e9\u20ac._-";
@@ -29,7 +28,10 @@ final class RandomRecords {
     random = new Random(seed);
   }
 
-  /** A record of this type, or of one of the records that a sealed interface permits. */
+  /**
+   * Returns a random record of the given type. For a sealed interface, picks one of the permitted
+   * types at random.
+   */
   <T> T of(Class<T> type) {
     if (type == AccessControl.class) {
       Account account = of(Account.class);
@@ -49,7 +51,7 @@ final class RandomRecords {
       constructor.setAccessible(true);
       return constructor.newInstance(values);
     } catch (ReflectiveOperationException e) {
-      throw new LinkageError(type + " can't be made", e);
+      throw new LinkageError("cannot instantiate " + type, e);
     }
   }
 

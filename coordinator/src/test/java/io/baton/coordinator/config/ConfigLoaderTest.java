@@ -13,7 +13,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class ConfigLoaderTest {
-  /** Good; each test spoils one thing. */
+  /** A valid configuration. Each test changes one part of it. */
   private static final String GOOD =
       """
       cluster: prod
@@ -47,7 +47,7 @@ class ConfigLoaderTest {
   private static List<String> problems(
       String text, Map<String, String> environment, Map<String, String> flags) {
     try {
-      return List.of("no problem in " + load(text, environment, flags));
+      return List.of("expected errors, but loaded " + load(text, environment, flags));
     } catch (InvalidSettingsException e) {
       return e.mistakes();
     }
@@ -111,15 +111,16 @@ class ConfigLoaderTest {
   void theHostnameIsNoIdOtherwise() {
     assertThat(problems(GOOD.replace("id: n1, data-dir", "data-dir")))
         .containsExactly(
-            "baton.yaml: node.id: is not set (in the file, as BATON_NODE_ID or --node.id)");
+            "baton.yaml: node.id: is not set (set it in the file, or with BATON_NODE_ID or"
+                + " --node.id)");
   }
 
   @Test
   void theDataDirectoryHasNoDefault() {
     assertThat(problems(GOOD.replace(", data-dir: /var/lib/baton", "")))
         .containsExactly(
-            "baton.yaml: node.data-dir: is not set (in the file, as BATON_NODE_DATA_DIR or"
-                + " --node.data-dir)");
+            "baton.yaml: node.data-dir: is not set (set it in the file, or with BATON_NODE_DATA_DIR"
+                + " or --node.data-dir)");
   }
 
   @Test
@@ -139,29 +140,29 @@ class ConfigLoaderTest {
       delimiter = '|',
       textBlock =
           """
-      cluster: prod        | cluster: Prod!       | baton.yaml:1:10: cluster: 'Prod!' is not a name
-      data-dir: /var       | data-dri: /var       | baton.yaml:2:16: unknown key 'node.data-dri' (did you mean 'node.data-dir'?)
-      insecure: true       | insecure: perhaps    | baton.yaml:3:11: insecure: 'perhaps' is neither true nor false
-      insecure: true       | insecure: false      | baton.yaml:5:19: coordinators.api: 10.0.0.1:7000 is not a loopback address
-      api: 10.0.0.2:7000   | api: 10.0.0.2        | baton.yaml:6:19: coordinators.api: '10.0.0.2' is not host:port
-      api: 10.0.0.2:7000   | api: a_b:7000         | baton.yaml:6:19: coordinators.api: 'a_b:7000' is not host:port
-      api: 10.0.0.2:7000   | api: 10.0.0.2:0      | baton.yaml:6:19: coordinators.api: '10.0.0.2:0' needs a port that others can know
-      api: 10.0.0.2:7000   | api: 0.0.0.0:7000    | baton.yaml:6:19: coordinators.api: nobody can reach 0.0.0.0:7000
-      api: 10.0.0.2:7000   | api: 10.0.0.1:7000   | baton.yaml:6:19: coordinators.api: 10.0.0.1:7000 is taken already (baton.yaml:5:19)
-      id: n2               | id: n1               | baton.yaml:6:10: coordinators: id 'n1' is taken already (baton.yaml:5:10)
-      raft: 10.0.0.2:7002  | rafft: 10.0.0.2:7002 | baton.yaml:6:55: unknown key 'coordinators.rafft' (did you mean 'coordinators.raft'?)
-      peers: {n1           | peers: {n4           | baton.yaml:11:12: coordinators.peers: no coordinator is called 'n4' (did you mean 'n1'?)
-      node: {id: n1        | node: {id: n9        | baton.yaml:2:12: node.id: 'n9' is none of the coordinators [n1, n2, n3]
-      election-timeout: 1s | election-timeout: 1  | baton.yaml:13:21: timing.election-timeout: '1' has no unit: write 1s or 1ms
-      timeout: 1s..2s      | timeout: 1s          | baton.yaml:13:21: timing.election-timeout: '1s' is not a range
-      1s..2s               | 1s..1s               | baton.yaml:13:21: timing.election-timeout must end at 1.5 times its beginning
-      1s..2s               | 10ms..2s             | baton.yaml:13:21: timing.election-timeout must lie between 100ms and 30s
-      default-ttl: 4s      | default-ttl: soon    | baton.yaml:16:16: lease.default-ttl: 'soon' is not a duration: write 500ms, 3s, 1.5s, 5m or 1h
-      default-ttl: 4s      | default-ttl: 500ms   | baton.yaml:16:16: lease.default-ttl (500ms) must be at least 1s
-      default-ttl: 4s      | default-ttl: 2m      | baton.yaml:16:16: lease.default-ttl (2m) must be at most lease.max-ttl (30s) (lease.max-ttl: baton.yaml:15:12)
-      default-ttl: 4s      | max-ttl: 4s          | baton.yaml:16:3: lease: 'max-ttl' is given twice
-      timing:              | timming:             | baton.yaml:12:1: unknown key 'timming' (did you mean 'timing'?)
-      """)
+          cluster: prod        | cluster: Prod!       | baton.yaml:1:10: cluster: 'Prod!' is not a valid name
+          data-dir: /var       | data-dri: /var       | baton.yaml:2:16: unknown key 'node.data-dri' (did you mean 'node.data-dir'?)
+          insecure: true       | insecure: perhaps    | baton.yaml:3:11: insecure: 'perhaps' is neither true nor false
+          insecure: true       | insecure: false      | baton.yaml:5:19: coordinators.api: 10.0.0.1:7000 is not a loopback address
+          api: 10.0.0.2:7000   | api: 10.0.0.2        | baton.yaml:6:19: coordinators.api: '10.0.0.2' is not host:port
+          api: 10.0.0.2:7000   | api: a_b:7000         | baton.yaml:6:19: coordinators.api: 'a_b:7000' is not host:port
+          api: 10.0.0.2:7000   | api: 10.0.0.2:0      | baton.yaml:6:19: coordinators.api: '10.0.0.2:0' needs a fixed port, so that other nodes can connect to it
+          api: 10.0.0.2:7000   | api: 0.0.0.0:7000    | baton.yaml:6:19: coordinators.api: other nodes cannot connect to the wildcard address 0.0.0.0:7000
+          api: 10.0.0.2:7000   | api: 10.0.0.1:7000   | baton.yaml:6:19: coordinators.api: 10.0.0.1:7000 is already in use (baton.yaml:5:19)
+          id: n2               | id: n1               | baton.yaml:6:10: coordinators: id 'n1' is already in use (baton.yaml:5:10)
+          raft: 10.0.0.2:7002  | rafft: 10.0.0.2:7002 | baton.yaml:6:55: unknown key 'coordinators.rafft' (did you mean 'coordinators.raft'?)
+          peers: {n1           | peers: {n4           | baton.yaml:11:12: coordinators.peers: unknown coordinator 'n4' (did you mean 'n1'?)
+          node: {id: n1        | node: {id: n9        | baton.yaml:2:12: node.id: 'n9' is not one of the coordinators [n1, n2, n3]
+          election-timeout: 1s | election-timeout: 1  | baton.yaml:13:21: timing.election-timeout: '1' has no unit: write 1s or 1ms
+          timeout: 1s..2s      | timeout: 1s          | baton.yaml:13:21: timing.election-timeout: '1s' is not a range
+          1s..2s               | 1s..1s               | baton.yaml:13:21: timing.election-timeout: the maximum must be at least 1.5 times the minimum
+          1s..2s               | 10ms..2s             | baton.yaml:13:21: timing.election-timeout must be between 100ms and 30s
+          default-ttl: 4s      | default-ttl: soon    | baton.yaml:16:16: lease.default-ttl: 'soon' is not a duration: write 500ms, 3s, 1.5s, 5m or 1h
+          default-ttl: 4s      | default-ttl: 500ms   | baton.yaml:16:16: lease.default-ttl (500ms) must be at least 1s
+          default-ttl: 4s      | default-ttl: 2m      | baton.yaml:16:16: lease.default-ttl (2m) must be at most lease.max-ttl (30s) (lease.max-ttl: baton.yaml:15:12)
+          default-ttl: 4s      | max-ttl: 4s          | baton.yaml:16:3: lease: 'max-ttl' is given twice
+          timing:              | timming:             | baton.yaml:12:1: unknown key 'timming' (did you mean 'timing'?)
+          """)
   void oneMistakeIsNamedWithItsPlace(String good, String bad, String expected) {
     List<String> problems = problems(GOOD.replace(good, bad));
 
@@ -181,14 +182,17 @@ class ConfigLoaderTest {
     assertThat(config.lease().defaultTtl()).isEqualTo(Duration.ofSeconds(4));
   }
 
-  /** Once with its section and once without, which the first release took. */
+  /**
+   * The key appears once inside its section and once in dotted form. The first release accepted
+   * that.
+   */
   @Test
   void ofAKeyThatIsGivenTwiceTheLaterOneCounts() throws InvalidSettingsException {
     ConfigLoader.LoadedConfig loaded = load(GOOD + "node.id: n2\n", Map.of(), Map.of());
 
     assertThat(loaded.config().node().id()).isEqualTo("n2");
     assertThat(loaded.warnings())
-        .containsExactly("baton.yaml:17:1: node.id: is given twice; the later one counts");
+        .containsExactly("baton.yaml:17:1: node.id: is given twice; the last value is used");
   }
 
   @Test
@@ -200,7 +204,8 @@ class ConfigLoaderTest {
     assertThat(config.timing().electionMin()).isEqualTo(Duration.ofMillis(300));
     assertThat(problems(GOOD.replace("cluster: prod", "cluster: null")))
         .containsExactly(
-            "baton.yaml: cluster: is not set (in the file, as BATON_CLUSTER or --cluster)");
+            "baton.yaml: cluster: is not set (set it in the file, or with BATON_CLUSTER or"
+                + " --cluster)");
   }
 
   @Test
@@ -216,10 +221,10 @@ class ConfigLoaderTest {
 
     assertThat(load(GOOD, environment, Map.of()).warnings())
         .containsExactly(
-            "environment BATON_DATA_DIR: there is no such setting, so it is ignored (did you mean"
+            "environment BATON_DATA_DIR: unknown setting, ignored (did you mean"
                 + " 'BATON_NODE_DATA_DIR'?)",
-            "environment BATON_LEASE_MAXTTL: there is no such setting, so it is ignored (did you"
-                + " mean 'BATON_LEASE_MAX_TTL'?)");
+            "environment BATON_LEASE_MAXTTL: unknown setting, ignored (did you mean"
+                + " 'BATON_LEASE_MAX_TTL'?)");
   }
 
   @Test
@@ -232,7 +237,7 @@ class ConfigLoaderTest {
     assertThat(problems(text, Map.of("BATON_LEASE_MAX_TTL", "long"), Map.of("nod.id", "n1")))
         .hasSize(5)
         .anySatisfy(p -> assertThat(p).startsWith("environment BATON_LEASE_MAX_TTL: lease.max-ttl"))
-        .contains("flag --nod.id: there is no such flag (did you mean 'node.id'?)");
+        .contains("flag --nod.id: unknown flag (did you mean 'node.id'?)");
   }
 
   @Test

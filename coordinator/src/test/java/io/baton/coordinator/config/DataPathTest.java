@@ -43,8 +43,8 @@ class DataPathTest {
     assertThat(home.path()).hasToString("/run/~/data");
     assertThat(home.warning())
         .isEqualTo(
-            "node.data-dir: '~/data' would be /home/baton/data, and the data is in /run/~/data:"
-                + " write that in full");
+            "node.data-dir: '~/data' resolves to /home/baton/data, but the existing data is in"
+                + " /run/~/data, which is used instead: configure that absolute path");
     assertThat(DataPath.of("data", true, with("/run/data", "/etc/baton/data")).path())
         .hasToString("/etc/baton/data");
   }

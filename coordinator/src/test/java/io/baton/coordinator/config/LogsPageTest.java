@@ -14,7 +14,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The settings of docs/operations/logging.md are read, and mistakes in them are named. */
+/**
+ * Checks that the settings shown in docs/operations/logging.md are valid, and that invalid values
+ * for them are reported.
+ */
 final class LogsPageTest {
   private static final Pattern YAML = Pattern.compile("```yaml\n(.*?)```", Pattern.DOTALL);
   private static final String LEAST =
@@ -50,9 +53,9 @@ final class LogsPageTest {
           log: {level: loud}                            | log.level: 'loud' is not one of
           log: {format: xml}                            | log.format: 'xml' is not one of json, text
           on-failover: {url: host/secret}               | on-failover.url: must begin with http
-          on-failover: {url: "http://h/a secret"}       | on-failover.url: is no URL
-          on-failover: {url: "http://me:secret@h/"}     | on-failover.url: takes no user
-          on-failover: {authorization: secret}          | needs on-failover.url
+          on-failover: {url: "http://h/a secret"}       | on-failover.url: is not a valid URL
+          on-failover: {url: "http://me:secret@h/"}     | on-failover.url: must not contain a user name
+          on-failover: {authorization: secret}          | requires on-failover.url
           on-failover: {command: "true", timeout: 2m}   | on-failover.timeout must be between
           """)
   void aMistakeIsNamedWithItsPlace(String line, String words) {

@@ -12,7 +12,10 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The configuration that docs/operations/deployment.md shows is one, on each of its coordinators. */
+/**
+ * Checks that the configuration in docs/operations/deployment.md is valid on each of its
+ * coordinators.
+ */
 final class OperationsPageTest {
   // Tests run in the module's directory.
   private static final Path PAGE = Path.of("../docs/operations/deployment.md");

@@ -13,7 +13,10 @@ import org.junit.jupiter.api.Test;
 import org.snakeyaml.engine.v2.api.Load;
 import org.snakeyaml.engine.v2.api.LoadSettings;
 
-/** The configuration in the manifest that is shipped is one, for each pod of its StatefulSet. */
+/**
+ * Checks that the configuration in the shipped Kubernetes manifest is valid for each pod of its
+ * StatefulSet.
+ */
 final class StatefulSetTest {
   // Tests run in the module's directory.
   private static final Path MANIFEST =

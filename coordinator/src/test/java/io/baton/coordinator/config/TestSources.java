@@ -3,11 +3,14 @@ package io.baton.coordinator.config;
 import java.nio.file.Path;
 import java.util.Map;
 
-/** Sources of a file in {@code /etc/baton}, read by a process that was started in {@code /run}. */
+/**
+ * Creates configuration sources for a file in {@code /etc/baton} and a process whose working
+ * directory is {@code /run}.
+ */
 public final class TestSources {
   private TestSources() {}
 
-  /** With no directory there yet. */
+  /** Returns sources for a machine that has no data directory yet. */
   public static ConfigSources of(
       String text, Map<String, String> environment, Map<String, String> flags, String hostname) {
     DataPath.Places places =

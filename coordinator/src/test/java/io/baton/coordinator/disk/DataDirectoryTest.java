@@ -65,7 +65,7 @@ class DataDirectoryTest {
 
     assertThatThrownBy(this::reopen)
         .isInstanceOf(UnusableDirectoryException.class)
-        .hasMessageContaining("can't be read");
+        .hasMessageContaining("cannot read");
   }
 
   @Test

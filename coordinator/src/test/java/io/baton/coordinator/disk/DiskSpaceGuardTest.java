@@ -34,7 +34,7 @@ class DiskSpaceGuardTest {
       assertThatThrownBy(() -> space.requireRoom(DATA))
           .isInstanceOf(UnusableDirectoryException.class)
           .hasMessageStartingWith("/data: ")
-          .hasMessageContaining("make room");
+          .hasMessageContaining("free up disk space");
     }
   }
 

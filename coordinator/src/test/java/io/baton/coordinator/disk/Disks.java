@@ -1,8 +1,8 @@
 package io.baton.coordinator.disk;
 
-/** Disks for whoever tests something else. */
+/** Disk space guards for tests that are not about disk space. */
 public final class Disks {
-  /** Never full. */
+  /** A guard whose disk is never full. */
   public static final DiskSpaceGuard ROOMY =
       new DiskSpaceGuard(() -> Long.MAX_VALUE, DiskSpaceGuard.Bounds.DEFAULT);
 

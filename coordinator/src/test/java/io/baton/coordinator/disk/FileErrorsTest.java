@@ -27,7 +27,7 @@ class FileErrorsTest {
     assertThat(said(new AccessDeniedException("/var/lib/baton/baton.lock")))
         .isEqualTo("/var/lib/baton/baton.lock: permission denied");
     assertThat(said(new NoSuchFileException("/var/lib/baton")))
-        .isEqualTo("/var/lib/baton: there is no such file or directory");
+        .isEqualTo("/var/lib/baton: no such file or directory");
   }
 
   @Test

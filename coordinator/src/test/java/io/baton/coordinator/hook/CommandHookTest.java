@@ -68,7 +68,7 @@ final class CommandHookTest {
 
     caller.shutdownNow();
 
-    // One that nobody has buried yet has no command.
+    // A killed process that has not been reaped yet has no command.
     await().atMost(LONG).until(() -> child.info().command().isEmpty());
   }
 }

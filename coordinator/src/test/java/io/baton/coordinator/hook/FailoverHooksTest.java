@@ -24,7 +24,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** From an event to a web server. */
+/** Tests the whole path from a history event to an HTTP request at a webhook server. */
 final class FailoverHooksTest {
   private static final Duration LONG = Duration.ofMinutes(1);
 
@@ -85,7 +85,7 @@ final class FailoverHooksTest {
     refusals.add(302);
 
     assertThatThrownBy(() -> new Webhook(url(port()), "", LONG).tell(Notices.of("web", 1)))
-        .hasMessage("127.0.0.1 answered 302");
+        .hasMessage("127.0.0.1 responded with status 302");
   }
 
   @Test

@@ -68,9 +68,7 @@ final class HookBacklogTest {
     }
 
     assertThat(tried).containsExactly(0L, 1L, 3L, 7L, 15L, 31L, 63L);
-    assertThat(warnings)
-        .last()
-        .isEqualTo("failed for group=web epoch=100, for the last time: down");
+    assertThat(warnings).last().isEqualTo("failed for group=web epoch=100, giving up: down");
     assertThat(backlog.isEmpty()).isTrue();
   }
 
@@ -93,6 +91,7 @@ final class HookBacklogTest {
     assertThat(backlog.begin(true, 0)).hasSize(HookBacklog.AT_ONCE);
     assertThat(backlog.begin(true, 0)).isEmpty();
     assertThat(warnings)
-        .containsExactly("is not called for group=g10000 epoch=100: 10000 others wait");
+        .containsExactly(
+            "skipped for group=g10000 epoch=100: the backlog is full (10000 pending calls)");
   }
 }

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 
-/** Failovers from member {@code a} to {@code b}. */
+/** Creates notifications and events for failovers from member {@code a} to member {@code b}. */
 final class Notices {
   private Notices() {}
 
@@ -21,7 +21,7 @@ final class Notices {
         "prod", event, Objects.requireNonNull(event.handover()), "b is it.");
   }
 
-  /** Its epoch is the time, and the slot. */
+  /** Returns a LEASE_STARTED event whose epoch is {@code detectedMillis + slot}. */
   static HistoryEvent event(String group, int slot, long detectedMillis, Cause cause) {
     long at = detectedMillis;
     HandoverRecord handover =

@@ -38,7 +38,10 @@ final class LogSetupTest {
     logback.getLogger("ROOT").setLevel(Level.INFO);
   }
 
-  /** The JDK's levels are the whole process's. */
+  /**
+   * Resets the levels, because they propagate to java.util.logging, which is shared by the whole
+   * JVM.
+   */
   @AfterEach
   void levelsBack() {
     logback.getLogger("ROOT").setLevel(Level.INFO);

@@ -53,7 +53,10 @@ class CoordinatorMetersTest {
     return new MeasuredNode(stores.get(0));
   }
 
-  /** The holder falls silent for 5.1 s, and the next takes 0.3 s to start. */
+  /**
+   * Simulates a failover in which the holder does not renew for 5.1 s and its successor takes 0.3 s
+   * to start.
+   */
   private void failOver(String group) {
     long session = node.join(group, "first", Readiness.READY);
     node.start(group, 0);
@@ -278,7 +281,8 @@ class CoordinatorMetersTest {
         .filteredOn(series -> series.startsWith("baton_group_slots{"))
         .hasSize(GroupMeters.MOST);
 
-    // Its own figures and the first page come, and the second does not.
+    // The reads of the node statistics and of the first page of groups succeed. The read of the
+    // second page fails.
     node.readsLeft = 2;
     assertThat(node.page())
         .containsEntry("baton_core_responsive", 0.0)

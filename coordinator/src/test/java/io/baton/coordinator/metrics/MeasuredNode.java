@@ -35,20 +35,20 @@ import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 
-/** A node with its tallies and meters, on a log in memory, in one thread. */
+/** A single-threaded coordinator core with its counters and meters, backed by an in-memory log. */
 final class MeasuredNode implements ReplicatedLog {
-  /** All that it has proposed. */
+  /** Every round that the core has proposed. */
   final List<Round> entries = new ArrayList<>();
 
   final LogListener listener;
 
-  /** Both of its clocks. */
+  /** The current time of both the monotonic clock and the wall clock. */
   long millis = 1_000_000;
 
-  /** How far its leader had committed when it first heard one. */
+  /** The commit index that {@link #status} reports. */
   long pastIndex;
 
-  /** How many more reads the core thread takes. */
+  /** The number of reads that the core thread still accepts. */
   int readsLeft = Integer.MAX_VALUE;
 
   private final CoordinatorCore node;
@@ -101,7 +101,7 @@ final class MeasuredNode implements ReplicatedLog {
     return true;
   }
 
-  /** The values of its page, by series. */
+  /** Scrapes the metrics and returns the values by series name. */
   Map<String, Double> page() {
     source.refresh();
     Map<String, Double> values = new TreeMap<>();
@@ -140,7 +140,7 @@ final class MeasuredNode implements ReplicatedLog {
     throw new AssertionError(command + ": " + outcome.join());
   }
 
-  /** Returns the member's session. */
+  /** Opens a session, joins the group, and returns the session id. */
   long join(String group, String member, Readiness readiness) {
     long session = ((Outcome.Opened) accept(new AgentCommand.OpenSession(member))).session();
     accept(
@@ -161,7 +161,7 @@ final class MeasuredNode implements ReplicatedLog {
     return session;
   }
 
-  /** The holder of that slot says that it is active. */
+  /** Reports that the holder of the slot has become active, and returns its lease. */
   Lease start(String group, int slot) {
     Lease lease = Objects.requireNonNull(Objects.requireNonNull(state().group(group)).lease(slot));
     accept(new AgentCommand.Started(lease.session(), group, slot, lease.epoch()));

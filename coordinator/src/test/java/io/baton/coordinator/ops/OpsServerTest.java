@@ -116,7 +116,7 @@ class OpsServerTest {
     readiness.close();
 
     assertThat(told).containsExactly(true, false, true, false);
-    awaitReason("is starting or stopping");
+    awaitReason("the coordinator is starting or stopping");
   }
 
   @Test
@@ -133,7 +133,7 @@ class OpsServerTest {
     api.log = log(7, 10);
     readiness.serving(ready -> {});
 
-    awaitReason("is behind: applied 7 of 10 entries");
+    awaitReason("the coordinator is behind: applied 7 of 10 entries");
   }
 
   @Test
@@ -156,7 +156,7 @@ class OpsServerTest {
     core.shutdown();
     readiness.serving(ready -> {});
 
-    awaitReason("the core thread can't be asked");
+    awaitReason("cannot query the core thread");
   }
 
   @Test

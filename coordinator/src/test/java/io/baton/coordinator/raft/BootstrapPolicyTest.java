@@ -37,7 +37,7 @@ class BootstrapPolicyTest {
     BootstrapPolicy founding = founding("dir-a");
 
     assertThat(founding.judge(Map.of("b", Optional.of(empty("b").build()), "c", Optional.empty())))
-        .isEqualTo(new Verdict.Later("an answer of c"));
+        .isEqualTo(new Verdict.Later("a response from c"));
   }
 
   @Test
@@ -78,7 +78,8 @@ class BootstrapPolicyTest {
   void whoWasRemovedIsRefused() {
     assertThat(judge(founder("b", FOUNDERS).setRetired(true), empty("c")))
         .isInstanceOfSatisfying(
-            Verdict.Refuse.class, refuse -> assertThat(refuse.why()).contains("used up"));
+            Verdict.Refuse.class,
+            refuse -> assertThat(refuse.why()).contains("its id cannot be reused"));
   }
 
   @Test
@@ -92,7 +93,8 @@ class BootstrapPolicyTest {
   void differentListsFoundNothing() {
     assertThat(judge(empty("b").clearListed().addListed("b"), empty("c")))
         .isInstanceOfSatisfying(
-            Verdict.Later.class, wait -> assertThat(wait.forWhom()).contains("same list"));
+            Verdict.Later.class,
+            wait -> assertThat(wait.forWhom()).contains("list the same coordinators"));
   }
 
   @Test

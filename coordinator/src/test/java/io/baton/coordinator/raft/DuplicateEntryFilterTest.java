@@ -25,7 +25,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A follower whose leader is this test. */
+/** Runs one follower and acts as its leader by sending it AppendEntries requests. */
 class DuplicateEntryFilterTest {
   private static final RaftPeerId LEADER = RaftPeerId.valueOf("n9");
   private static final long CHANGE = 3;
@@ -94,7 +94,10 @@ class DuplicateEntryFilterTest {
         .toList();
   }
 
-  /** One of them adds a voter. */
+  /**
+   * Returns the entries from {@code first} to {@code last}, inclusive. The entry at {@code
+   * CONFIGURATION_INDEX} adds a voter.
+   */
   private static List<LogEntryProto> entries(long term, long first, long last) {
     return LongStream.rangeClosed(first, last)
         .mapToObj(index -> LogEntryProto.newBuilder().setTerm(term).setIndex(index))

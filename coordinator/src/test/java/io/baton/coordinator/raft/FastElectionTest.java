@@ -47,7 +47,10 @@ class FastElectionTest {
     assertThat(cluster.follower().log.testify(leader.config.self()).getEnded()).isFalse();
   }
 
-  /** Whoever is alone with its view has to wait for the timeout. */
+  /**
+   * A coordinator that cannot get a majority to confirm the leader's death must wait for the
+   * election timeout.
+   */
   @Test
   void onlyAMajorityOfAllMayDeclareALeaderDead() {
     LogEnd own = new LogEnd("n1", 2, 8);

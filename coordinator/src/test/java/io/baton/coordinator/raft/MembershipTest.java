@@ -50,8 +50,7 @@ class MembershipTest {
     cluster.awaitEqualStates();
     assertThat(joiner.ask(() -> joiner.replica.replaced)).isPositive();
     assertThat(peersOf(cluster.leader())).hasSize(3);
-    // It counts: with two of the old ones gone, three of four no longer are, two of four never
-    // were.
+    // With one founder stopped, a majority of three out of four needs the new coordinator.
     cluster.stop("n1".equals(cluster.leader().config.self()) ? "n2" : "n1");
     cluster.createGroups("more-", 1);
     cluster.awaitEqualStates();
@@ -65,7 +64,7 @@ class MembershipTest {
 
     assertThatThrownBy(() -> remove(id, false))
         .hasCauseInstanceOf(MembershipException.class)
-        .hasMessageContaining("survive the loss of none");
+        .hasMessageContaining("cannot tolerate any failure");
     remove(id, true);
 
     assertThat(peersOf(cluster.leader())).hasSize(1);
@@ -84,7 +83,8 @@ class MembershipTest {
                 back.faults.contains(
                     "coordinator "
                         + id
-                        + " was removed from the cluster; its id is used up: add a new id"));
+                        + " was removed from the cluster, and its id cannot be reused; add it again"
+                        + " with a new id"));
   }
 
   @Test
@@ -93,7 +93,7 @@ class MembershipTest {
     TestNode first = cluster.leader();
 
     assertThatThrownBy(() -> remove(first.config.self(), true))
-        .hasMessageContaining("ask again in a moment");
+        .hasMessageContaining("retry in a moment");
 
     await().atMost(TestCluster.PATIENCE).until(() -> cluster.leader() != first);
   }
@@ -108,7 +108,9 @@ class MembershipTest {
     TestNode wiped = cluster.start(lost);
 
     await().atMost(TestCluster.PATIENCE).until(() -> wiped.refusal() != null);
-    assertThat(wiped.refusal()).hasMessageContaining("lost its disk: remove it and add a new id");
+    assertThat(wiped.refusal())
+        .hasMessageContaining("coordinator " + lost + " lost its disk: ")
+        .hasMessageContaining("with a new id");
     assertThat(Files.exists(cluster.directory(lost).resolve("raft"))).isFalse();
     cluster.stop(lost);
     remove(lost, true);
@@ -128,7 +130,8 @@ class MembershipTest {
     cluster.wipe(lost);
     TestNode wiped = cluster.start(lost);
 
-    assertThatThrownBy(() -> add(leader, lost, config)).hasMessageContaining("another directory");
+    assertThatThrownBy(() -> add(leader, lost, config))
+        .hasMessageContaining("another data directory");
     assertThat(wiped.started()).isFalse();
   }
 
@@ -141,7 +144,7 @@ class MembershipTest {
     await().atMost(TestCluster.PATIENCE).until(founder::ready);
 
     assertThatThrownBy(() -> add(leader, "n4", founder.config))
-        .hasMessageContaining("belongs to another cluster: empty its directory");
+        .hasMessageContaining("belongs to another cluster; empty its data directory first");
     assertThatThrownBy(
             () ->
                 founder
@@ -157,7 +160,10 @@ class MembershipTest {
     assertThat(leader.log.voters()).hasSize(3);
   }
 
-  /** Ratis does not look at who answers: one disk would count as two voters. */
+  /**
+   * Ratis does not verify which server responds at an address, so one disk would count as two
+   * voters.
+   */
   @Test
   void aCoordinatorIsNotAddedAtAnothersAddress() throws Exception {
     foundAndRegister("n1", "n2", "n3");
@@ -171,7 +177,7 @@ class MembershipTest {
     assertThatThrownBy(
             () ->
                 leader.membership.add(atAnothers, 1, false, Actor.SYSTEM).get(90, TimeUnit.SECONDS))
-        .hasMessageContaining("it says itself " + own.raftAddress());
+        .hasMessageContaining("the coordinator advertises " + own.raftAddress());
 
     assertThat(leader.log.voters()).hasSize(3);
     assertThat(leader.ask(() -> leader.replica.state.coordinators())).doesNotContainKey("n4");
@@ -185,7 +191,7 @@ class MembershipTest {
 
     assertThatThrownBy(
             () -> leader.membership.add(lenient, 1, true, Actor.SYSTEM).get(90, TimeUnit.SECONDS))
-        .hasMessageContaining("start it with tls.mode require");
+        .hasMessageContaining("start it with tls.mode set to require");
 
     assertThat(leader.log.voters()).hasSize(1);
   }
@@ -200,7 +206,10 @@ class MembershipTest {
     assertThat(cluster.leader().log.voters()).hasSize(3);
   }
 
-  /** One that was wiped, and that nobody could tell so, votes in no old election. */
+  /**
+   * A wiped coordinator that lists no peers cannot detect the loss. It must still not vote in the
+   * old cluster's elections.
+   */
   @Test
   void aWipedCoordinatorThatListsOnlyItselfHasNoVoteInTheOldCluster() throws Exception {
     foundAndRegister("n1", "n2", "n3");
@@ -226,7 +235,8 @@ class MembershipTest {
     TestNode alone = cluster.start(cluster.config("n1", listed));
     TestNode second = cluster.start(cluster.config("n2", listed));
 
-    // Two of three are a majority, and still not enough: n3 may be the one that remembers.
+    // Two of three are a majority, but not enough to bootstrap: n3 might hold the data of an
+    // existing cluster.
     await()
         .during(2, TimeUnit.SECONDS)
         .atMost(TestCluster.PATIENCE)
@@ -298,14 +308,14 @@ class MembershipTest {
     assertThatThrownBy(
             () -> node.membership.remove("n1", true, Actor.SYSTEM).get(60, TimeUnit.SECONDS))
         .hasCauseInstanceOf(MembershipException.class)
-        .hasMessageContaining("is stopping");
+        .hasMessageContaining("is shutting down");
   }
 
   @Test
   void onlyTheLeaderChangesMembers() throws Exception {
     cluster.found("n1", "n2", "n3");
     cluster.apply(new AgentCommand.OpenSession("a"));
-    // A majority was enough so far: the third may still be opening its log.
+    // The commands so far needed only a majority, so the third node may still be opening its log.
     cluster.awaitEqualStates();
 
     assertThatThrownBy(

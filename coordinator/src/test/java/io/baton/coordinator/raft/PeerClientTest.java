@@ -28,7 +28,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A snapshot over a link that is slow, or dead. */
+/** Tests snapshot transfers from a peer that is slow or has stalled. */
 class PeerClientTest {
   private static final long PREPARING_MILLIS = 500;
 
@@ -66,7 +66,7 @@ class PeerClientTest {
               () -> {
                 assertThatThrownBy(() -> client.fetchSnapshot("group", store, 60_000, 20))
                     .isInstanceOf(IOException.class)
-                    .hasMessageContaining("nothing more of the snapshot came");
+                    .hasMessageContaining("no snapshot data received");
                 return cancelled.isDone();
               });
       assertThat(awaitedPreparation).isCompletedWithValue(true);
@@ -75,7 +75,10 @@ class PeerClientTest {
     assertThat(deadline).isCompletedWithValue(Optional.empty());
   }
 
-  /** Prepares for longer than it may be silent later, sends the beginning, and nothing more. */
+  /**
+   * A peer that sends the first chunk after a delay longer than the chunk timeout, and then sends
+   * nothing more.
+   */
   private final class Stalling extends PeerGrpc.PeerImplBase {
     @Override
     public void fetchSnapshot(FetchSnapshotRequest request, StreamObserver<SnapshotChunk> answer) {

@@ -38,7 +38,8 @@ final class PeerClientsTest {
               .build()
               .start();
       try {
-        // A slow machine may miss the deadline; only a remembered failure is UNAVAILABLE.
+        // The call may time out on a slow machine. Only a cached connection failure causes
+        // UNAVAILABLE.
         assertThat(String.valueOf(catchThrowable(() -> peers.to(peer).describe("n1"))))
             .doesNotContain("UNAVAILABLE");
         await().atMost(TestCluster.PATIENCE).until(() -> survey.lenient(all).join().isEmpty());

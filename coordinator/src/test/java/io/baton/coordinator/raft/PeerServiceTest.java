@@ -33,7 +33,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Whom a snapshot is read for. */
+/** Tests how the peer service handles queued snapshot requests. */
 class PeerServiceTest {
   private static final UUID GROUP = UUID.randomUUID();
   private static final FetchSnapshotRequest REQUEST =
@@ -72,7 +72,7 @@ class PeerServiceTest {
         disk.countDown();
 
         var last = PeerGrpc.newBlockingStub(channel).fetchSnapshot(REQUEST);
-        assertThatThrownBy(last::hasNext).hasMessageContaining("no snapshot yet");
+        assertThatThrownBy(last::hasNext).hasMessageContaining("no snapshot has been taken yet");
         assertThat(reads).hasValue(3);
       } finally {
         channel.shutdownNow();
@@ -81,7 +81,7 @@ class PeerServiceTest {
     }
   }
 
-  /** Whatever is answered is of no interest. */
+  /** Requests a snapshot and ignores the response. */
   private static void ask(ManagedChannel channel) {
     PeerGrpc.newStub(channel)
         .fetchSnapshot(
@@ -98,7 +98,9 @@ class PeerServiceTest {
             });
   }
 
-  /** None is there, but to find that out takes until the disk answers. */
+  /**
+   * Returns a store without a snapshot, whose reads block until the {@code disk} latch is released.
+   */
   private SnapshotStore slowlyRead() {
     return (SnapshotStore)
         Proxy.newProxyInstance(
@@ -111,7 +113,7 @@ class PeerServiceTest {
             });
   }
 
-  /** Counts what the server has taken, and what it knows to be given up. */
+  /** Counts the calls that the server has received, and the cancellations that it has seen. */
   private static final class Calls implements ServerInterceptor {
     private final AtomicInteger taken = new AtomicInteger();
     private final AtomicInteger cancelled = new AtomicInteger();

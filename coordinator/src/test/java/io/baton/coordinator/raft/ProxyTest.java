@@ -13,7 +13,10 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A proxy for the web, which machines set for every JVM, is none for coordinators. */
+/**
+ * Checks that connections between coordinators ignore an HTTP proxy that is configured for the
+ * whole JVM.
+ */
 class ProxyTest {
   private static final int NOBODY_LISTENS = 1;
 

@@ -29,7 +29,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Who reaches the Raft port can't use up the process's descriptors. */
+/** Checks that connections to the Raft port cannot exhaust the process's file descriptors. */
 class RaftConnectionLimiterTest {
   private static final Duration PATIENCE = Duration.ofSeconds(30);
   private static final Duration NEVER = Duration.ofHours(1);
@@ -75,7 +75,7 @@ class RaftConnectionLimiterTest {
     plain.getOutputStream().write("PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n".getBytes(US_ASCII));
 
     awaitEnd(plain);
-    assertThat(audit).singleElement().asString().contains("it speaks plaintext");
+    assertThat(audit).singleElement().asString().contains("the connection is plaintext");
   }
 
   @Test
@@ -117,7 +117,10 @@ class RaftConnectionLimiterTest {
     return socket;
   }
 
-  /** A refusal is written before the port says anything. */
+  /**
+   * Returns whether a new connection is accepted. A rejection is written to the audit log before
+   * the server sends any data.
+   */
   private boolean isServed() throws IOException {
     int refusals = audit.size();
     return connect().getInputStream().read() >= 0 && audit.size() == refusals;
@@ -127,7 +130,7 @@ class RaftConnectionLimiterTest {
     try {
       var unused = socket.getInputStream().readAllBytes();
     } catch (SocketException reset) {
-      // An end as well.
+      // A reset also means that the server closed the connection.
     }
   }
 }

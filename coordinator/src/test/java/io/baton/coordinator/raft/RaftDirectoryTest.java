@@ -24,7 +24,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Damage of every kind, done to the directory of a coordinator that really ran. */
+/**
+ * Corrupts the Raft directory of a real coordinator in various ways, and checks that startup
+ * repairs or rejects it.
+ */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class RaftDirectoryTest {
   private static final int HEADER_BYTES = 8;
@@ -112,7 +115,10 @@ class RaftDirectoryTest {
     refused(open());
   }
 
-  /** A record that claims to be longer than it is hides those behind it, and is not torn. */
+  /**
+   * A record whose length is too large hides the records after it. It must not be mistaken for a
+   * torn write.
+   */
   @Test
   void aFlippedBitInAnyLengthIsRefused() throws IOException {
     byte[] good = Files.readAllBytes(open());
@@ -122,7 +128,7 @@ class RaftDirectoryTest {
         bad[record + bit / Byte.SIZE] ^= (byte) (1 << bit % Byte.SIZE);
         Files.write(open(), bad);
         assertThatThrownBy(() -> SegmentCheck.run(current, -1))
-            .as("bit %d from byte %d on", bit, record)
+            .as("bit %d of the record at byte %d", bit, record)
             .isInstanceOf(UnusableDirectoryException.class);
       }
     }
@@ -265,12 +271,12 @@ class RaftDirectoryTest {
     Files.write(file, bytes);
   }
 
-  /** Where the last whole record begins. */
+  /** Returns the offset of the last complete record. */
   private static int lastRecord(byte[] bytes) {
     return records(bytes).get(records(bytes).size() - 1);
   }
 
-  /** Where each record begins; read by other means than the code under test. */
+  /** Returns the offset of each record, without using the code under test. */
   private static List<Integer> records(byte[] bytes) {
     List<Integer> starts = new ArrayList<>();
     ByteBuffer buffer = ByteBuffer.wrap(bytes).position(HEADER_BYTES);

@@ -12,14 +12,17 @@ import org.junit.jupiter.api.Timeout;
 class RatisExitGuardTest {
   private static final int OURS = 3;
 
-  /** A process of its own: Ratis does it once in a process, and test tools set handlers too. */
+  /**
+   * Runs in a separate process, because Ratis installs its handler only once per JVM, and test
+   * frameworks install handlers too.
+   */
   static final class Careless {
     private Careless() {}
 
     public static void main(String[] arguments) {
       Thread.setDefaultUncaughtExceptionHandler((thread, e) -> Runtime.getRuntime().halt(OURS));
       RatisExitGuard.keepOurs();
-      throw new IllegalStateException("nobody catches this");
+      throw new IllegalStateException("uncaught on purpose");
     }
   }
 

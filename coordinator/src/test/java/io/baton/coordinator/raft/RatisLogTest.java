@@ -46,7 +46,9 @@ class RatisLogTest {
     assertThat(status.role()).isEqualTo(LogStatus.RaftRole.LEADER);
     assertThat(status.leaderId()).isEqualTo("n1");
     assertThat(status.flushedIndex()).isGreaterThanOrEqualTo(status.appliedIndex());
-    assertThat(cluster.leader().syncedNanos).as("what Ratis told of its syncs").hasPositiveValue();
+    assertThat(cluster.leader().syncedNanos)
+        .as("the fsync time reported by Ratis")
+        .hasPositiveValue();
   }
 
   @Test
@@ -76,7 +78,7 @@ class RatisLogTest {
                     .allMatch(p -> p.matchIndex() >= status.committedIndex()));
   }
 
-  /** Ratis would write another one, to tell followers that the first is committed. */
+  /** By default, Ratis appends a second entry to notify followers that the first is committed. */
   @Test
   void aRoundIsOneEntryAndFollowersApplyItWithoutAnother() throws Exception {
     cluster.found("n1", "n2", "n3");
@@ -112,7 +114,9 @@ class RatisLogTest {
   void anotherLeadsWhereTheLeaderStops() throws Exception {
     cluster.found("n1", "n2", "n3");
     cluster.createGroups("before-", 3);
-    cluster.awaitEqualStates(); // an empty log elects nobody (trap 28)
+    cluster
+        .awaitEqualStates(); // a node with an empty log cannot help to elect a leader (Ratis
+                             // pitfall 28)
     String stopped = cluster.leader().config.self();
     cluster.stop(stopped);
 

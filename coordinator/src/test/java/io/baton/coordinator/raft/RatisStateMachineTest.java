@@ -20,7 +20,10 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Trap 29: a leader may have purged its log again before its last snapshot was loaded. */
+/**
+ * Tests the workaround for Ratis pitfall 29. The leader may purge its log again before the follower
+ * has loaded the previous snapshot, and overlapping installations stall the follower.
+ */
 class RatisStateMachineTest {
   private static final Position SNAPSHOT = new Position(1, 9);
 
@@ -76,6 +79,6 @@ class RatisStateMachineTest {
   void aSnapshotThatComesTooSoonAllTheSameEndsTheProcess() {
     machine.pause();
 
-    assertThatThrownBy(machine::pause).hasMessageContaining("before the last one was loaded");
+    assertThatThrownBy(machine::pause).hasMessageContaining("before the previous one was loaded");
   }
 }

@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The least that a coordinator does with its log: applies it and keeps what came of it. Core
+ * A minimal log listener that applies each round and records its outcomes. Owned by the core
  * thread.
  */
 final class Replica implements LogListener {
@@ -54,7 +54,8 @@ final class Replica implements LogListener {
 
   private void advance(long index) {
     if (appliedIndex != 0 && index != appliedIndex + 1) {
-      throw new IllegalStateException("index " + index + " after " + appliedIndex);
+      throw new IllegalStateException(
+          "applied index " + index + " does not directly follow " + appliedIndex);
     }
     appliedIndex = index;
   }

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
-/** What is damaged in the small files beside the log is never taken for a number. */
+/** Checks that a corrupt commit index file or vote file is never parsed as a valid number. */
 final class SmallFilesTest {
   @Test
   void noBitOfACommitMarkTurnsUnnoticed() {

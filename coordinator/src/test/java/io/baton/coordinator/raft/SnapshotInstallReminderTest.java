@@ -13,7 +13,10 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Trap 30, with Ratis itself. */
+/**
+ * Tests the workaround for Ratis pitfall 30 against real Ratis servers. A follower loads a fetched
+ * snapshot only when the leader repeats its install notification, which the leader may never do.
+ */
 final class SnapshotInstallReminderTest {
   @TempDir Path root;
   private TestCluster cluster;
@@ -32,9 +35,10 @@ final class SnapshotInstallReminderTest {
   }
 
   /**
-   * A leader spoke of a snapshot once, and then of its log, which had the entries after all. For a
-   * minute its follower had fetched the snapshot, loaded it not, and refused every entry (torture,
-   * seed 63189014, storm 52).
+   * Reproduces a failure from the torture test (seed 63189014, storm 52). The leader sent one
+   * install notification and then resumed replication from its log, which had the entries after
+   * all. The follower had fetched the snapshot but did not load it, and rejected every entry for a
+   * minute.
    */
   @Test
   void aSnapshotThatTheLeaderSpokeOfOnceIsLoaded() throws Exception {
@@ -60,7 +64,10 @@ final class SnapshotInstallReminderTest {
     assertThat(follower.faults).isEmpty();
   }
 
-  /** So many entries more, at least, are in the node's log when this returns. */
+  /**
+   * Proposes 20 empty rounds and waits until the node's log has grown by at least that many
+   * entries.
+   */
   private static void propose(TestNode node) {
     int rounds = 20;
     long before = lastIndex(node);
@@ -70,7 +77,7 @@ final class SnapshotInstallReminderTest {
     await().atMost(TestCluster.PATIENCE).until(() -> lastIndex(node) >= before + rounds);
   }
 
-  /** Of the leader's state, with every entry that both logs have. */
+  /** Takes a snapshot on the leader that covers every entry in both logs. */
   private static Position snapshotOfAll(TestNode leader, TestNode follower) {
     Position taken;
     do {

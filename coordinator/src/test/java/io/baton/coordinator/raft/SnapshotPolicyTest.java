@@ -63,7 +63,10 @@ class SnapshotPolicyTest {
     assertThat(turns.isDue(-1, 300, 0, 0, Duration.ofSeconds(11).toNanos())).isTrue();
   }
 
-  /** Of 1,000 entries, each a byte long and a nanosecond after the last. */
+  /**
+   * Returns the indexes at which a coordinator takes snapshots during 1,000 entries. Each entry is
+   * one byte long and arrives one nanosecond after the previous one.
+   */
   private static List<Long> takenAt(String self, RaftConfig.Retention retention) {
     SnapshotPolicy turns = new SnapshotPolicy(config(self, retention), 0);
     List<Long> taken = new ArrayList<>();

@@ -49,7 +49,9 @@ class SnapshotTakerTest {
     return Optional.of(POSITION);
   }
 
-  /** Of all that there is, only this is asked for. */
+  /**
+   * Returns a store that yields the given draft, and fails the test if any other method is called.
+   */
   private static SnapshotStore drafting(SnapshotStore.Draft draft) {
     return (SnapshotStore)
         Proxy.newProxyInstance(

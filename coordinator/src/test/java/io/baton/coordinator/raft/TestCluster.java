@@ -30,7 +30,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.IntStream;
 
-/** Coordinators on free loopback ports in one process. */
+/** Runs several coordinators in one process, on free loopback ports. */
 final class TestCluster {
   static final Duration PATIENCE = Duration.ofSeconds(60);
 
@@ -44,7 +44,9 @@ final class TestCluster {
     this.retention = retention;
   }
 
-  /** Every limit so small that a few hundred entries reach it. */
+  /**
+   * Returns retention limits so small that a few hundred entries trigger snapshots and log purges.
+   */
   static RaftConfig.Retention tiny() {
     return new RaftConfig.Retention(100, Duration.ofHours(1), 1L << 40, 0, 16 << 10);
   }
@@ -56,9 +58,9 @@ final class TestCluster {
   private static final Set<Integer> GIVEN = ConcurrentHashMap.newKeySet();
 
   /**
-   * Below the range from which the system takes ports for outgoing connections: one of those is
-   * easily taken between its choice and its use. None twice: a coordinator that is stopped keeps
-   * its own.
+   * Returns a free port below the ephemeral range, where an outgoing connection cannot take it
+   * before it is bound. Never returns a port twice, because a stopped coordinator needs its ports
+   * again when it restarts.
    */
   private static int freePort() {
     return IntStream.generate(() -> ThreadLocalRandom.current().nextInt(10_000, 20_000))
@@ -95,7 +97,7 @@ final class TestCluster {
     return root.resolve(id);
   }
 
-  /** Starts as many for the first time. */
+  /** Adds the given coordinators to the configuration and starts them for the first time. */
   void found(String... ids) throws IOException {
     list(ids);
     startAll();
@@ -117,7 +119,7 @@ final class TestCluster {
     return start(config(id, listed));
   }
 
-  /** One that takes a silent leader for alive for longer than any test lasts. */
+  /** Starts a node whose election timeout is longer than any test. */
   TestNode startTrusting(String id) throws IOException {
     RaftConfig usual = config(id, listed);
     return start(
@@ -174,7 +176,7 @@ final class TestCluster {
         .orElseThrow();
   }
 
-  /** Proposes to whoever leads until it is applied. */
+  /** Proposes the command to the current leader, and retries until it is applied. */
   Outcome apply(Command command) {
     return await()
         .atMost(PATIENCE)
@@ -191,7 +193,10 @@ final class TestCluster {
     }
   }
 
-  /** So many entries at least: proposed at once, and again where a change of leader lost them. */
+  /**
+   * Creates {@code count} groups, with at least one log entry each. Proposes them without waiting,
+   * and proposes again any that were lost in a leader change.
+   */
   void createGroups(String prefix, int count) {
     List<String> missing = IntStream.range(0, count).mapToObj(i -> prefix + i).toList();
     while (!missing.isEmpty()) {
@@ -211,7 +216,7 @@ final class TestCluster {
     return new GroupCommand.CreateGroup(group, GroupSpec.DEFAULT);
   }
 
-  /** Waits until all that run have the same state, and returns its hash. */
+  /** Waits until all running nodes have the same state, and returns its hash. */
   String awaitEqualStates() {
     return await()
         .atMost(PATIENCE)
@@ -222,7 +227,10 @@ final class TestCluster {
         .get(0);
   }
 
-  /** {@link #tiny} takes one every 100 entries: so many more than {@code atLeast} bring it. */
+  /**
+   * Waits until the node has a snapshot at index {@code atLeast} or later. {@link #tiny} takes a
+   * snapshot every 100 entries, so the log needs that many entries beyond {@code atLeast}.
+   */
   void awaitSnapshot(TestNode node, long atLeast) {
     await()
         .atMost(PATIENCE)
@@ -230,8 +238,9 @@ final class TestCluster {
   }
 
   /**
-   * Waits until whoever lacks the first entries can only get a snapshot, from any that runs. Ratis
-   * forgets nothing while a snapshot ends with the last entry, so there are always more.
+   * Waits until every running node has purged its first entries, so that a node without them can
+   * catch up only from a snapshot. Keeps proposing rounds, because Ratis purges nothing while a
+   * snapshot ends at the last entry.
    */
   void awaitForgottenLogs() {
     await().atMost(PATIENCE).until(() -> nodes.values().stream().allMatch(this::hasForgotten));
@@ -245,7 +254,7 @@ final class TestCluster {
     return forgotten;
   }
 
-  /** All at once: Ratis takes up to a second to stop one that has nothing to write. */
+  /** Stops all nodes in parallel, because Ratis takes up to a second to stop an idle node. */
   void close() throws ExecutionException, InterruptedException {
     ExecutorService closers = Executors.newCachedThreadPool();
     List<Future<?>> closed = new ArrayList<>();

@@ -34,7 +34,10 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** One coordinator without its API: directory, store, core thread, peer service and log. */
+/**
+ * A coordinator without its client API. It has a data directory, a store, a core thread, a peer
+ * service and a Raft log.
+ */
 final class TestNode {
   private static final Logger LOG = LoggerFactory.getLogger(TestNode.class);
 
@@ -96,7 +99,10 @@ final class TestNode {
     return Integer.parseInt(address.substring(address.indexOf(':') + 1));
   }
 
-  /** Starts on a thread of its own: a first start waits for the others. */
+  /**
+   * Starts the node on a separate thread, because a first start blocks until the other nodes
+   * respond.
+   */
   void start() {
     Thread thread =
         DaemonThreads.named("test-start")
@@ -107,7 +113,7 @@ final class TestNode {
                     log.start(replica, () -> replica.state.unorderedEntities(), () -> 0);
                     started = true;
                   } catch (IOException | RuntimeException | InterruptedException e) {
-                    LOG.info("{} doesn't start", config.self(), e);
+                    LOG.info("{} failed to start", config.self(), e);
                     refusal = e;
                   }
                 });
@@ -123,7 +129,7 @@ final class TestNode {
     return refusal;
   }
 
-  /** Asks on the core thread. */
+  /** Runs the query on the core thread and returns its result. */
   <T> T ask(Callable<T> question) {
     try {
       return core.submit(question).get(30, TimeUnit.SECONDS);
@@ -145,7 +151,10 @@ final class TestNode {
     return id;
   }
 
-  /** Proposes one command; completes with its outcome, or fails with the proposal. */
+  /**
+   * Proposes one command. The future completes with its outcome, or exceptionally if the proposal
+   * fails.
+   */
   CompletableFuture<Outcome> propose(Command command, Actor actor) {
     RoundId id = proposeRound(List.of(), List.of(new CommandRequest(null, actor, command)));
     return CompletableFuture.supplyAsync(() -> await(id));
@@ -158,7 +167,7 @@ final class TestNode {
         .until(() -> ask(() -> replica.outcomes.containsKey(id) || replica.failed.contains(id)));
     List<Outcome> outcomes = ask(() -> replica.outcomes.getOrDefault(id, List.of()));
     if (outcomes.isEmpty()) {
-      throw new IllegalStateException("not taken");
+      throw new IllegalStateException("the proposal of round " + id + " failed");
     }
     return outcomes.get(0);
   }
@@ -175,7 +184,7 @@ final class TestNode {
     peers.close();
     core.shutdown();
     if (!core.awaitTermination(30, TimeUnit.SECONDS)) {
-      throw new AssertionError("the core thread does not end");
+      throw new AssertionError("the core thread did not terminate");
     }
     store.close();
     directory.close();

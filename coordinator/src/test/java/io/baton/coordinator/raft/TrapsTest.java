@@ -29,7 +29,9 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What Ratis would do by itself, and doesn't here. Numbers are those of the traps in docs. */
+/**
+ * Tests Baton's workarounds for Ratis's default behaviour. The manual lists the numbered pitfalls.
+ */
 class TrapsTest {
   @TempDir Path root;
   private TestCluster cluster;
@@ -44,7 +46,7 @@ class TrapsTest {
     cluster.close();
   }
 
-  /** Trap 6: Ratis alone calls System.exit. */
+  /** Ratis pitfall 6: by default, Ratis calls {@code System.exit} if it cannot bind its port. */
   @Test
   void aRaftPortInUseIsAnExceptionThatSaysSo() throws Exception {
     RaftConfig.Addresses peer = TestCluster.newPeer("n1");
@@ -60,7 +62,10 @@ class TrapsTest {
     }
   }
 
-  /** Trap 7: the copy from which an emptied vote is restored. */
+  /**
+   * Ratis pitfall 7: a full disk can leave the vote file empty, so Baton keeps a copy to restore it
+   * from.
+   */
   @Test
   void theVoteHasACopyOutOfRatissWay() throws Exception {
     cluster.found("n1");
@@ -78,7 +83,9 @@ class TrapsTest {
                     .isEqualTo(Files.readString(vote)));
   }
 
-  /** Trap 18: snapshots by time, not by count alone. */
+  /**
+   * Ratis pitfall 18: Ratis triggers snapshots only by entry count, so Baton adds a time trigger.
+   */
   @Test
   void aSnapshotIsTakenAfterSomeTime() throws Exception {
     cluster =
@@ -91,7 +98,9 @@ class TrapsTest {
     cluster.awaitSnapshot(cluster.leader(), 1);
   }
 
-  /** Trap 18: and by size. */
+  /**
+   * Ratis pitfall 18: Ratis triggers snapshots only by entry count, so Baton adds a size trigger.
+   */
   @Test
   void aSnapshotIsTakenWhenTheLogHasGrown() throws Exception {
     cluster =
@@ -103,7 +112,10 @@ class TrapsTest {
     cluster.awaitSnapshot(cluster.leader(), 1);
   }
 
-  /** Trap 21: whoever reaches the Raft port could otherwise write, or delete the group. */
+  /**
+   * Ratis pitfall 21: by default, anyone who can reach the Raft port can write entries or delete
+   * the Raft group.
+   */
   @Test
   void theRaftPortServesNeitherClientsNorAdministrators() throws Exception {
     cluster.found("n1");
@@ -127,7 +139,10 @@ class TrapsTest {
     }
   }
 
-  /** Trap 5: serving or dead. */
+  /**
+   * Ratis pitfall 5: Ratis can close itself after an error. The process must then halt, because it
+   * can no longer serve.
+   */
   @Test
   void whateverEndsRatisEndsTheProcessUnlessItWasAskedFor() throws Exception {
     cluster.found("n1");
@@ -146,7 +161,7 @@ class TrapsTest {
 
     assertThatThrownBy(machine::close).hasMessageContaining("closed its division");
     assertThatThrownBy(() -> machine.notifyLogFailed(new IOException("no space"), null))
-        .hasMessageContaining("can't be written");
+        .hasMessageContaining("failed to write the log");
     assertThatThrownBy(() -> machine.notifyServerShutdown(RoleInfoProto.getDefaultInstance(), true))
         .hasMessageContaining("shut down");
     assertThat(faults).hasSize(3);

@@ -17,7 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Lists that operators read in pages. */
+/** Tests the pagination of the admin service's list calls. */
 final class AdminPagesTest extends AdminTest {
   @Test
   void pagesFollowEachOtherWithoutGapOrRepetition() {

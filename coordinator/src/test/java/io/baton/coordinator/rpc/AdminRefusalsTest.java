@@ -31,7 +31,7 @@ import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
-/** What the admin service refuses, and how it says so: over the wire. */
+/** Tests over gRPC which requests the admin service rejects, and with which errors. */
 class AdminRefusalsTest extends AdminTest {
   private static GetGroupRequest get(String name) {
     return GetGroupRequest.newBuilder().setName(name).build();
@@ -194,7 +194,7 @@ class AdminRefusalsTest extends AdminTest {
         }
         out.write(garbage);
       } catch (SocketException e) {
-        assertThat(e).as("the server may hang up first").isNotNull();
+        assertThat(e).as("the server may close the connection first").isNotNull();
       }
     }
     List<Socket> silent = new ArrayList<>();
@@ -208,7 +208,7 @@ class AdminRefusalsTest extends AdminTest {
     }
   }
 
-  // ------------------------------------------------------------------ refusals
+  // ------------------------------------------------------------------ unavailable coordinator
 
   @Test
   void aFollowerNamesTheLeader() {

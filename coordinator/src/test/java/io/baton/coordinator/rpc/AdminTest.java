@@ -15,7 +15,7 @@ import io.baton.proto.v1.UpdateGroupRequest;
 import java.util.List;
 import java.util.Map;
 
-/** What tests of operators' calls ask with, and ask about. */
+/** Base class for tests of the admin service. Provides request builders and test groups. */
 public abstract class AdminTest extends WireTest {
   private static final String CLIENT = "00000000-0000-0000-0000-000000000001";
   private int sequence;
@@ -36,7 +36,7 @@ public abstract class AdminTest extends WireTest {
     return UpdateGroupRequest.newBuilder().setId(id()).setName(name).setSpec(spec);
   }
 
-  /** Makes a group of which {@code a} is active and {@code b} passive. */
+  /** Creates a group in which member {@code a} holds the lease and member {@code b} is passive. */
   final void groupWithTwoMembers(String group) {
     groupWithTwoMembers(group, "", "");
   }

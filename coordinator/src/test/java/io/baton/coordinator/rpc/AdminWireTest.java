@@ -42,10 +42,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
-/**
- * What the admin service answers to good requests, over the wire. Long for its cases; each test
- * stands alone.
- */
+/** Tests the admin service's responses to valid requests over gRPC. */
 class AdminWireTest extends AdminTest {
   @Test
   void helloTellsWhoAnswersAndWhoLeads() {
@@ -71,7 +68,8 @@ class AdminWireTest extends AdminTest {
     assertThat(plain.getWarningsList()).isEmpty();
     assertThat(fast.getWarningsList())
         .containsExactly(
-            "survives no change of coordinator leader: TTL 1 s is below the safe TTL of 3.5 s");
+            "leases may expire when the coordinator leader changes: TTL 1 s is below the safe TTL"
+                + " of 3.5 s");
   }
 
   @Test
@@ -86,8 +84,11 @@ class AdminWireTest extends AdminTest {
 
     assertThat(group.getWarningsList())
         .satisfiesExactly(
-            one -> assertThat(one).startsWith("two may be active for a while").contains("0.5 s"),
-            other -> assertThat(other).startsWith("two may be at work for a while"));
+            one ->
+                assertThat(one)
+                    .startsWith("two members may briefly be active at once")
+                    .contains("0.5 s"),
+            other -> assertThat(other).startsWith("two members may be working at once"));
   }
 
   @Test
@@ -101,7 +102,10 @@ class AdminWireTest extends AdminTest {
     assertThat(after.getSpec().getDemoteMillis()).isEqualTo(7_000);
   }
 
-  /** Before an upgrade it had no effect, and was kept: it is neither shown nor in the way. */
+  /**
+   * An earlier version stored the setting as an unknown field, without effect. After an upgrade,
+   * the setting is not shown and does not block updates.
+   */
   @Test
   void aSettingThatAnEarlierVersionDidNotKnowHasNoEffectYet() {
     ByteString stored = GroupSpec.newBuilder().setGatherMillis(10_000).build().toByteString();
@@ -119,7 +123,10 @@ class AdminWireTest extends AdminTest {
         .isEqualTo(changed);
   }
 
-  /** As whoever reads a group, changes it and writes it back gives it. */
+  /**
+   * A client that reads a spec, modifies it and writes it back also sends the spec's unknown
+   * fields.
+   */
   @Test
   void whatANewerVersionHasStoredMayComeBack() {
     GroupSpec newer = GroupSpec.newBuilder().setUnknownFields(unknown(99, 3)).build();
@@ -137,7 +144,7 @@ class AdminWireTest extends AdminTest {
     assertThat(admin.updateGroup(update("g", changed).build()).getGroup().getSpec())
         .isEqualTo(changed);
     assertThat(failure(() -> admin.updateGroup(update("g", other).build())).detail().getMessage())
-        .contains("setting 98");
+        .contains("field number 98");
   }
 
   @Test
@@ -148,7 +155,7 @@ class AdminWireTest extends AdminTest {
 
     assertThat(failure.status()).isEqualTo(Status.Code.INVALID_ARGUMENT);
     assertThat(failure.detail().getField()).isEqualTo("spec");
-    assertThat(failure.detail().getMessage()).contains("setting 99");
+    assertThat(failure.detail().getMessage()).contains("field number 99");
   }
 
   @Test
@@ -161,7 +168,7 @@ class AdminWireTest extends AdminTest {
             .updateGroup(update("g", GroupSpec.newBuilder().setDemoteMillis(1).build()).build())
             .getGroup();
 
-    assertThat(after.getSpec().getTtlMillis()).as("the other's change").isEqualTo(9_000);
+    assertThat(after.getSpec().getTtlMillis()).as("the concurrent update is kept").isEqualTo(9_000);
     assertThat(after.getSpec().getDemoteMillis()).isEqualTo(1);
 
     overtake(1);
@@ -172,7 +179,10 @@ class AdminWireTest extends AdminTest {
     assertThat(failure.detail().getField()).isEqualTo("if_revision");
   }
 
-  /** Somebody else is that often faster; the last time with a TTL of 9 s. */
+  /**
+   * Applies a concurrent update before each of the next {@code times} submissions. The last one
+   * sets a TTL of 9 s.
+   */
   private void overtake(int times) {
     api.beforeSubmit =
         () -> {
@@ -202,7 +212,9 @@ class AdminWireTest extends AdminTest {
     long stored =
         admin.updateGroup(update("g", ttl(7_000)).setIfRevision(revision).build()).getRevision();
     assertThat(stored).isGreaterThan(revision);
-    assertThat(api.linearizableReads).as("the named revision may be news").hasValue(1);
+    assertThat(api.linearizableReads)
+        .as("if_revision may be newer than the local state, so it needs a linearizable read")
+        .hasValue(1);
   }
 
   @Test
@@ -225,7 +237,9 @@ class AdminWireTest extends AdminTest {
     assertThat(admin.updateGroup(request).getRevision()).isEqualTo(first);
   }
 
-  /** Found under torture (seed 11): a client took another's later update for its own. */
+  /**
+   * Regression test (torture seed 11): a client mistook another client's later update for its own.
+   */
   @Test
   void aRetryTellsTheRevisionThatItsOwnRequestStored() {
     CreateGroupRequest create = create("g").build();

@@ -29,7 +29,7 @@ import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What an agent may do and learn, where roles count. */
+/** Tests what an agent may do and read while access control is enabled. */
 final class AgentAccessTest extends GuardedPort {
   AgentAccessTest(@TempDir Path directory) throws Exception {
     super(directory);
@@ -44,7 +44,7 @@ final class AgentAccessTest extends GuardedPort {
               AccessServiceGrpc.newBlockingStub(channel)
                   .getAudience(GetAudienceRequest.getDefaultInstance());
 
-      assertThatThrownBy(ask).hasMessageContaining("does not know all accounts yet");
+      assertThatThrownBy(ask).hasMessageContaining("has not caught up with the current accounts");
       restarted.ready(true);
       refused("PERMISSION_DENIED", "has no role", ask);
     }
@@ -56,7 +56,7 @@ final class AgentAccessTest extends GuardedPort {
     apply(new AgentCommand.OpenSession("a"));
     long others = api.state.revision();
     apply(((FromAgent.Join) AgentMessageCodec.decode(join("web", "web-2"))).command(others));
-    refused("PERMISSION_DENIED", "may not be member web-2", () -> session(others, 0).read());
+    refused("PERMISSION_DENIED", "may not act as member web-2", () -> session(others, 0).read());
 
     var own = session(0, 0);
     assertThat(own.read().hasWelcome()).isTrue();

@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** How much a client may ask for, and what it is told beyond that. */
+/** Tests the per-client limits and the errors that a client gets when it exceeds them. */
 final class ClientLimitsTest extends GuardedPort {
   ClientLimitsTest(@TempDir Path directory) throws Exception {
     super(directory);
@@ -63,7 +63,7 @@ final class ClientLimitsTest extends GuardedPort {
     apply(new AccessCommand.RevokeAccess("viewer"));
     core.execute(() -> api.watches.forEach(watch -> watch.deliver(List.of(), 1)));
 
-    refused("UNAUTHENTICATED", "withdrawn", open.get(0)::next);
+    refused("UNAUTHENTICATED", "revoked", open.get(0)::next);
     await().atMost(Duration.ofMinutes(1)).until(() -> api.cancelled == 5);
   }
 

@@ -15,7 +15,7 @@ import io.baton.proto.v1.GetGroupRequest;
 import io.baton.proto.v1.Group;
 import org.junit.jupiter.api.Test;
 
-/** Why somebody holds a slot, or would, as operators ask for it. */
+/** Tests the Explain call, which reports why a member holds a slot or would get it. */
 final class ExplainWireTest extends AdminTest {
   @Test
   void explainSaysWhoHoldsASlotAndWhoWouldGetIt() {
@@ -39,7 +39,7 @@ final class ExplainWireTest extends AdminTest {
     ExplainResponse waits = admin.explain(ExplainRequest.newBuilder().setGroup("k").build());
     assertThat(waits.getCandidatesList())
         .anyMatch(c -> c.getMember().equals("a") && c.getRule().equals("NOT_ITS_TURN"));
-    assertThat(waits.getRulesOrThrow("NOT_ITS_TURN")).endsWith("another is on its way (g)");
+    assertThat(waits.getRulesOrThrow("NOT_ITS_TURN")).endsWith("another group is moving (g)");
     assertThat(group("k").getLeases(0).getDrainWaitsFor()).isEqualTo("g");
     assertThat(group("g").getLeases(0).getDrainWaitsFor()).isEmpty();
   }
@@ -86,12 +86,12 @@ final class ExplainWireTest extends AdminTest {
     groupWithTwoMembers("k", GroupSpec.of(GroupMode.SHARDED, 4), "", "");
     groupWithTwoMembers("m", GroupSpec.of(GroupMode.ALL_ACTIVE, 0), "", "");
 
-    assertNoSlot("g", 9, "group g has no slot 9; it has 0");
-    assertNoSlot("k", 4, "group k has no slot 4; it has 0-3");
+    assertNoSlot("g", 9, "group g has no slot 9; its slots are 0");
+    assertNoSlot("k", 4, "group k has no slot 4; its slots are 0-3");
     expire("m", "a");
-    assertNoSlot("m", 2, "group m has no slot 2; it has 1");
+    assertNoSlot("m", 2, "group m has no slot 2; its slots are 1");
     expire("m", "b");
-    assertNoSlot("m", 2, "group m has no slot 2, nor any other");
+    assertNoSlot("m", 2, "group m has no slot 2; it has no slots at all");
   }
 
   @Test

@@ -34,7 +34,10 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** A coordinator of one, without a log: what is submitted is applied at once to a real state. */
+/**
+ * A single coordinator without a log, which applies each submitted command immediately to a real
+ * {@link ClusterState}.
+ */
 public final class FakeApi implements CoordinatorApi {
   public final ClusterState state = ClusterState.empty();
   public final List<HistoryEvent> history = new CopyOnWriteArrayList<>();
@@ -49,7 +52,7 @@ public final class FakeApi implements CoordinatorApi {
   public volatile int cancelled;
   public volatile int resumed;
 
-  /** Each waits for a round. */
+  /** The number of linearizable reads. On a real coordinator, each would wait for a round. */
   public final AtomicInteger linearizableReads = new AtomicInteger();
 
   public volatile LeaderHint hint = LeaderHint.NONE;
@@ -57,7 +60,7 @@ public final class FakeApi implements CoordinatorApi {
   public volatile LogStatus log =
       new LogStatus(LogStatus.RaftRole.LEADER, 1, "n1", 1, 1, 1, List.of());
 
-  /** Refuses every command, linearizable read and stream, where set. */
+  /** If set, every command, linearizable read and stream fails with this error. */
   public volatile @Nullable RequestFailure refusal;
 
   /** Called before a command is applied. */
@@ -66,7 +69,7 @@ public final class FakeApi implements CoordinatorApi {
   private final List<HistoryEvent> lasting = new ArrayList<>();
   private long sequence;
 
-  /** Makes the cluster, so that there is one. */
+  /** Bootstraps the cluster and returns this instance. */
   public FakeApi founded() {
     apply(CommandRequest.of(new ClusterCommand.Found("c-1", 60_000, 5_000, List.of())));
     return this;

@@ -19,7 +19,10 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 
-/** The real API with its gate, before a {@link FakeApi}: for the tests of other packages. */
+/**
+ * The real gRPC server, including authentication, backed by a {@link FakeApi}. Used by tests in
+ * other packages.
+ */
 public final class FakeCoordinator implements CoreQueue, AutoCloseable {
   public final FakeApi api = new FakeApi().founded();
   public final List<String> audit = new CopyOnWriteArrayList<>();

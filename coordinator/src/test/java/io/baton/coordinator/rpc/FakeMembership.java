@@ -11,7 +11,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.jspecify.annotations.Nullable;
 
-/** Remembers what was asked. */
+/** A fake {@link VoterChanges} that records the requested changes. */
 public final class FakeMembership implements VoterChanges {
   final List<CoordinatorInfo> added = new CopyOnWriteArrayList<>();
   final List<String> removed = new CopyOnWriteArrayList<>();
@@ -44,7 +44,7 @@ public final class FakeMembership implements VoterChanges {
     return CompletableFuture.completedFuture(lenient);
   }
 
-  @SuppressWarnings("NullAway") // a CompletableFuture<Void> has no other value
+  @SuppressWarnings("NullAway") // null is the only value of a CompletableFuture<Void>
   private CompletableFuture<Void> answer() {
     Outcome.Rejected why = rejection;
     return why == null

@@ -13,7 +13,9 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
-/** The last step of an upgrade, by a client. */
+/**
+ * Tests raising the feature level through the admin service, which is the last step of an upgrade.
+ */
 final class FeatureLevelUpgradeTest extends AdminTest {
   private void know(Map<String, Integer> levels) {
     membership.levels = new TreeMap<>(levels);
@@ -40,7 +42,7 @@ final class FeatureLevelUpgradeTest extends AdminTest {
     Failure failure = failure(() -> admin.raiseLevel(RaiseLevelRequest.getDefaultInstance()));
 
     assertThat(failure.status()).isEqualTo(Status.Code.FAILED_PRECONDITION);
-    assertThat(failure.description()).contains("n2 knows level 1", "n3 does not answer");
+    assertThat(failure.description()).contains("n2 supports only level 1", "n3 did not respond");
     assertThat(api.state.cluster().featureLevel()).isEqualTo(FeatureLevel.FIRST);
   }
 

@@ -27,7 +27,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** Watches of a group's picture over a real port. */
+/** Tests group watches over gRPC. */
 final class GroupWatchWireTest extends WireTest {
   @Test
   void aGroupsPictureIsToldInPartsAndEndsWithItsClient() {

@@ -47,7 +47,10 @@ import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Timeout;
 
-/** What tests of the API's port under TLS begin with: real certificates, accounts and limits. */
+/**
+ * Base class for tests of the API port with TLS. Sets up real certificates, accounts and client
+ * limits.
+ */
 @Timeout(120)
 public abstract class GuardedPort {
   public final Instant tomorrow = Instant.now().plus(Duration.ofDays(1));
@@ -76,7 +79,7 @@ public abstract class GuardedPort {
     server.ready(true);
   }
 
-  /** Another port before the same state, which is not ready yet. */
+  /** Starts another server on the same state. The server is not marked as ready. */
   ApiServer start(ClientLimits limits) throws Exception {
     TrustSettings trust =
         new TrustSettings(

@@ -94,7 +94,8 @@ final class HandoverWireTest extends AdminTest {
     assertThat(holder().getStopping()).isTrue();
     assertThat(lastEvent().getText())
         .isEqualTo(
-            "a was asked to finish its work and release group g slot 0 to b for a switchover.");
+            "a was asked to finish its work and release group g slot 0 to b because of a"
+                + " switchover.");
   }
 
   @Test

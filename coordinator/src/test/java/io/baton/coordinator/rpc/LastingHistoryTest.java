@@ -21,7 +21,10 @@ import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** What a reader of history is told where the newest events are all another's. */
+/**
+ * Tests reading a group's retained history after unrelated events have pushed its events out of the
+ * recent history.
+ */
 class LastingHistoryTest {
   private final FakeApi api = new FakeApi().founded();
 

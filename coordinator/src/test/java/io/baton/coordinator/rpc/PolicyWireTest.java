@@ -42,7 +42,7 @@ import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
 
-/** What operators steer a group's policy with. Long for its cases; each test stands alone. */
+/** Tests the admin calls that configure and operate a group's failover policy. */
 final class PolicyWireTest extends AdminTest {
 
   // ------------------------------------------------------------------ validate_only
@@ -282,7 +282,7 @@ final class PolicyWireTest extends AdminTest {
         .toList();
   }
 
-  // ------------------------------------------------------------------ orders
+  // ------------------------------------------------------------------ operator commands
 
   @Test
   void aLeaseTellsWhetherAnOperatorChoseItsHolder() {

@@ -9,7 +9,7 @@ import java.util.Objects;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.jspecify.annotations.Nullable;
 
-/** What a client got on a stream. */
+/** Collects the messages and the final status that a client receives on a stream. */
 class Received<T> implements StreamObserver<T> {
   final List<T> values = new CopyOnWriteArrayList<>();
   volatile boolean completed;
@@ -30,7 +30,7 @@ class Received<T> implements StreamObserver<T> {
     completed = true;
   }
 
-  /** Waits for the stream to fail. */
+  /** Waits for the stream to fail, and returns the failure. */
   Failure failure() {
     await().until(() -> error != null);
     return Failure.of(Objects.requireNonNull(error));

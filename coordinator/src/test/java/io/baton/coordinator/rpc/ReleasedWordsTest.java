@@ -11,7 +11,10 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
-/** What programs read in answers though the contract calls it text, and what a new group is. */
+/**
+ * Checks that released event types, rule names and group defaults are unchanged. Programs depend on
+ * the names, although the gRPC API declares them as plain strings.
+ */
 class ReleasedWordsTest {
   private final Set<String> offered = new TreeSet<>();
 

@@ -40,7 +40,7 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** What an agent's stream answers, over the wire. Long for its cases; each test stands alone. */
+/** Tests agent session streams and watches over gRPC. */
 class SessionWireTest extends WireTest {
   private final Received<CoordinatorMessage> answers = new Received<>();
 
@@ -249,7 +249,7 @@ class SessionWireTest extends WireTest {
     await().until(() -> api.closedStreams == 1);
   }
 
-  /** Hundreds of groups: all of it is told at once, before the agent can have read any of it. */
+  /** The views of all groups are sent in one burst, before the agent can read any of them. */
   @Test
   void anAgentOfManyGroupsIsNotCutOff() {
     Unread slow = new Unread();
@@ -268,7 +268,10 @@ class SessionWireTest extends WireTest {
     await().until(() -> slow.values.size() > groups);
   }
 
-  /** Far more than may be unread, were they messages like any other. */
+  /**
+   * Sends far more views than the limit on unread messages, which would close the stream if views
+   * were not coalesced.
+   */
   @Test
   void ofTheViewsThatAnAgentHasNotReadOnlyTheNewestIsKept() {
     Unread slow = new Unread();
@@ -367,7 +370,7 @@ class SessionWireTest extends WireTest {
     assertThat(negative.failure().detail().getField()).isEqualTo("from_revision");
   }
 
-  /** Takes nothing until it is told to. */
+  /** A client that reads only the first message until the test requests more. */
   private static final class Unread extends Received<CoordinatorMessage>
       implements ClientResponseObserver<AgentMessage, CoordinatorMessage> {
     private volatile @Nullable ClientCallStreamObserver<AgentMessage> call;

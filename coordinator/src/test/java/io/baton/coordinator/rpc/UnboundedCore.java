@@ -2,7 +2,7 @@ package io.baton.coordinator.rpc;
 
 import java.util.concurrent.Executor;
 
-/** A core thread's queue that is never full. */
+/** A core thread queue that is never full. */
 public record UnboundedCore(Executor thread) implements CoreQueue {
   @Override
   public boolean offer(Runnable work) {

@@ -26,7 +26,10 @@ import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 
-/** A real server on a real port, with a coordinator behind it that applies at once. */
+/**
+ * Base class for tests that call a real gRPC server on a loopback port. The server is backed by a
+ * {@link FakeApi}, which applies commands immediately.
+ */
 public abstract class WireTest {
   static final CoordinatorIdentity IDENTITY = new CoordinatorIdentity("prod", "n1", "1.2", 3_500);
   static final long SECONDS = 10;
@@ -84,7 +87,7 @@ public abstract class WireTest {
     }
   }
 
-  /** A failed call: its status and the detail from its trailer. */
+  /** The status of a failed call and the error detail from its trailer. */
   record Failure(Status.Code status, ErrorDetail detail, String description) {
     static Failure of(Throwable thrown) {
       Metadata trailers = Objects.requireNonNull(Status.trailersFromThrowable(thrown));
@@ -101,7 +104,10 @@ public abstract class WireTest {
     return Failure.of(catchThrowableOfType(StatusRuntimeException.class, call));
   }
 
-  /** The call is refused as INVALID_ARGUMENT for this field, and nothing was submitted. */
+  /**
+   * Asserts that the call fails with INVALID_ARGUMENT for the given field, and that no command was
+   * submitted.
+   */
   void assertInvalid(String field, ThrowingCallable call) {
     Failure failure = failure(call);
     assertThat(failure.status()).as(field).isEqualTo(Status.Code.INVALID_ARGUMENT);

@@ -32,8 +32,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Random writes and reads, beside snapshots that are taken on another thread, against lists in
- * memory; then a restart from the last snapshot.
+ * Compares the store with an in-memory model under random writes and reads. Snapshots are taken
+ * concurrently on another thread, and the store occasionally restarts from the newest one.
  */
 @Tag("long")
 class HistoryModelTest {
@@ -58,7 +58,7 @@ class HistoryModelTest {
     }
   }
 
-  /** What history should hold. */
+  /** The expected contents of the history. */
   private static final class Model {
     final List<HistoryEvent> events = new ArrayList<>();
     final List<HistoryEvent> lasting = new ArrayList<>();
@@ -184,7 +184,7 @@ class HistoryModelTest {
       saving = CompletableFuture.supplyAsync(draft::publish);
     }
 
-    /** Begins again at the last snapshot. */
+    /** Reopens the store from the newest snapshot and resets the model to match. */
     private void restart() throws IOException {
       saving.join();
       store.close();
@@ -199,16 +199,16 @@ class HistoryModelTest {
       int limit = 1 + random.nextInt(30);
       String group = oneOf(GROUPS);
       assertThat(store.eventsFrom(from, limit))
-          .as("seed %d, from %d", seed, from)
+          .as("seed %d, events from %d", seed, from)
           .isEqualTo(ascending(model.events(), from, limit));
       assertThat(store.eventsBackFrom(from, limit))
-          .as("seed %d, back from %d", seed, from)
+          .as("seed %d, events back from %d", seed, from)
           .isEqualTo(descending(model.events(), from, limit));
       assertThat(store.lastingFrom(group, from, limit))
-          .as("seed %d, lasting of '%s' from %d", seed, group, from)
+          .as("seed %d, retained events of '%s' from %d", seed, group, from)
           .isEqualTo(ascending(model.lasting(group), from, limit));
       assertThat(store.lastingBackFrom(group, from, limit))
-          .as("seed %d, lasting of '%s' back from %d", seed, group, from)
+          .as("seed %d, retained events of '%s' back from %d", seed, group, from)
           .isEqualTo(descending(model.lasting(group), from, limit));
     }
 

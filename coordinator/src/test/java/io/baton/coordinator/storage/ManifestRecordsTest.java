@@ -15,17 +15,18 @@ import org.rocksdb.Options;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
 
-/** Against what RocksDB itself writes. */
+/** Tests the MANIFEST check against a file that RocksDB has written. */
 final class ManifestRecordsTest {
   private static final int KEY_BYTES = 1_500;
 
-  /** Where no header fits any more. */
+  /** The padding at the end of the first block, which is too short for a record header. */
   private static final int REST_OF_BLOCK_BYTES = 4;
 
   private static byte[] manifest;
 
   /**
-   * Its first block ends with a rest, its second within a record: every key is in its record twice.
+   * Writes a MANIFEST whose first block ends with padding and whose second block ends in the middle
+   * of a record. The size calculation relies on each key appearing twice in its record.
    */
   @BeforeAll
   static void write(@TempDir Path directory) throws IOException, RocksDBException {

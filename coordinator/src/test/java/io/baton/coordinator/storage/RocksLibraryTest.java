@@ -19,7 +19,8 @@ class RocksLibraryTest {
   @TempDir Path directory;
 
   /**
-   * Found by the fault suite: its coordinators left 13 GB of libraries in the temporary directory.
+   * Regression test: coordinators that the fault tests had killed left 13 GB of extracted libraries
+   * in the temporary directory.
    */
   @Test
   void aProcessThatIsKilledLeavesNoLibraryBehind() throws Exception {
@@ -50,7 +51,7 @@ class RocksLibraryTest {
     }
   }
 
-  /** A limit on the size of files looks to a program as a full disk does. */
+  /** Simulates a full disk with a file size limit. */
   @Test
   void aTemporaryDirectoryWithoutRoomIsNamedWithTheWayOut() throws Exception {
     Path temporary = Files.createDirectory(directory.resolve("tmp"));
@@ -91,7 +92,7 @@ class RocksLibraryTest {
     }
   }
 
-  /** Opens a store, and ends as if by SIGKILL: without shutdown hooks. */
+  /** Opens a store and then halts without running shutdown hooks, as if killed by SIGKILL. */
   static final class Killed {
     public static void main(String[] args) throws IOException {
       FaultHandler faults = IllegalStateException::new;

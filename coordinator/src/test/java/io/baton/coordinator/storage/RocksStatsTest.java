@@ -6,7 +6,10 @@ import io.baton.coordinator.service.StoreStats;
 import java.io.IOException;
 import org.junit.jupiter.api.Test;
 
-/** A property that RocksDB does not know reads as -1, so only a test notices a wrong name. */
+/**
+ * Checks the RocksDB property names. An unknown property reads as -1, so a wrong name would
+ * otherwise go unnoticed.
+ */
 final class RocksStatsTest extends StoreOnDisk {
   @Test
   void rocksDbTellsEveryFigure() throws IOException {

@@ -25,7 +25,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What the store keeps and forgets: state, snapshots and history. */
+/** Tests how the store saves and discards state, snapshots and history. */
 final class RocksStoreTest extends StoreOnDisk {
   private static final HardLinks NO_LINKS =
       (name, file) -> {
@@ -61,7 +61,7 @@ final class RocksStoreTest extends StoreOnDisk {
     assertThat(reopen().entities()).contains(session(1, 11));
   }
 
-  /** The core thread freezes the state, and must not wait for a disk. */
+  /** The core thread creates the draft, and it must never wait for the disk. */
   @Test
   void aFrozenStateIsNotOnTheDiskYet() throws IOException {
     write(3, session(1, 10));
@@ -146,7 +146,10 @@ final class RocksStoreTest extends StoreOnDisk {
     assertThat(reopen().entities()).contains(session(1, 12));
   }
 
-  /** RocksDB writes new tables once more after the first snapshot that holds them. */
+  /**
+   * RocksDB rewrites new SST files once more after the first snapshot that contains them, so
+   * sharing starts with a later snapshot.
+   */
   @Test
   void snapshotsShareTheirTables() throws IOException {
     snapshotOfHistory();

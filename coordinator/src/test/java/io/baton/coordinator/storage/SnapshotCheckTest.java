@@ -41,7 +41,7 @@ final class SnapshotCheckTest {
     }
   }
 
-  /** RocksDB 11.8 reads for ever where the third bit of a record's type turned round. */
+  /** RocksDB 11.8 loops forever if the third bit of a MANIFEST record's type is flipped. */
   @Test
   void aBitThatTurnedRoundInWhatNamesTheTablesIsSeen() throws IOException {
     for (Path file : files("CURRENT|MANIFEST-\\d+")) {
@@ -51,7 +51,10 @@ final class SnapshotCheckTest {
     }
   }
 
-  /** The places where this bit may turn round without a word. */
+  /**
+   * Flips the given bit in each byte of the file in turn, and returns the positions at which the
+   * check did not detect it.
+   */
   private List<String> unseen(Path file, int bit) throws IOException {
     List<String> unseen = new ArrayList<>();
     byte[] whole = Files.readAllBytes(file);
@@ -73,7 +76,7 @@ final class SnapshotCheckTest {
       SnapshotCheck.verify(snapshot);
       return true;
     } catch (IOException damaged) {
-      assertThat(damaged).hasMessageContaining("is damaged");
+      assertThat(damaged).hasMessageContaining("is corrupt");
       return false;
     }
   }

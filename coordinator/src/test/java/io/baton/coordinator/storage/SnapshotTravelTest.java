@@ -19,7 +19,7 @@ import org.assertj.core.api.ThrowableAssert;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A snapshot goes to another coordinator whole, or not at all. */
+/** Checks that a snapshot is transferred to another coordinator either intact or not at all. */
 final class SnapshotTravelTest extends StoreOnDisk {
   @Test
   void aSnapshotTravels(@TempDir Path elsewhere) throws IOException {
@@ -52,7 +52,10 @@ final class SnapshotTravelTest extends StoreOnDisk {
     assertNamedWithTheWayBack(this::reopen);
   }
 
-  /** Torture found it (seed 2026): one rotten bit went with the snapshot to two others. */
+  /**
+   * Regression test (torture seed 2026): a flipped bit spread to two other coordinators through a
+   * snapshot.
+   */
   @Test
   void aDamagedSnapshotIsNotSent() throws IOException {
     snapshotOfHistory();
@@ -70,7 +73,10 @@ final class SnapshotTravelTest extends StoreOnDisk {
     assertThat(directory.resolve("snapshots")).isDirectoryNotContaining("glob:**.tmp");
   }
 
-  /** Reading a directory is an error of reading, as for want of descriptors. */
+  /**
+   * Replaces an SST file with a directory to cause a read error, like the one caused by a lack of
+   * file descriptors.
+   */
   @Test
   void aSnapshotThatCantBeReadNowIsNotSentAndEndsNothing() throws IOException {
     snapshotOfHistory();
@@ -80,7 +86,7 @@ final class SnapshotTravelTest extends StoreOnDisk {
 
     assertThatThrownBy(store::openNewest)
         .isInstanceOf(IOException.class)
-        .hasMessageContaining("can't be read");
+        .hasMessageContaining("cannot read or copy");
 
     Files.delete(table);
     Files.move(aside, table);
@@ -97,7 +103,7 @@ final class SnapshotTravelTest extends StoreOnDisk {
         SnapshotStore.Outgoing whole = store.openNewest().orElseThrow()) {
       assertThatThrownBy(() -> send(without(missing, whole), other))
           .isInstanceOf(IOException.class)
-          .hasMessageContaining("damaged");
+          .hasMessageContaining("corrupt");
       assertThat(other.newest()).isEmpty();
       assertThat(elsewhere.resolve("snapshots")).isEmptyDirectory();
     }
@@ -134,7 +140,7 @@ final class SnapshotTravelTest extends StoreOnDisk {
 
       assertThatThrownBy(() -> send(outgoing, other))
           .isInstanceOf(IOException.class)
-          .hasMessageContaining("damaged");
+          .hasMessageContaining("corrupt");
       assertThat(other.newest()).isEmpty();
       assertThat(elsewhere.resolve("snapshots")).isEmptyDirectory();
     }
@@ -155,7 +161,7 @@ final class SnapshotTravelTest extends StoreOnDisk {
         .hasMessageContaining("new id");
   }
 
-  /** In place, so that whoever has the file open sees it. */
+  /** Flips a bit in place, so that readers that already have the file open see the change. */
   private static void flip(Path file, int position) throws IOException {
     try (FileChannel channel = FileChannel.open(file, READ, WRITE)) {
       ByteBuffer one = ByteBuffer.allocate(1);

@@ -25,7 +25,10 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A store on a real disk, with a state beside it: what tests of its parts share. */
+/**
+ * Base class for tests that use a real store on disk, together with an in-memory state to take
+ * snapshots of.
+ */
 abstract class StoreOnDisk {
   static final FaultHandler FAULTS = IllegalStateException::new;
 

@@ -16,7 +16,7 @@ final class CrossSiteProtectionTest {
   @CsvSource(
       textBlock =
           """
-          # tls, Host,                  Origin,                   Sec-Fetch-Site, a file, data
+          # tls, Host,                  Origin,                   Sec-Fetch-Site, file status, API status
           false, 10.0.0.1:7001,         '',                       '',          200, 200
           false, '[::1]:7001',          '',                       none,        200, 200
           false, localhost,             http://localhost,         '',          200, 200

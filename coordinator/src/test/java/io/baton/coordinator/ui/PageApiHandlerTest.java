@@ -25,9 +25,14 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** What the page's calls add to the API's: short lists, and no late orders. */
+/**
+ * Tests the limits that the status page adds to the API: small pages, and a timeout for queued
+ * commands.
+ */
 final class PageApiHandlerTest {
-  /** None, one that the API allows, and the largest that can be written. */
+  /**
+   * No limit, the largest limit that the API allows, and the largest value that the field can hold.
+   */
   private static final List<String> LARGE_LIMITS = List.of("0", "1000", "4294967295");
 
   private final FakeCoordinator coordinator;
@@ -115,7 +120,10 @@ final class PageApiHandlerTest {
     return ask("ListMembers", "{page:{" + page + "}}", System.nanoTime());
   }
 
-  /** The JSON may leave out quotes. */
+  /**
+   * Calls the page's API and returns the response. The JSON is parsed leniently, so it may omit
+   * quotes.
+   */
   private JsonObject ask(String call, String json, long arrivedNanos) {
     RouteRequest request =
         new RouteRequest(

@@ -13,7 +13,7 @@ import io.baton.proto.v1.StopKind;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** What the page is told about handovers. */
+/** Tests the JSON that describes handovers to the status page. */
 final class PageJsonTest {
   @Test
   void aFailoverBeginsWithTheHoldersLastWord() {

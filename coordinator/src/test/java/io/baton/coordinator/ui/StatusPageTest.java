@@ -48,7 +48,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The page's port before the real API and its gate, with real certificates and accounts. */
+/**
+ * Tests the status page's HTTP port against the real API and authentication, with real certificates
+ * and accounts.
+ */
 @Timeout(120)
 final class StatusPageTest {
   private static final SocketFactory PLAIN = SocketFactory.getDefault();
@@ -93,7 +96,7 @@ final class StatusPageTest {
   void onlyViewersAndAboveSeeAnything() throws Exception {
     SocketFactory agent = tls("web-1");
     assertThat(get(PLAIN, "/ui/api/stream")).contains(" 401 ");
-    assertThat(get(agent, "/ui/api/stream")).contains(" 403 ", "this takes viewer");
+    assertThat(get(agent, "/ui/api/stream")).contains(" 403 ", "requires the role viewer");
     assertThat(post(agent, "ListMembers", JSON, "{}")).contains(" 403 ");
     assertThat(post(PLAIN, "ListEvents", JSON + token("viewer"), "{}")).contains(" 401 ");
     assertThat(post(tls(), "ListEvents", JSON + token("nobody"), "{}")).contains(" 401 ");
@@ -139,9 +142,9 @@ final class StatusPageTest {
     SocketFactory operator = tls("operator");
     assertThat(drain(tls(), "")).contains(" 403 ", "read-only");
     assertThat(drain(PLAIN, token("operator"))).contains(" 403 ", "read-only");
-    assertThat(drain(tls(), token("viewer"))).contains(" 403 ", "this takes operator");
+    assertThat(drain(tls(), token("viewer"))).contains(" 403 ", "requires the role operator");
     assertThat(drain(operator, "Origin: https://other.example\r\n"))
-        .contains(" 403 ", "other site");
+        .contains(" 403 ", "cross-site requests");
     assertThat(post(operator, "Drain", "Content-Type: text/plain\r\n", order())).contains(" 415 ");
     assertThat(get(operator, "/ui/api/Drain")).contains(" 405 ");
     assertThat(post(operator, "DeleteGroup", JSON, "{}")).contains(" 404 ");
@@ -179,15 +182,17 @@ final class StatusPageTest {
     assertThat(drain(tls(), token("operator"))).contains(" 200 ");
 
     leader.apply(grant("operator", Account.Role.VIEWER));
-    assertThat(drain(tls(), token("operator"))).as("the leader judges").contains(" 403 ");
-    assertThat(drain(operator, "")).contains(" 503 ", "is behind");
+    assertThat(drain(tls(), token("operator")))
+        .as("the leader authorizes the request")
+        .contains(" 403 ");
+    assertThat(drain(operator, "")).contains(" 503 ", "is behind the leader");
     assertThat(actors())
         .containsExactly(
             "coordinator-n1 (certificate) as operator (certificate) as page",
             "operator (token) as page");
   }
 
-  // ------------------------------------------------------------------ the coordinators
+  // ------------------------------------------------------------------ coordinators
 
   private FakeCoordinator secured(String id) throws IOException {
     FakeCoordinator coordinator =
@@ -207,7 +212,7 @@ final class StatusPageTest {
     return new AccessCommand.GrantAccess(new Account(name, role, List.of(), "", Tokens.hash(name)));
   }
 
-  /** Requests go to its page from now on. */
+  /** Starts a status page for the coordinator, and directs all later requests to it. */
   private void serve(FakeCoordinator coordinator, TrustSettings its) throws IOException {
     ManagedChannel toLeader =
         new Dialer(its.outward())
@@ -241,7 +246,7 @@ final class StatusPageTest {
     return one;
   }
 
-  // ------------------------------------------------------------------ the visitors
+  // ------------------------------------------------------------------ clients
 
   private SocketFactory tls(String... certified) throws Exception {
     SslContextBuilder builder =
@@ -290,7 +295,10 @@ final class StatusPageTest {
         new InputStreamReader(socket.getInputStream(), StandardCharsets.UTF_8));
   }
 
-  /** Of a stream no more than its beginning, so that one which should not be there fails a test. */
+  /**
+   * Reads a response up to its first server-sent event, so that an unexpected stream fails the test
+   * instead of blocking it.
+   */
   private static String all(BufferedReader answer) {
     return answer
         .lines()
@@ -298,10 +306,10 @@ final class StatusPageTest {
         .collect(Collectors.joining("\n"));
   }
 
-  /** The data of the next event of that name. */
+  /** Returns the data line of the next server-sent event with the given name. */
   private static String next(BufferedReader stream, String name) throws IOException {
     for (int lines = 0; !("event: " + name).equals(stream.readLine()); lines++) {
-      assertThat(lines).as("lines without an event " + name).isLessThan(100);
+      assertThat(lines).as("lines read while waiting for event " + name).isLessThan(100);
     }
     return stream.readLine();
   }

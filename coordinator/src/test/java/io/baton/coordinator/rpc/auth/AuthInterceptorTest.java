@@ -36,7 +36,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Who is who, and what each role may do. */
+/** Tests authentication, and the permissions of each role. */
 final class AuthInterceptorTest extends GuardedPort {
   AuthInterceptorTest(@TempDir Path directory) throws Exception {
     super(directory);
@@ -52,12 +52,13 @@ final class AuthInterceptorTest extends GuardedPort {
         foreign.resolve("ca.crt"),
         StandardCopyOption.REPLACE_EXISTING);
 
-    refused("UNAUTHENTICATED", "speaks TLS", () -> admin(Credentials.NONE).listGroups(LIST));
-    refused("UNAUTHENTICATED", "shows a certificate", () -> admin(token("")).listGroups(LIST));
+    refused("UNAUTHENTICATED", "requires TLS", () -> admin(Credentials.NONE).listGroups(LIST));
+    refused(
+        "UNAUTHENTICATED", "with a client certificate", () -> admin(token("")).listGroups(LIST));
     refused("UNAUTHENTICATED", "token is unknown", () -> admin(token("guess")).listGroups(LIST));
     refused(
         "UNAUTHENTICATED",
-        "authority that is trusted",
+        "not a client certificate from a trusted CA",
         () -> admin(Credentials.in(foreign)).listGroups(LIST));
   }
 
@@ -102,8 +103,8 @@ final class AuthInterceptorTest extends GuardedPort {
             .setSelector(host)
             .build();
     var viewer = admin(token("secret"));
-    refused("PERMISSION_DENIED", "takes operator", () -> viewer.forceHandover(force));
-    refused("PERMISSION_DENIED", "takes operator", () -> viewer.abortHandover(abort));
+    refused("PERMISSION_DENIED", "requires the role operator", () -> viewer.forceHandover(force));
+    refused("PERMISSION_DENIED", "requires the role operator", () -> viewer.abortHandover(abort));
 
     var operator = admin(issued("operator", tomorrow));
     assertThat(operator.forceHandover(force).getForced()).isZero();
@@ -126,33 +127,33 @@ final class AuthInterceptorTest extends GuardedPort {
     assertThat(api.state.refusal(new AccessCommand.RevokeAccess("web-stolen"))).isNotNull();
     refused(
         "PERMISSION_DENIED",
-        "takes viewer",
+        "requires the role viewer",
         () -> admin(issued("web-1", tomorrow)).listGroups(LIST));
     refused(
         "PERMISSION_DENIED",
-        "takes operator",
+        "requires the role operator",
         () -> admin(token("secret")).createGroup(create("mine")));
     ManagedChannel operator = channel(issued("operator", tomorrow));
     refused(
         "PERMISSION_DENIED",
-        "takes admin",
+        "requires the role admin",
         () ->
             LoggingServiceGrpc.newBlockingStub(operator)
                 .setLogLevels(SetLogLevelsRequest.getDefaultInstance()));
     refused(
         "PERMISSION_DENIED",
-        "takes admin",
+        "requires the role admin",
         () ->
             BackupServiceGrpc.newBlockingStub(operator)
                 .saveBackup(SaveBackupRequest.getDefaultInstance())
                 .next());
     refused(
         "PERMISSION_DENIED",
-        "is no coordinator",
+        "is not a coordinator",
         () -> PeerGrpc.newBlockingStub(operator).describe(DescribeRequest.getDefaultInstance()));
     refused(
         "PERMISSION_DENIED",
-        "no agent of group mail",
+        "not authorized for group mail",
         () ->
             WatchServiceGrpc.newBlockingStub(channel(issued("web-1", tomorrow)))
                 .watchGroup(WatchGroupRequest.newBuilder().setGroup("mail").build())

@@ -30,7 +30,7 @@ import org.junit.jupiter.api.Test;
 final class DoctorEndpointTest {
   private final FakeApi api = new FakeApi().founded();
 
-  /** Has a way to whomever it is given. */
+  /** Returns fixed results, with one probe result for each coordinator that it is given. */
   private static final class Echo implements Diagnostics {
     @Override
     public CompletableFuture<Disk> disk() {

@@ -44,7 +44,10 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** What the wire says is what the state has. Long for its cases; each test stands alone. */
+/**
+ * Tests the conversion between the coordinator's own types and the protobuf messages of the gRPC
+ * API.
+ */
 class CodecTest {
   private static final LeaderHint HINT = new LeaderHint(2, "n2", "h:1");
   private final CoordinatorMessageCodec codec = new CoordinatorMessageCodec(new FakeApi());
@@ -119,13 +122,13 @@ class CodecTest {
             new RequestFailure.Replaced("a newer stream"));
 
     assertThat(refusals.stream().map(Object::getClass).collect(Collectors.toSet()))
-        .as("all there are")
+        .as("all subtypes of RequestFailure")
         .containsExactlyInAnyOrder(RequestFailure.class.getPermittedSubclasses());
     for (RequestFailure refusal : refusals) {
       assertThat(GrpcErrors.detail(refusal).getMessage()).isNotEmpty();
     }
     assertThat(GrpcErrors.detail(new RequestFailure.NotLeader(LeaderHint.NONE)).getMessage())
-        .contains("no coordinator leader is known");
+        .contains("no coordinator leader is currently known");
   }
 
   @Test
@@ -199,7 +202,7 @@ class CodecTest {
             new ToAgent.Leader(HINT));
 
     assertThat(messages.stream().map(Object::getClass).collect(Collectors.toSet()))
-        .as("all that are sent by themselves")
+        .as("all subtypes of ToAgent")
         .containsExactlyInAnyOrder(ToAgent.class.getPermittedSubclasses());
     Map<CoordinatorMessage.MessageCase, CoordinatorMessage> byCase =
         messages.stream()
@@ -227,7 +230,7 @@ class CodecTest {
     assertThat(active(4, "n1:80").getMetadataMap()).hasSize(1);
   }
 
-  /** One of the three thousand active members of a view. */
+  /** Encodes a view with 3,000 identical active members and returns the first of them. */
   private io.baton.proto.v1.ActiveMember active(int metadata, String address) {
     ToAgent.Active active =
         new ToAgent.Active(0, 1, "m", address, Map.of("k", "v".repeat(metadata)), true);
@@ -245,11 +248,11 @@ class CodecTest {
       }
     }
     assertThat(EventText.of(event(HistoryEvent.Type.LEASE_REVOKED, Cause.SWITCHOVER)))
-        .isEqualTo("db-1 was told to give up group orders slot 0 for a switchover.");
+        .isEqualTo("db-1 was ordered to give up group orders slot 0 because of a switchover.");
     assertThat(EventText.of(event(HistoryEvent.Type.LEASE_GRANTED, Cause.SESSION_EXPIRED)))
         .isEqualTo(
-            "Epoch 6 of group orders slot 0 was granted to db-1 after db-0 because its session was"
-                + " silent for the TTL.");
+            "db-1 was granted the lease on group orders slot 0 (epoch 6) after db-0 lost the slot"
+                + " because the session was not renewed within the TTL.");
   }
 
   @Test
@@ -303,14 +306,14 @@ class CodecTest {
 
     assertThat(EventText.of(started(seen)))
         .isEqualTo(
-            "db-1 is active for group orders slot 0. Failover from db-0 (session expired, silent"
-                + " 5.06 s): detected +0 ms, decided +0 ms, freed +0 ms, granted +12 ms, active"
-                + " +340 ms.");
+            "db-1 is active for group orders slot 0. Failover from db-0 (session expired, no"
+                + " renewal for 5.06 s). Timeline: detected +0 ms, decided +0 ms, freed +0 ms,"
+                + " granted +12 ms, active +340 ms.");
     assertThat(EventText.of(started(ordered)))
         .endsWith(
-            "Failover from db-0 (failover, \"disk: 12 MB free\", ordered by ann@ops: upgrade, ended"
-                + " forced, failed attempts: 2): detected +0 ms, decided +60000 ms, freed +65000"
-                + " ms, granted +64999 ms, active -1 ms.");
+            "Failover from db-0 (failover, \"disk: 12 MB free\", requested by ann@ops: upgrade,"
+                + " lease ended: forced, failed attempts: 2). Timeline: detected +0 ms, decided"
+                + " +60000 ms, freed +65000 ms, granted +64999 ms, active -1 ms.");
     Event wire = EventCodec.encode(started(ordered));
     assertThat(wire.getHandover())
         .isEqualTo(

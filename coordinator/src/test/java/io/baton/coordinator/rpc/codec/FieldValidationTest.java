@@ -13,7 +13,10 @@ class FieldValidationTest {
     assertThat(FieldValidation.address("f", address)).isEqualTo(address);
   }
 
-  /** Some of these make a client of gRPC throw, or dial what is no host. */
+  /**
+   * Some of these addresses would make a gRPC client throw, or connect to something that is not a
+   * host.
+   */
   @ParameterizedTest
   @ValueSource(
       strings = {
@@ -36,6 +39,7 @@ class FieldValidationTest {
   void anythingElseIsRefused(String address) {
     assertThatThrownBy(() -> FieldValidation.address("f", address))
         .isInstanceOf(InvalidRequestException.class)
-        .hasMessageContaining(address.isEmpty() ? "is missing" : "is not host:port");
+        .hasMessageContaining(
+            address.isEmpty() ? "is missing" : "is not a valid host:port address");
   }
 }
