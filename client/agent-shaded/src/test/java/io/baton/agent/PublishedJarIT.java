@@ -31,7 +31,10 @@ import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Test;
 import org.slf4j.Logger;
 
-/** Looks into what services get, as the build has just made it. */
+/**
+ * Tests the shaded agent jar that the build has just produced, which is the artifact that services
+ * depend on.
+ */
 class PublishedJarIT {
   private static final Path JAR = Path.of(System.getProperty("baton.agent.jar"));
   private static final Path POM = Path.of(System.getProperty("baton.agent.pom"));
@@ -129,7 +132,11 @@ class PublishedJarIT {
         .containsPattern("baton_build_info.*version=\"\\d");
   }
 
-  /** Status and body. The agent's only coordinator is a socket that never answers. */
+  /**
+   * Starts an agent with the given libraries on its class path, and returns the status code and
+   * body of its {@code /metrics} response. The agent's only coordinator is a socket that never
+   * responds.
+   */
   private static String metricsOfAnAgentBeside(List<Path> libraries) throws Exception {
     List<URL> urls =
         new ArrayList<>(List.of(JAR.toUri().toURL(), jarOf(Logger.class).toUri().toURL()));
@@ -167,7 +174,7 @@ class PublishedJarIT {
     return new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
   }
 
-  /** Which tries gRPC and protobuf out. */
+  /** Starts and closes a runtime, which exercises the shaded gRPC and protobuf classes. */
   private static void startRuntime(ClassLoader loader) throws Exception {
     Class<?> runtime = loader.loadClass("io.baton.agent.runtime.AgentRuntime");
     assertThat(runtime.getProtectionDomain().getCodeSource().getLocation())
@@ -186,7 +193,7 @@ class PublishedJarIT {
     }
   }
 
-  /** A byte a character. */
+  /** Reads a jar entry as ISO 8859-1, so that each byte becomes one character. */
   private static String read(JarFile jar, String name) throws IOException {
     try (InputStream bytes = jar.getInputStream(jar.getEntry(name))) {
       return new String(bytes.readAllBytes(), StandardCharsets.ISO_8859_1);

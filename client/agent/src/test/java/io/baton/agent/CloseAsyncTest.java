@@ -17,7 +17,10 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** The threads' side of {@link Agent#closeAsync}; CloseWithoutTimeoutTest has the protocol's. */
+/**
+ * Tests the threading of {@link Agent#closeAsync}. {@code CloseWithoutTimeoutTest} covers the
+ * protocol.
+ */
 @Timeout(30)
 final class CloseAsyncTest {
   private static AgentBuilder builder() {

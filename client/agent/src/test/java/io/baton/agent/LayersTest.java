@@ -10,7 +10,7 @@ import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
 
-/** The picture of the agent's packages, as the build sees it. */
+/** Enforces the allowed dependencies between the agent's packages. */
 @AnalyzeClasses(packages = "io.baton.agent", importOptions = DoNotIncludeTests.class)
 class LayersTest {
   @ArchTest

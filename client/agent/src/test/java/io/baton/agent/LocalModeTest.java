@@ -95,7 +95,10 @@ final class LocalModeTest {
     }
   }
 
-  /** Skips the time for which the member is no candidate; any call makes the agent notice. */
+  /**
+   * Waits for a listener call while advancing the clock past the member's candidacy backoff. Any
+   * call to the agent makes it read its clock.
+   */
   private void awaitCall(Agent agent, String call) {
     await()
         .pollInterval(Duration.ofMillis(10))

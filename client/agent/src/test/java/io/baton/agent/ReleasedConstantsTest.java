@@ -15,8 +15,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /**
- * Services count on the values of constants, and are compiled with some of them. The rest of the
- * released API is compared by japicmp.
+ * Checks that released public constants keep their values. Services rely on these values, and the
+ * compiler inlines some of them. japicmp checks the rest of the released API.
  */
 class ReleasedConstantsTest {
   private static final Path CLASSES = Path.of("target/classes");
@@ -41,7 +41,7 @@ class ReleasedConstantsTest {
 
     assertThat(Files.readAllLines(RELEASED))
         .filteredOn(promise -> !constants.contains(promise.substring(promise.indexOf(' ') + 1)))
-        .as("promised since the release named first, and gone or changed")
+        .as("released constants that were removed or changed, each with its first release")
         .isEmpty();
   }
 

@@ -10,7 +10,10 @@ import net.jqwik.api.constraints.IntRange;
 import org.junit.jupiter.api.Test;
 
 final class SlotsTest {
-  /** Other languages have to come to the same: CRC-32C of "123456789" is 0xE3069283. */
+  /**
+   * Clients in other languages must compute the same slot. The CRC-32C of "123456789" is
+   * 0xE3069283.
+   */
   @Test
   void aKeysSlotIsItsChecksumModuloTheSlots() {
     assertThat(Slots.of("123456789", 1_024)).isEqualTo((int) (0xE3069283L % 1_024));

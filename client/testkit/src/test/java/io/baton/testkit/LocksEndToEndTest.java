@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** Real agents take locks of a real coordinator. */
+/** Tests distributed locks with real agents and a real coordinator. */
 @ExtendWith(BatonExtension.class)
 @Timeout(60)
 final class LocksEndToEndTest {

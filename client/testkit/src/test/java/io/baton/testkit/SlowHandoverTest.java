@@ -31,7 +31,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Real agents and a real coordinator, with stops that take several times the TTL. */
+/**
+ * Tests handovers in which stopping takes several times the TTL, with real agents and a real
+ * coordinator.
+ */
 @Timeout(120)
 @Tag("long")
 final class SlowHandoverTest {
@@ -60,7 +63,7 @@ final class SlowHandoverTest {
     return cluster.agent(GROUP, "a");
   }
 
-  /** Starts the holder "a", and the standby "b". */
+  /** Starts the holder "a" and the standby "b", and returns the holder. */
   private Agent start(TestGroup group, AgentBuilder holder) {
     cluster.createGroup(GROUP, group);
     Agent agent = holder.start();
@@ -294,7 +297,7 @@ final class SlowHandoverTest {
 
     cluster.partition("a");
     cluster.turn(lease.remainingToStop());
-    a.ready(); // any call makes the agent look at its clock now
+    a.ready(); // any call makes the agent read its clock
     cluster.turn(TTL.dividedBy(25)); // two fifths of the margin
 
     eventually(work::wasInterrupted);

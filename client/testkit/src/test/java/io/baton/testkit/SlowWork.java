@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 
-/** Work that runs until the test finishes it or it is interrupted: a task, or a slow stop. */
+/** A task or slow stop that blocks until the test finishes it or its thread is interrupted. */
 final class SlowWork implements LeaseTask<RuntimeException>, RoleListener, ShardListener {
   static final Duration PATIENCE = Duration.ofSeconds(30);
 
@@ -30,7 +30,7 @@ final class SlowWork implements LeaseTask<RuntimeException>, RoleListener, Shard
     }
   }
 
-  /** Returns the lease under which it runs. */
+  /** Waits until the work has started, and returns the lease under which it runs. */
   Lease awaitBegun() {
     await().atMost(PATIENCE).until(begun::isDone);
     return begun.join();

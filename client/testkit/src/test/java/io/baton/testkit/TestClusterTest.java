@@ -120,7 +120,9 @@ final class TestClusterTest {
   void mistakesAreNamed(TestCluster cluster) {
     assertThatThrownBy(() -> cluster.switchover("reports", "nobody"))
         .hasMessageContaining("nobody");
-    assertThatThrownBy(() -> cluster.expire("nobody")).hasMessageContaining("no member");
-    assertThatThrownBy(() -> cluster.freeze("nobody")).hasMessageContaining("no clock");
+    assertThatThrownBy(() -> cluster.expire("nobody"))
+        .hasMessageContaining("is not a member of any group");
+    assertThatThrownBy(() -> cluster.freeze("nobody"))
+        .hasMessageContaining("its agent was not built with agent() or runtimeOf()");
   }
 }

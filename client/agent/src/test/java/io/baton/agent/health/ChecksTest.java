@@ -52,7 +52,8 @@ final class ChecksTest {
   void anyOtherHttpAnswerFailsWithItsStatus(int status) throws Exception {
     HttpServer server = answering(status);
     try {
-      assertThatThrownBy(Checks.http(uri(server))::run).hasMessageEndingWith("answers " + status);
+      assertThatThrownBy(Checks.http(uri(server))::run)
+          .hasMessageEndingWith("returned status " + status);
     } finally {
       server.stop(0);
     }
@@ -74,7 +75,7 @@ final class ChecksTest {
     return URI.create("http://127.0.0.1:" + server.getAddress().getPort() + "/health");
   }
 
-  /** As some do whose HTTP/2 is switched off. */
+  /** Some servers with HTTP/2 disabled reject every request that has an Upgrade header. */
   @Test
   void aServerThatRefusesToBeUpgradedPasses() throws Exception {
     HttpServer server = HttpServer.create(new InetSocketAddress(LOOPBACK, 0), 0);
@@ -105,7 +106,7 @@ final class ChecksTest {
     assertThatThrownBy(Checks.tcp("127.0.0.1", port)::run)
         .hasMessageContaining("127.0.0.1:" + port);
     assertThatThrownBy(Checks.tcp("no-such-host.invalid", port)::run)
-        .hasMessageContaining("there is no such host");
+        .hasMessageContaining("unknown host");
   }
 
   // ------------------------------------------------------------------ gRPC
@@ -123,7 +124,7 @@ final class ChecksTest {
       health.setStatus("orders", ServingStatus.SERVING);
       assertThatCode(check::run).doesNotThrowAnyException();
       health.setStatus("orders", ServingStatus.NOT_SERVING);
-      assertThatThrownBy(check::run).hasMessageEndingWith("answers NOT_SERVING");
+      assertThatThrownBy(check::run).hasMessageEndingWith("reports NOT_SERVING");
     } finally {
       server.shutdownNow().awaitTermination();
     }
@@ -141,7 +142,7 @@ final class ChecksTest {
       }
       assertThat(connections).hasValue(1);
       server.shutdownNow().awaitTermination();
-      for (int look = 0; look < 5; look++) { // enough for gRPC to wait for half a minute
+      for (int look = 0; look < 5; look++) { // enough for a gRPC backoff of about 30 s
         assertThatThrownBy(check::run).hasMessageContaining("UNAVAILABLE");
       }
       server = serving(port, connections);
@@ -151,7 +152,7 @@ final class ChecksTest {
     }
   }
 
-  /** It may have gone dead in silence, as where a firewall has forgotten it. */
+  /** The connection may have been dropped silently, for example by a firewall. */
   @Test
   void aGrpcConnectionThatLeftALookWithoutAnswerIsNotUsedAgain() throws Exception {
     AtomicLong connections = new AtomicLong();
@@ -159,7 +160,7 @@ final class ChecksTest {
     Check check = Checks.grpc("127.0.0.1:" + server.getPort(), "");
     try {
       check.run();
-      Thread.currentThread().interrupt(); // as each look is that takes too long
+      Thread.currentThread().interrupt(); // like a check that times out
       assertThatThrownBy(check::run).isInstanceOf(IOException.class);
       assertThat(Thread.interrupted()).isTrue();
       check.run();
@@ -173,7 +174,7 @@ final class ChecksTest {
   void aGrpcServiceIsAskedWithoutTheProxyOfTheVirtualMachine() throws Exception {
     ProxySelector before = ProxySelector.getDefault();
     Server server = serving(0, new AtomicLong());
-    // Nobody listens on port 1.
+    // Nothing listens on port 1.
     ProxySelector.setDefault(ProxySelector.of(new InetSocketAddress(LOOPBACK, 1)));
     try {
       assertThatCode(Checks.grpc("127.0.0.1:" + server.getPort(), "")::run)
@@ -214,7 +215,7 @@ final class ChecksTest {
     }
   }
 
-  /** Though gRPC has a scheme of that name. */
+  /** The host name {@code unix} must not be mistaken for gRPC's URI scheme of that name. */
   @Test
   void aGrpcServersNameIsAlwaysAHosts() {
     assertThatThrownBy(Checks.grpc("unix:80", "")::run)
@@ -228,9 +229,9 @@ final class ChecksTest {
   void aCommandPassesWithItsExitCodeAndFailsWithItsLastLine() {
     assertThatCode(Checks.command("true")::run).doesNotThrowAnyException();
     assertThatThrownBy(Checks.command("sh", "-c", "echo one; echo two >&2; echo; exit 3")::run)
-        .hasMessage("sh ended with 3: two");
+        .hasMessage("sh exited with code 3: two");
     assertThatThrownBy(Checks.command("sh", "-c", "seq 100000; exit 1")::run)
-        .hasMessage("sh ended with 1: 100000");
+        .hasMessage("sh exited with code 1: 100000");
     assertThatThrownBy(Checks.command("no-such-command-anywhere")::run)
         .hasMessageContaining("no-such-command-anywhere");
   }
@@ -261,7 +262,7 @@ final class ChecksTest {
     await().until(() -> !sleeper.isAlive());
   }
 
-  // ------------------------------------------------------------------ disk and movement
+  // ------------------------------------------------------------------ disk and progress
 
   @Test
   void aDiskPassesWhileItHasRoom(@TempDir Path directory) {
@@ -277,7 +278,7 @@ final class ChecksTest {
     nanos.addAndGet(100_000_000);
     assertThatCode(loop::run).doesNotThrowAnyException();
     nanos.addAndGet(1_000_000);
-    assertThatThrownBy(loop::run).hasMessage("has not moved for more than 100 ms");
+    assertThatThrownBy(loop::run).hasMessage("no progress for more than 100 ms");
     loop.moved();
     assertThatCode(loop::run).doesNotThrowAnyException();
   }

@@ -11,7 +11,10 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** {@code /proc/uptime} as the kernel writes it, and as containers put something in its place. */
+/**
+ * Tests the parsing of {@code /proc/uptime}, both as the kernel writes it and as container runtimes
+ * emulate it.
+ */
 class ProcUptimeTest {
   private static final long MILLI = 1_000_000L;
 
@@ -57,7 +60,8 @@ class ProcUptimeTest {
   }
 
   /**
-   * Some seconds of looks at clocks of each step: none is a suspension, and a true one is counted.
+   * Reads clocks of each resolution for a few seconds. No clock step may count as a suspension, but
+   * a real suspension must be added to the time.
    */
   @Test
   void noStepLooksLikeASuspension() throws IOException {

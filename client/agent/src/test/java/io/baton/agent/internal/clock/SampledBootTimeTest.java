@@ -11,7 +11,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** A clock whose file system may never answer. */
+/** Tests the sampling of a clock source whose reads may hang in the file system. */
 @Timeout(30)
 class SampledBootTimeTest {
   private static final long MILLI = 1_000_000L;
@@ -63,12 +63,14 @@ class SampledBootTimeTest {
               }
             })
         .isInstanceOf(IOException.class)
-        .hasMessageContaining("does not answer");
+        .hasMessageContaining("does not respond");
     hang.countDown();
     time.close();
   }
 
-  /** Between the two clocks, which made a suspension of what never was one. */
+  /**
+   * Regression test: a pause between reading the two clocks used to be mistaken for a suspension.
+   */
   @Test
   void aReaderThatIsHeldUpLooksAgain() throws IOException {
     AtomicInteger pauses = new AtomicInteger(2);

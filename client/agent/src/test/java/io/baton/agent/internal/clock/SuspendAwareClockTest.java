@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 
-/** Rule 12: what counts as a suspension. */
+/** Tests how the clock detects that the machine was suspended (protocol rule 12). */
 class SuspendAwareClockTest {
   private static final long MILLI = 1_000_000L;
 
@@ -17,7 +17,7 @@ class SuspendAwareClockTest {
   private final AtomicLong slept = new AtomicLong();
   private long pauseWhileReading;
 
-  /** Steps of 10 ms, like the kernel's. */
+  /** A boot clock with a resolution of 10 ms, like the kernel's. */
   private final BootTime bootTime =
       new BootTime() {
         @Override
@@ -69,9 +69,9 @@ class SuspendAwareClockTest {
     assertThat(second - first).isBetween(0L, after - before);
   }
 
-  // ------------------------------------------------------------------ clocks that fail
+  // ------------------------------------------------------------------ clock failures
 
-  /** Wall time, which somebody may set. */
+  /** The offset in nanoseconds by which the wall clock has been adjusted. */
   private final AtomicLong set = new AtomicLong();
 
   private final List<String> news = new ArrayList<>();
@@ -113,7 +113,7 @@ class SuspendAwareClockTest {
 
     assertThat(news)
         .containsExactly(
-            "the clock that counts suspensions can't be read, wall time takes its place");
+            "cannot read the clock that detects suspensions, falling back to the wall clock");
     slept.addAndGet(60_000 * MILLI);
     assertThat(witnessed.reading().suspensions()).isEqualTo(1);
   }
@@ -126,7 +126,7 @@ class SuspendAwareClockTest {
     assertThat(witnessed.nanos()).isEqualTo(before);
     assertThat(witnessed.reading()).isEqualTo(new AgentInstant(before, 1, 1));
     assertThat(news).singleElement().asString().contains("not connected");
-    assertThat(closed).as("nobody reads it any more").isTrue();
+    assertThat(closed).as("the failed clock source is closed").isTrue();
 
     slept.addAndGet(5_000 * MILLI);
 

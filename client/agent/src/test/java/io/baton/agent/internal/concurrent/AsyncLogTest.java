@@ -8,7 +8,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** A log that hangs holds nobody up. */
+/** Tests that a hanging log appender does not block the threads that log. */
 @Timeout(30)
 class AsyncLogTest {
   @Test

@@ -7,7 +7,10 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
 
-/** A lane outlives a pool that has no thread for a moment. */
+/**
+ * Tests that a {@code SerialExecutor} recovers after its pool was temporarily unable to start a
+ * thread.
+ */
 class SerialExecutorTest {
   @Test
   void aTaskThatWasRefusedAThreadRunsBeforeTheNextOne() {

@@ -10,26 +10,29 @@ import io.baton.agent.health.Verdict;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The worst of the service's word, its checks and its resync counts. */
+/**
+ * Tests that a member's readiness is the worst of three inputs: the readiness that the service set,
+ * the health checks and the resync state.
+ */
 final class ReadinessEvaluatorTest {
   @ParameterizedTest
   @CsvSource({
-    "READY,     WELL,    false, READY,     said",
-    "READY,     WELL,    true,  SYNCING,   is catching up",
+    "READY,     WELL,    false, READY,     service",
+    "READY,     WELL,    true,  SYNCING,   resync in progress",
     "READY,     UNKNOWN, false, SYNCING,   checks",
-    "READY,     UNKNOWN, true,  SYNCING,   is catching up",
+    "READY,     UNKNOWN, true,  SYNCING,   resync in progress",
     "READY,     ILL,     false, UNHEALTHY, checks",
     "READY,     ILL,     true,  UNHEALTHY, checks",
-    "SYNCING,   WELL,    false, SYNCING,   said",
-    "SYNCING,   UNKNOWN, true,  SYNCING,   said",
+    "SYNCING,   WELL,    false, SYNCING,   service",
+    "SYNCING,   UNKNOWN, true,  SYNCING,   service",
     "SYNCING,   ILL,     false, UNHEALTHY, checks",
-    "UNHEALTHY, WELL,    false, UNHEALTHY, said",
-    "UNHEALTHY, ILL,     true,  UNHEALTHY, said",
+    "UNHEALTHY, WELL,    false, UNHEALTHY, service",
+    "UNHEALTHY, ILL,     true,  UNHEALTHY, service",
   })
   void toldIs(Readiness said, Verdict.State checks, boolean resyncing, Readiness told, String why) {
     ReadinessEvaluator fitness =
         new ReadinessEvaluator(SYNCING, "", Verdict.WELL, false)
-            .said(said, "said")
+            .said(said, "service")
             .checks(new Verdict(checks, "checks"))
             .resyncing(resyncing);
 

@@ -13,7 +13,9 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** What a resync brought counts only if nothing has made it out of date. */
+/**
+ * Tests that the result of a resync is used only if it has not been invalidated in the meantime.
+ */
 @Timeout(30)
 class ResyncLoopTest {
   private static final Resync.Progress NOBODY =
@@ -34,7 +36,10 @@ class ResyncLoopTest {
     runtime.close();
   }
 
-  /** It succeeded, and its word has to wait for the lock under which the membership ends. */
+  /**
+   * The resync has succeeded, but its notification is waiting for the lock under which the
+   * membership ends.
+   */
   @Test
   void oneThatIsOutdatedAfterItsEndAndBeforeItsWordIsHeardDoesNotCount() throws Exception {
     CountDownLatch onItsWay = new CountDownLatch(1);

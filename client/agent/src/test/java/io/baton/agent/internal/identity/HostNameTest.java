@@ -9,7 +9,7 @@ import io.baton.agent.internal.runtime.AgentWithCoordinator;
 import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.Test;
 
-/** The host that a member reports. */
+/** Tests the host name that a member reports when it joins. */
 final class HostNameTest extends AgentWithCoordinator {
   private String reportedBy(AgentBuilder builder) {
     try (Agent agent = builder.start()) {

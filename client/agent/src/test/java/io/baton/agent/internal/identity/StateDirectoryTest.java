@@ -13,7 +13,10 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Rule 18: what proves that a predecessor is dead, and what does not. */
+/**
+ * Tests when a state directory proves that a member's previous process is dead, so that the
+ * restarted member does not have to wait for it (protocol rule 18).
+ */
 class StateDirectoryTest {
   @TempDir Path temp;
 
@@ -119,13 +122,15 @@ class StateDirectoryTest {
       assertThat(first.identity()).isNotEmpty();
       assertThatThrownBy(() -> StateDirectory.open(temp, true))
           .isInstanceOf(IllegalStateException.class)
-          .hasMessageContaining("in use by another agent of this process");
+          .hasMessageContaining("in use by another agent in this process");
       assertThat(lockFromAnotherProcess()).isEqualTo("locked by another");
     }
     assertThat(lockFromAnotherProcess()).isEqualTo("free");
   }
 
-  /** Asks as another process would. */
+  /**
+   * Tries to open the state directory from a child process, and returns the output of that process.
+   */
   private String lockFromAnotherProcess() throws Exception {
     Process process =
         new ProcessBuilder(
@@ -147,7 +152,7 @@ class StateDirectoryTest {
     }
   }
 
-  /** Another process that wants the same directory. */
+  /** A child process that tries to open the state directory and prints the outcome. */
   static final class LockProbe {
     private LockProbe() {}
 

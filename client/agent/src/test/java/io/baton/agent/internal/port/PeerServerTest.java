@@ -24,7 +24,10 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Connections to a member's peer port are bounded, and strangers' don't count against members'. */
+/**
+ * Tests the connection limits of a member's peer port. Unverified connections must not use up the
+ * capacity that is reserved for members.
+ */
 @Timeout(120)
 class PeerServerTest {
   private final List<String> audit = new CopyOnWriteArrayList<>();
@@ -45,12 +48,12 @@ class PeerServerTest {
     Socket first = silent();
     Socket second = silent();
 
-    assertThat(audit()).singleElement().asString().contains("too many connections of strangers");
+    assertThat(audit()).singleElement().asString().contains("too many unverified connections");
     assertThat(member.getState(false)).isEqualTo(ConnectivityState.READY);
     var unused = member();
     assertThat(first.getInputStream().read()).isEqualTo(-1);
     assertThat(second.getInputStream().read()).isEqualTo(-1);
-    assertThat(audit).anyMatch(line -> line.contains("too many connections of members"));
+    assertThat(audit).anyMatch(line -> line.contains("too many connections from members"));
   }
 
   @Test
@@ -58,7 +61,7 @@ class PeerServerTest {
     start(Duration.ofMillis(50));
 
     assertThat(silent().getInputStream().read()).isEqualTo(-1);
-    assertThat(audit).singleElement().asString().contains("has not asked as a member");
+    assertThat(audit).singleElement().asString().contains("no authorized request within");
   }
 
   private List<String> audit() {
@@ -66,7 +69,7 @@ class PeerServerTest {
     return audit;
   }
 
-  /** With room for one stranger and one member. */
+  /** Starts a server that allows one unverified connection and one member connection. */
   private void start(Duration patience) throws IOException {
     try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
       port = free.getLocalPort();

@@ -21,7 +21,10 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** The last answer counts while coordinators are away, and not once they deny the agent. */
+/**
+ * Tests that the last access policy stays in effect while the coordinators are unavailable, and is
+ * cleared once they deny the agent.
+ */
 class PortAccessWatchTest {
   private final Queue<StreamObserver<GetAudienceResponse>> calls = new ConcurrentLinkedQueue<>();
   private final SharedRuntime runtime = new SharedRuntime(1);
@@ -83,7 +86,10 @@ class PortAccessWatchTest {
     call = nextCall();
   }
 
-  /** It comes only when the last one was dealt with. */
+  /**
+   * Waits for the next request, which the watch sends only after it has processed the previous
+   * response.
+   */
   private StreamObserver<GetAudienceResponse> nextCall() {
     await()
         .atMost(Duration.ofMinutes(1))

@@ -26,10 +26,12 @@ import net.jqwik.api.constraints.Size;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Random histories: a small cluster that grants, requests releases, aborts them, revokes, forgets
- * and answers late or never, a service whose callbacks and tasks return when they like, breaking
- * streams, passing time and suspensions. After each step the promises are checked against a model
- * kept on the side. Long, since the model stands beside what it is compared with.
+ * Runs an {@code AgentCore} through random histories, and checks its guarantees against a model
+ * after each step.
+ *
+ * <p>A small simulated cluster grants leases, requests and aborts releases, revokes and drops
+ * leases, and responds late or never. The service's callbacks and tasks return at arbitrary times.
+ * Streams break, time passes, and the machine is suspended.
  */
 @Tag("long")
 class AgentCorePropertiesTest {
@@ -38,7 +40,7 @@ class AgentCorePropertiesTest {
     play(new World(seed), steps);
   }
 
-  /** Memory, a thread or a class is missing, in the middle of whatever the core does. */
+  /** Injects errors into the core's effects, as if memory, a thread or a class were unavailable. */
   @Property(tries = 2_000)
   void theyHoldWhereWhatTheCoreWantsDoneFails(
       @ForAll long seed, @ForAll @Size(max = 120) List<Byte> steps) {
@@ -62,7 +64,7 @@ class AgentCorePropertiesTest {
     world.settle();
   }
 
-  /** The report that ends a hold-back is the send that fails. */
+  /** Replays a history in which the report that ends a candidacy backoff fails to be sent. */
   @Example
   void aReportThatCouldNotBeSentIsSentAgain() {
     theyHoldWhereWhatTheCoreWantsDoneFails(
@@ -80,7 +82,7 @@ class AgentCorePropertiesTest {
     world.settle();
   }
 
-  /** The cluster, the service and the model, around one core. */
+  /** Simulates the cluster and the service around one core, and holds the model. */
   private static final class World implements CoreEffects {
     private static final String GROUP = "g";
 
@@ -88,7 +90,7 @@ class AgentCorePropertiesTest {
     private final AgentCore core;
     private long nanos = 1_000_000_000L;
 
-    /** Of a hundred effects. */
+    /** The percentage of effects that fail. */
     private int failures;
 
     private long retryAt = Long.MAX_VALUE;
@@ -96,7 +98,7 @@ class AgentCorePropertiesTest {
     private int suspensions;
     private int doubts;
 
-    // the cluster
+    // Cluster state
     private long stream;
     private long served;
     private long broken;
@@ -112,7 +114,7 @@ class AgentCorePropertiesTest {
     private long confirmedFrom = -1;
     private boolean acceptsReleasing;
 
-    // the service
+    // Service state
     private @Nullable LeaseLifecycle running;
     private @Nullable CallbackType which;
     private final Set<Long> started = new HashSet<>();
@@ -151,7 +153,10 @@ class AgentCorePropertiesTest {
       return new AgentInstant(nanos, suspensions, doubts);
     }
 
-    /** As an agent's engine does it; false if it failed, and is to be ticked again. */
+    /**
+     * Passes an input to the core in the same way as {@code AgentEngine}. Returns false if the
+     * input failed, in which case another tick is scheduled.
+     */
     private boolean input(Runnable input) {
       retryAt = Long.MAX_VALUE;
       try {
@@ -169,7 +174,7 @@ class AgentCorePropertiesTest {
 
     private void mayFail() {
       if (random.nextInt(100) < failures) {
-        throw new OutOfMemoryError("made up");
+        throw new OutOfMemoryError("injected failure");
       }
     }
 
@@ -273,7 +278,7 @@ class AgentCorePropertiesTest {
 
     private void receive(InboundMessage message) {
       if (!input(() -> core.received(now(), stream, message))) {
-        breakStream(); // as gRPC does where a message fails
+        breakStream(); // gRPC cancels the stream if a message handler throws
       }
     }
 
@@ -384,7 +389,7 @@ class AgentCorePropertiesTest {
       tell();
     }
 
-    /** Null withdraws the request. */
+    /** Requests a release with the given cause, or withdraws the request if the cause is null. */
     private void request(@Nullable Cause cause) {
       orders.replaceAll(
           order -> order.revoked() == null ? new Order(0, order.epoch(), null, cause) : order);
@@ -423,11 +428,11 @@ class AgentCorePropertiesTest {
       boolean unused = input(() -> core.tick(now()));
     }
 
-    // ---------------------------------------------------------------- the promises
+    // ---------------------------------------------------------------- invariants
 
     void check() {
       long valid = core.tenures().stream().filter(tenure -> tenure.isValidAt(nanos)).count();
-      assertThat(valid).as("one tenure of a slot at a time").isLessThanOrEqualTo(1);
+      assertThat(valid).as("at most one valid lease per slot").isLessThanOrEqualTo(1);
       long length = ttl * 1_000_000;
       long deadline = confirmedFrom + length - length / 100 - Math.max(250_000_000L, length / 10);
       if (valid > 0) {
@@ -451,7 +456,10 @@ class AgentCorePropertiesTest {
       }
     }
 
-    /** In the end, with an obedient service and cluster, the role follows the orders. */
+    /**
+     * Runs the service and the cluster without faults, and checks that the member eventually
+     * becomes active.
+     */
     void settle() {
       failures = 0;
       for (int i = 0; i < 400; i++) {
@@ -474,7 +482,7 @@ class AgentCorePropertiesTest {
       }
       assertThat(orders).as("the cluster could grant again").isNotEmpty();
       assertThat(core.tenures())
-          .as("role follows")
+          .as("the member becomes active")
           .anySatisfy(tenure -> assertThat(tenure.phase()).isEqualTo(LeaseLifecycle.Phase.ACTIVE));
     }
 
@@ -483,7 +491,7 @@ class AgentCorePropertiesTest {
     @Override
     public void openStream(long number, String address, OutboundMessage.Open message) {
       mayFail();
-      assertThat(number).as("streams are numbered").isGreaterThan(stream);
+      assertThat(number).as("stream numbers increase").isGreaterThan(stream);
       stream = number;
     }
 
@@ -492,7 +500,9 @@ class AgentCorePropertiesTest {
       mayFail();
       assertThat(number).as("only the newest stream is used").isEqualTo(stream);
       if (message instanceof OutboundMessage.KeepAlive keepAlive) {
-        assertThat(sentAt).as("numbers never restart").doesNotContainKey(keepAlive.number());
+        assertThat(sentAt)
+            .as("keepalive numbers are never reused")
+            .doesNotContainKey(keepAlive.number());
         sentAt.put(keepAlive.number(), nanos);
         unacknowledged.add(keepAlive.number());
       } else if (message instanceof OutboundMessage.Join join) {
@@ -502,7 +512,7 @@ class AgentCorePropertiesTest {
         reported = report.readiness();
         for (OutboundMessage.SlotEpoch each : report.stopped()) {
           assertThat(open == null ? -1 : open.epoch())
-              .as("stopped is said only after the callbacks")
+              .as("a stop is reported only after the callbacks have returned")
               .isNotEqualTo(each.epoch());
           stopped.add(each.epoch());
           if (acceptsReleasing && interrupted.contains(each.epoch())) {
@@ -530,7 +540,7 @@ class AgentCorePropertiesTest {
       LeaseLifecycle tenure = only(tenures);
       assertThat(running).as("one callback at a time").isNull();
       assertThat(open).as("callbacks are paired").isNull();
-      assertThat(started.add(tenure.epoch())).as("never twice under one epoch").isTrue();
+      assertThat(started.add(tenure.epoch())).as("never started twice under one epoch").isTrue();
       running = tenure;
       open = tenure;
       which = CallbackType.ON_ACTIVE;

@@ -5,7 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.baton.agent.Readiness;
 import org.junit.jupiter.api.Test;
 
-/** For how long a member is no candidate, and as what it is shown meanwhile. */
+/**
+ * Tests how long a member is not a candidate after a resignation or failure, and which readiness it
+ * reports in the meantime.
+ */
 class CandidacyBackoffTest {
   private final CandidacyBackoff holdBack = new CandidacyBackoff();
 

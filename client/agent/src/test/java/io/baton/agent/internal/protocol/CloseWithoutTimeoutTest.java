@@ -11,7 +11,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The shutdown of {@code closeAsync}, with a TTL of 10 s and a demote deadline of 5 s. */
+/**
+ * Tests the shutdown protocol of {@code closeAsync}, with a TTL of 10 s and a demote deadline of 5
+ * s.
+ */
 class CloseWithoutTimeoutTest {
   private static final long INTERRUPT_AFTER = 30_000;
   private static final long TEN_MINUTES = 600_000;

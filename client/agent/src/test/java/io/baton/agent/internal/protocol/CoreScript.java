@@ -18,10 +18,11 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Drives one core by hand: time stands still unless it is moved, and what the core wants done is
- * written down line by line. Times are milliseconds; the group is "g", the TTL 10 s unless said
- * otherwise, so that the margin is 1 s, the drift bound 100 ms and the keepalive interval 2 s.
- * Long, since it has a method for each word of a script and for each effect.
+ * A test harness that drives one {@code AgentCore} with a manual clock and records each of its
+ * effects as a line of text.
+ *
+ * <p>Times are in milliseconds, and the group is "g". The default TTL is 10 s, which gives a margin
+ * of 1 s, a drift bound of 100 ms and a keepalive interval of 2 s.
  */
 final class CoreScript implements CoreEffects {
   static final String GROUP = "g";
@@ -54,10 +55,10 @@ final class CoreScript implements CoreEffects {
   /** The epochs under which {@code runIfActive} tasks are running. */
   final Set<Long> tasks = new HashSet<>();
 
-  /** No thread can be started. */
+  /** Whether effects that need a thread throw {@code OutOfMemoryError}. */
   boolean exhausted;
 
-  /** Whose every move fails; "": nobody's. */
+  /** The group whose lease phase changes throw an exception, or "" for none. */
   String failing = "";
 
   CoreScript() {
@@ -68,7 +69,7 @@ final class CoreScript implements CoreEffects {
     this(haltWhenStuck, false);
   }
 
-  /** Of a group whose listener takes several leases in one call. */
+  /** Creates a script for a group whose listener takes several leases in one call. */
   static CoreScript together() {
     return new CoreScript(false, true);
   }
@@ -77,13 +78,16 @@ final class CoreScript implements CoreEffects {
     this(haltWhenStuck, List.of(member(GROUP, together)), CLOSE_NANOS);
   }
 
-  /** Of an agent that belongs to these groups. */
+  /** Creates a script for an agent that belongs to the given groups. */
   static CoreScript of(String... groups) {
     return new CoreScript(
         false, Stream.of(groups).map(group -> member(group, false)).toList(), CLOSE_NANOS);
   }
 
-  /** An agent that halts when stuck and has the default close timeout, at feature level 3. */
+  /**
+   * Creates a script at feature level 3, for an agent that halts when it is stuck and has the
+   * default close timeout.
+   */
   static CoreScript releasing(boolean together) {
     CoreScript script =
         new CoreScript(true, List.of(member(GROUP, together)), CoreConfig.DEFAULT_CLOSE);
@@ -123,7 +127,7 @@ final class CoreScript implements CoreEffects {
     return millis;
   }
 
-  /** Lets time pass, waking the core whenever it asked for it. */
+  /** Advances the clock, and ticks the core at each wake-up time that it requests. */
   void pass(long length) {
     long end = millis + length;
     while (core.nextWakeNanos() <= end * 1_000_000) {
@@ -131,32 +135,34 @@ final class CoreScript implements CoreEffects {
       millis = Math.max(millis, (wake + 999_999) / 1_000_000);
       core.tick(now());
       if (core.nextWakeNanos() == wake) {
-        throw new AssertionError("the core asks to be woken at " + wake + " again and again");
+        throw new AssertionError("busy loop: the core keeps requesting a wake-up at " + wake);
       }
     }
     millis = end;
   }
 
-  /** Time passes and nobody wakes the core. */
+  /** Advances the clock without ticking the core. */
   void sleepThrough(long length) {
     millis += length;
   }
 
-  /** The machine is suspended; the core has not noticed yet. */
+  /** Simulates a suspension of the machine, which the core detects at its next input. */
   void suspend(long length) {
     millis += length;
     suspensions++;
   }
 
-  /** The machine may have stood still for nobody knows how long; the core has not noticed yet. */
+  /**
+   * Simulates a possible suspension of unknown length, which the core detects at its next input.
+   */
   void doubt() {
     suspensions++;
     doubts++;
   }
 
-  // ------------------------------------------------------------------ the cluster's part
+  // ------------------------------------------------------------------ cluster inputs
 
-  /** Started, welcomed, and joined at {@link #JOIN_REVISION}. */
+  /** Starts the core, opens its session and joins the group at {@link #JOIN_REVISION}. */
   CoreScript joined() {
     core.start(now());
     welcome();
@@ -194,7 +200,7 @@ final class CoreScript implements CoreEffects {
             lastJoin().joinId(),
             GROUP,
             null,
-            new InboundMessage.JoinRefused(reason, "no: " + reason)));
+            new InboundMessage.JoinRefused(reason, "rejected: " + reason)));
   }
 
   void receive(InboundMessage message) {
@@ -283,7 +289,7 @@ final class CoreScript implements CoreEffects {
     return new Order(0, epoch, Cause.SWITCHOVER, Cause.SWITCHOVER);
   }
 
-  /** Lets time pass while every keepalive is acknowledged. */
+  /** Advances the clock and acknowledges the latest keepalive every 500 ms. */
   void passRenewed(long length) {
     for (long left = length; left > 0; left -= 500) {
       pass(Math.min(left, 500));
@@ -291,14 +297,14 @@ final class CoreScript implements CoreEffects {
     }
   }
 
-  /** Granted, and onActive has returned. */
+  /** Grants a lease with the given epoch and lets {@code onActive} return. */
   LeaseLifecycle active(long epoch) {
     receive(set(hold(epoch)));
     onActiveReturns(epoch, null);
     return tenure(epoch);
   }
 
-  // ------------------------------------------------------------------ the service's part
+  // ------------------------------------------------------------------ service inputs
 
   void onActiveReturns(long epoch, @Nullable String error) {
     core.callbackReturned(now(), GROUP, 0, epoch, CallbackType.ON_ACTIVE, error);
@@ -308,9 +314,12 @@ final class CoreScript implements CoreEffects {
     core.callbackReturned(now(), GROUP, 0, epoch, CallbackType.ON_PASSIVE, null);
   }
 
-  // ------------------------------------------------------------------ other members' part
+  // ------------------------------------------------------------------ peer inputs
 
-  /** Whoever was asked since the last answers promises, but those. */
+  /**
+   * Responds to each pending request with a promise, except for the requests to the given members,
+   * which are dropped.
+   */
   void promiseAllBut(String... members) {
     Map<Long, Peer> questions = new LinkedHashMap<>(asked);
     asked.clear();
@@ -326,7 +335,7 @@ final class CoreScript implements CoreEffects {
     return core.asked(now(), new PromiseRequest(cluster, group, "other", epoch, "m", incarnation));
   }
 
-  // ------------------------------------------------------------------ looks
+  // ------------------------------------------------------------------ queries
 
   LeaseLifecycle tenure(long epoch) {
     return core.tenures().stream().filter(t -> t.epoch() == epoch).findFirst().orElseThrow();
@@ -336,7 +345,7 @@ final class CoreScript implements CoreEffects {
     return tenure.isValidAt(now().nanos());
   }
 
-  /** What was written since the last look. */
+  /** Returns and clears the effects that were recorded since the last call. */
   List<String> news() {
     List<String> news = List.copyOf(lines);
     lines.clear();
@@ -352,7 +361,7 @@ final class CoreScript implements CoreEffects {
     return all.get(all.size() - 1).number();
   }
 
-  /** What the last keepalive said of the group; null: nothing. */
+  /** Returns the group's progress in the last keepalive, or null if it contained none. */
   @Nullable MemberProgress lastProgress() {
     List<OutboundMessage.KeepAlive> all = sent(OutboundMessage.KeepAlive.class);
     return all.get(all.size() - 1).progress().get(GROUP);
@@ -458,7 +467,7 @@ final class CoreScript implements CoreEffects {
   @Override
   public void moved(LeaseLifecycle tenure) {
     if (tenure.group().equals(failing)) {
-      throw new IllegalStateException("made up");
+      throw new IllegalStateException("injected failure");
     }
   }
 

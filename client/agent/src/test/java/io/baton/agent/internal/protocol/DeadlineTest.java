@@ -8,8 +8,8 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /**
- * Rules 11 and 12: until when a lease is valid. With a TTL of 10 s that is 8.9 s after the sending
- * of what was acknowledged.
+ * Tests how long a lease is valid, with and without suspensions of the machine (protocol rules 11
+ * and 12). With a TTL of 10 s, the deadline is 8.9 s after the last acknowledged message was sent.
  */
 class DeadlineTest {
   private static final long LENGTH = 8_900;
@@ -130,7 +130,7 @@ class DeadlineTest {
     assertThat(script.sent(OutboundMessage.KeepAlive.class)).hasSize(slow);
   }
 
-  // ------------------------------------------------------------------ rule 12
+  // ------------------------------------------------------------------ suspensions
 
   @Test
   void aSuspensionTakesItsLengthFromTheLease() {

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** An agent moves to another cluster only if both are development clusters. */
+/** Tests that an agent moves to another cluster only if both are development clusters. */
 class DevClusterTest {
   private final CoreScript script = new CoreScript();
 

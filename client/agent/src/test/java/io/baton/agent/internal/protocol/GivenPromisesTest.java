@@ -6,7 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import org.junit.jupiter.api.Test;
 
 /**
- * What a member promises to an active of its group: with the drift bound, it keeps it for 2.02 s.
+ * Tests the promises to stay passive that a member gives to the active member of its group. A
+ * promise lasts 2 s, and the member keeps it for 2.02 s to allow for clock drift.
  */
 class GivenPromisesTest {
   private static final long KEPT = 2_020;
@@ -55,16 +56,16 @@ class GivenPromisesTest {
     assertThat(asked(30).millis()).isZero();
 
     script.receive(script.set(CoreScript.stop(31)));
-    assertThat(asked(40).refusal()).contains("not quite passive");
+    assertThat(asked(40).refusal()).contains("still stopping");
     script.onPassiveReturns(31);
 
-    assertThat(asked(30).refusal()).isEqualTo("there was a later epoch: 31");
+    assertThat(asked(30).refusal()).isEqualTo("the peer has been granted a later epoch: 31");
     assertThat(asked(40).millis()).isEqualTo(2_000);
   }
 
   @Test
   void onlyTheProcessThatIsAskedPromises() {
-    assertThat(asked(30).refusal()).isEqualTo("not running");
+    assertThat(asked(30).refusal()).isEqualTo("the peer's agent is not running");
     script.joined();
 
     assertThat(script.asked("cluster", CoreScript.GROUP, "another", 30).millis()).isZero();

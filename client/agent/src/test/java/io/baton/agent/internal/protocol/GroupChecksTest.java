@@ -8,7 +8,10 @@ import io.baton.agent.Readiness;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** What the group's spec has its members look at, and what they say until it has passed. */
+/**
+ * Tests how the core handles the health checks in a group's spec, and which readiness the member
+ * reports until they pass.
+ */
 final class GroupChecksTest {
   private static final GroupCheck DISK =
       new GroupCheck("disk", GroupCheck.Kind.DISK, List.of("/"), 1, 2_000, 1_000, 1, 3);
@@ -29,7 +32,7 @@ final class GroupChecksTest {
     assertThat(script.news()).contains("checks [disk]");
     assertThat(script.lastJoin().readiness()).isEqualTo(Readiness.READY);
     assertThat(script.lastReport().readiness()).isEqualTo(Readiness.SYNCING);
-    assertThat(script.lastReport().detail()).isEqualTo("its checks have not passed yet");
+    assertThat(script.lastReport().detail()).isEqualTo("health checks have not passed yet");
 
     script.core.setReadiness(script.now(), CoreScript.GROUP, Readiness.READY, "");
 
@@ -70,7 +73,10 @@ final class GroupChecksTest {
     assertThat(script.lastReport().readiness()).isEqualTo(Readiness.SYNCING);
   }
 
-  /** It joins again as what it is, and the coordinator takes no READY before a report. */
+  /**
+   * The member rejoins with its current readiness, but the coordinator accepts READY only from a
+   * report.
+   */
   @Test
   void whoJoinsAgainReportsThatTheChecksItKnowsPass() {
     script.checks = List.of(DISK);

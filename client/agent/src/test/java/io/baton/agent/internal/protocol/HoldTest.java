@@ -8,8 +8,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /**
- * A group whose resource fences may let its active work on when no coordinator answers. With a TTL
- * of 10 s the deadline is 8.9 s after the sending of what was acknowledged.
+ * Tests the hold-if-fenced policy, under which the active member keeps working while no coordinator
+ * responds. With a TTL of 10 s, the deadline is 8.9 s after the last acknowledged message was sent.
  */
 class HoldTest {
   private static final long LONG = 60_000;

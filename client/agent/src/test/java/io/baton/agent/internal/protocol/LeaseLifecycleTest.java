@@ -12,8 +12,8 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /**
- * Rules 14 to 16: how a tenure begins, ends, and is reported. Long for its cases; each test stands
- * alone.
+ * Tests how a lease starts and ends, how overrunning callbacks are escalated, and how these steps
+ * are reported to the cluster (protocol rules 14 to 16).
  */
 class LeaseLifecycleTest {
   private final CoreScript script = new CoreScript().joined();
@@ -222,7 +222,7 @@ class LeaseLifecycleTest {
       try {
         strict.core.tick(strict.now());
       } catch (OutOfMemoryError e) {
-        // It is ticked again.
+        // The next iteration ticks the core again.
       }
     }
     assertThat(strict.news()).contains("interrupt 30", "halt 30").doesNotContain("emergency 30");
@@ -247,7 +247,7 @@ class LeaseLifecycleTest {
       both.core.callbackReturned(both.now(), "h", 0, 31, CallbackType.ON_ACTIVE, null);
       both.failing = failing;
       both.sleepThrough(both.ttl);
-      assertThatThrownBy(() -> both.core.tick(both.now())).hasMessage("made up");
+      assertThatThrownBy(() -> both.core.tick(both.now())).hasMessage("injected failure");
       assertThat(both.news())
           .contains("onPassive " + (failing.equals("g") ? 31 : 30) + " DEADLINE");
     }
@@ -328,7 +328,7 @@ class LeaseLifecycleTest {
     assertThat(script.news()).contains("send Join");
   }
 
-  // ------------------------------------------------------------------ the end
+  // ------------------------------------------------------------------ closing
 
   @Test
   void aClosingAgentIsPassiveThenStoppedThenLeavesThenClosesItsSession() {

@@ -9,7 +9,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** What the agent believes of locks, whatever it hears and whenever. */
+/** Tests when the agent considers a lock to be held, including with late and reordered messages. */
 final class LockClaimsTest {
   private static final long EPOCH = 500;
 

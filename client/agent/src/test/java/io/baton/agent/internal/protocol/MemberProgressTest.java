@@ -5,7 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** How far a member is goes with keepalives, and is said again only where it may have been lost. */
+/**
+ * Tests that a member's progress is sent with keepalives, and that unchanged progress is sent again
+ * only if it may have been lost.
+ */
 final class MemberProgressTest {
   private static final MemberProgress HALF = new MemberProgress(50, 500);
 

@@ -17,7 +17,10 @@ class NanoTimesTest {
     assertThat(keepAliveMillis(60_000, false)).isEqualTo(2_000);
   }
 
-  /** Half a second before a leader wonders; a short TTL leaves no room for that. */
+  /**
+   * A member without a lease renews half a second before the leader would consider it late. A short
+   * TTL leaves no room for that.
+   */
   @Test
   void aShortTtlIsRenewedAsIfALeaseWereHeld() {
     assertThat(keepAliveMillis(2_000, false)).isEqualTo(500);

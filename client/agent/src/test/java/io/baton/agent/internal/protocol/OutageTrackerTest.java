@@ -6,7 +6,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
 
-/** For how long locks have been unavailable, which decides how long a try-lock waits. */
+/**
+ * Tests how the core measures the time for which locks have been unavailable, which determines how
+ * long a try-lock waits.
+ */
 class OutageTrackerTest {
   private final CoreScript script = new CoreScript();
 

@@ -13,7 +13,10 @@ import io.baton.agent.internal.protocol.OutboundMessage.SlotEpoch;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Resign, fail and close at feature level 3, with a TTL of 10 s and a demote deadline of 60 s. */
+/**
+ * Tests releases that the member starts itself by resigning, failing or closing. The cluster is at
+ * feature level 3, the TTL is 10 s, and the demote deadline is 60 s.
+ */
 class OwnReleaseTest {
   private static final long DEMOTE = 60_000;
   private static final long CLOSE_TIMEOUT = DEMOTE + 5_000;

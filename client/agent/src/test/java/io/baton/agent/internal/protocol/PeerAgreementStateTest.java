@@ -8,8 +8,10 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /**
- * An active whose group says hold-if-peers-agree. With a TTL of 10 s its deadline is 8.9 s after
- * the sending of what was acknowledged, and it asks from 3.9 s on; a promise lasts it 1.73 s.
+ * Tests the active member of a group with the hold-if-peers-agree policy.
+ *
+ * <p>With a TTL of 10 s, the deadline is 8.9 s after the last acknowledged message was sent, and
+ * the member starts to request promises after 3.9 s. It relies on each promise for 1.73 s.
  */
 class PeerAgreementStateTest {
   private static final long DEADLINE = 8_900;
@@ -42,7 +44,10 @@ class PeerAgreementStateTest {
     told(list(40, peers), list(40, peers));
   }
 
-  /** Time passes, and who is asked answers at once. */
+  /**
+   * Advances the clock while all peers, except for the given ones, respond to each request with a
+   * promise.
+   */
   private void passWithPromises(long millis, String... silent) {
     for (long passed = 0; passed < millis; passed += 100) {
       script.pass(100);
@@ -119,8 +124,8 @@ class PeerAgreementStateTest {
   }
 
   /**
-   * Found by the simulation, seed 1795363624305014 of --every-mode: who is on the new list could
-   * have been granted at once.
+   * If the list were acknowledged earlier, a peer on the new list could be granted the lease
+   * immediately. Found by the simulation with {@code --every-mode}, seed 1795363624305014.
    */
   @Test
   void aLaterListIsAcknowledgedWhenAllOnItHavePromisedWhatIsCountedOn() {
@@ -136,7 +141,7 @@ class PeerAgreementStateTest {
     assertThat(script.lastReport().peersRevision()).isEqualTo(50);
   }
 
-  /** From then on anybody may be granted. */
+  /** Once the empty list is acknowledged, the cluster may grant the lease to any member. */
   @Test
   void onceThereIsAnEmptyListItReliesOnNobody() {
     relyingOn(B);
@@ -178,7 +183,7 @@ class PeerAgreementStateTest {
     assertThat(script.lastReport().stoppedEpoch()).isEqualTo(30);
   }
 
-  /** Found by the simulation: seed 1795366330435518 of --every-mode. */
+  /** Found by the simulation with {@code --every-mode}, seed 1795366330435518. */
   @Test
   void whatPeersHavePromisedForOneLeaseCarriesNoOther() {
     relyingOn(B);
@@ -194,7 +199,7 @@ class PeerAgreementStateTest {
     assertThat(script.valid(next)).isFalse();
   }
 
-  /** Found by the simulation: seed 1795366560972649 of --every-mode. */
+  /** Found by the simulation with {@code --every-mode}, seed 1795366560972649. */
   @Test
   void norDoesItWhereThePeersAreTheSame() {
     relyingOn(B);

@@ -15,8 +15,8 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /**
- * A release that the coordinator requests. The TTL is 10 s, so the local deadline is 8.9 s after
- * the last acknowledged keepalive was sent, and the margin is 1 s.
+ * Tests releases that the coordinator requests. The TTL is 10 s, so the local deadline is 8.9 s
+ * after the last acknowledged keepalive was sent, and the margin is 1 s.
  */
 class ReleaseRequestTest {
   private static final long SIX_TTLS = 60_000;

@@ -13,7 +13,7 @@ import io.baton.agent.internal.protocol.OutboundMessage.Lapse;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** What the slow release of slot 0 means for the other slots of the same member. */
+/** Tests how the slow release of slot 0 affects the other slots of the same member. */
 class SlotReleaseTest {
   private final CoreScript script = CoreScript.releasing(true);
 

@@ -11,8 +11,8 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /**
- * Rule 13: which stream, which revision and which session count. Long for its cases; each test
- * stands alone.
+ * Tests how the core opens and replaces streams, finds the leader, and ignores messages from an
+ * outdated stream, revision or session (protocol rule 13).
  */
 class StreamTest {
   private final CoreScript script = new CoreScript().joined();
@@ -37,7 +37,10 @@ class StreamTest {
     assertThat(fresh.news()).contains("onActive 30");
   }
 
-  /** Without a lease it renews less often, so the last acknowledgement may be older. */
+  /**
+   * A member without a lease renews less often, so its last acknowledgement may be older than a
+   * holder's.
+   */
   @Test
   void whoIsGrantedALeaseWaitsForAnAcknowledgementAsLongAsAnyHolder() {
     script.ttl = 3_000;
@@ -168,20 +171,23 @@ class StreamTest {
     assertThat(brief.news().stream().filter(line -> line.startsWith("open"))).hasSizeGreaterThan(7);
   }
 
-  /** Each works until it brings what is too much, and so will the next. */
+  /**
+   * Each new stream works until it sends the oversized message again, so a working stream must not
+   * reset the backoff.
+   */
   @Test
   void streamsThatAreTooMuchForTheirCoordinatorAreOpenedMoreAndMoreSlowly() {
     script.news();
     for (int i = 0; i < 6; i++) {
       script.core.streamClosed(
-          script.now(), script.stream, new StreamCloseReason.Overloaded("too much"));
+          script.now(), script.stream, new StreamCloseReason.Overloaded("too large"));
       assertThat(script.news()).noneMatch(line -> line.startsWith("open"));
       awaitOpened();
       script.welcome(CoreScript.SESSION, script.set());
       script.ackLatest();
     }
     script.core.streamClosed(
-        script.now(), script.stream, new StreamCloseReason.Overloaded("too much"));
+        script.now(), script.stream, new StreamCloseReason.Overloaded("too large"));
     script.news();
 
     script.pass(249);
@@ -296,7 +302,9 @@ class StreamTest {
         .hasSizeGreaterThan(9);
   }
 
-  /** A follower that is asked first, or an election, is no trouble. */
+  /**
+   * Contacting a follower first, or waiting for an election, is normal and must not be reported.
+   */
   @Test
   void thatNobodyLeadsIsAProblemOnlyIfItLasts() {
     CoreScript fresh = new CoreScript();
@@ -314,7 +322,7 @@ class StreamTest {
     assertThat(fresh.news().stream().filter(line -> line.startsWith("problem")))
         .singleElement()
         .asString()
-        .contains("knows of no leader");
+        .contains("reports no leader");
   }
 
   @Test
@@ -339,7 +347,10 @@ class StreamTest {
     return script.news().stream().filter(line -> line.startsWith("open")).count();
   }
 
-  /** After a long outage, too: the first leader is named before it is ready to serve. */
+  /**
+   * Applies even after a long outage, because a new leader is announced before it is ready to
+   * serve.
+   */
   @Test
   void aNewLeaderThatIsNotReadyYetIsTriedAgainQuickly() {
     for (int i = 0; i < 600; i++) {
@@ -399,7 +410,7 @@ class StreamTest {
     assertThat(script.address).isEqualTo("n9:1");
   }
 
-  /** Coordinators are replaced one by one while the leader stays. */
+  /** Coordinators can be replaced one by one without a change of leader. */
   @Test
   void theNewestListOfCoordinatorsCountsWhateverItsTerm() {
     script.welcome();
@@ -409,7 +420,9 @@ class StreamTest {
 
     script.core.leaderHint(
         script.now(), new LeaderHint("cluster", 1, script.address, 20, List.of("n2:1")));
-    assertThat(script.core.coordinators()).as("an older one").contains("n4:1", "n5:1");
+    assertThat(script.core.coordinators())
+        .as("coordinators after an outdated list")
+        .contains("n4:1", "n5:1");
   }
 
   @Test

@@ -13,7 +13,10 @@ import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** A listener that takes all that begins, and all that ends, in one call. */
+/**
+ * Tests batched callbacks, in which a listener receives all leases that start or end together in
+ * one call.
+ */
 final class TogetherTest {
   private final CoreScript script = CoreScript.together();
 

@@ -30,7 +30,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A real agent against a scripted coordinator. Long for its cases; each test stands alone. */
+/** Tests a real agent against a scripted coordinator. */
 @Timeout(30)
 class AgentEndToEndTest {
   private static final long TTL_MILLIS = 1_000;
@@ -157,7 +157,9 @@ class AgentEndToEndTest {
     }
   }
 
-  /** The coordinators fall silent during onActive, and speak again after it has returned. */
+  /**
+   * The coordinator stops responding during {@code onActive}, and resumes after it has returned.
+   */
   @Test
   void aTaskRunsUnderALeaseThatWasUnconfirmedWhenItBegan() throws Exception {
     coordinator.onCoordinatorLoss(CoordinatorLoss.COORDINATOR_LOSS_HOLD_IF_FENCED);
@@ -281,7 +283,10 @@ class AgentEndToEndTest {
     assertThat(listener.calls()).endsWith("passive CLOSING");
   }
 
-  /** The lease changes hands twice between the end of the task and the word about it. */
+  /**
+   * The lease is revoked and granted again after the task has failed, but before the agent handles
+   * the failure.
+   */
   @Test
   void aTaskThatFailedUnderALostLeaseDoesNotCostTheNext() throws Exception {
     AtomicLong second = new AtomicLong();
@@ -400,7 +405,7 @@ class AgentEndToEndTest {
     }
   }
 
-  /** More of them than an agent of one group has threads for callbacks. */
+  /** Blocks more observers than an agent with one group has callback threads. */
   @Test
   void blockedObserversDelayNeitherCallbacksNorOtherObservers() throws Exception {
     CountDownLatch stuck = new CountDownLatch(1);
@@ -427,14 +432,14 @@ class AgentEndToEndTest {
     }
   }
 
-  /** The fake cluster's id is "fake". */
+  /** The cluster ID of a {@link FakeCoordinator} is "fake". */
   @Test
   void aHintOfAnotherClusterMovesNothing() throws Exception {
     try (FakeCoordinator stranger = new FakeCoordinator(TTL_MILLIS);
         FakeCoordinator other = new FakeCoordinator(TTL_MILLIS);
         Agent agent = builder().start()) {
       await().until(() -> agent.isConnected() && coordinator.watchers() == 1);
-      coordinator.hint(listed(9, stranger).toBuilder().setClusterId("founded apart").build());
+      coordinator.hint(listed(9, stranger).toBuilder().setClusterId("another cluster").build());
 
       coordinator.hint(listed(5, other).toBuilder().setClusterId("fake").build());
 
@@ -458,7 +463,10 @@ class AgentEndToEndTest {
     }
   }
 
-  /** A leader's advertised address may be in no list, as that of an older coordinator's hint. */
+  /**
+   * A leader's advertised address may be missing from the coordinator list, for example in the hint
+   * of an older coordinator.
+   */
   @Test
   void aLeaderThatIsInNoListKeepsItsConnectionWhileItLeads() throws Exception {
     try (FakeCoordinator other = new FakeCoordinator(TTL_MILLIS);

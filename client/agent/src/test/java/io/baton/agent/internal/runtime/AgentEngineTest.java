@@ -24,7 +24,10 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** What fails on the way to the core, or from it, is done a moment later, and never at once. */
+/**
+ * Tests that the engine retries a failed input or effect of the core after a short delay, and never
+ * immediately.
+ */
 class AgentEngineTest {
   private static final long MILLI = 1_000_000L;
 
@@ -39,7 +42,7 @@ class AgentEngineTest {
         @Override
         public AgentInstant reading() {
           if (clockFails) {
-            throw new StackOverflowError("made up");
+            throw new StackOverflowError("injected failure");
           }
           return new AgentInstant(nanos(), 0);
         }
@@ -102,7 +105,10 @@ class AgentEngineTest {
     log.close();
   }
 
-  /** How many inputs the core takes after that time. */
+  /**
+   * Advances the clock by the given milliseconds, fires the alarms that are due, and returns the
+   * number of inputs that the core received.
+   */
   private int inputsAfter(long wait) {
     inputs.set(0);
     millis.addAndGet(wait);
@@ -123,9 +129,9 @@ class AgentEngineTest {
             () ->
                 engine.drive(
                     (core, now) -> {
-                      throw new IllegalStateException("made up");
+                      throw new IllegalStateException("injected failure");
                     }))
-        .hasMessage("made up");
+        .hasMessage("injected failure");
     assertThat(inputsAfter(9)).isZero();
     assertThat(inputsAfter(1)).isOne();
   }
@@ -137,7 +143,7 @@ class AgentEngineTest {
     engine.returned(
         (core, now) -> {
           if (told.incrementAndGet() == 1) {
-            throw new OutOfMemoryError("made up");
+            throw new OutOfMemoryError("injected failure");
           }
         });
     assertThat(told).hasValue(1);
@@ -148,9 +154,9 @@ class AgentEngineTest {
 
   @Test
   void whatNoThreadTookIsSentAfterAMoment() {
-    io.mood(Mood.REFUSES);
+    io.mood(Mood.REJECTING);
     engine.start();
-    io.mood(Mood.WILLING);
+    io.mood(Mood.NORMAL);
     assertThat(io.runAll()).isFalse();
     assertThat(inputsAfter(10)).isOne();
     assertThat(io.runAll()).isTrue();
@@ -162,7 +168,7 @@ class AgentEngineTest {
     observers.mood(Mood.EXHAUSTED);
     engine.outputs().observe((group, active) -> told.add(group));
     engine.start();
-    observers.mood(Mood.WILLING);
+    observers.mood(Mood.NORMAL);
     assertThat(inputsAfter(10)).isOne();
     observers.runAll();
     assertThat(told).containsExactly("g");
@@ -175,8 +181,8 @@ class AgentEngineTest {
     engine.close(AgentCore::close);
     clockFails = false;
     inputs.set(0);
-    assertThat(observers.runAll()).as("a look was under way").isTrue();
-    assertThat(inputs).as("words of checks").hasValue(0);
+    assertThat(observers.runAll()).as("a health check was pending").isTrue();
+    assertThat(inputs).as("inputs from health checks").hasValue(0);
   }
 
   @Test
@@ -189,7 +195,7 @@ class AgentEngineTest {
     assertThat(runtime.leaderWatches().isUnheard()).isTrue();
   }
 
-  /** An input that leaves undone what is long due. */
+  /** The input does nothing, so the core still has overdue work afterwards. */
   @Test
   void aCoreThatIsAlwaysDueKeepsNoThreadBusy() {
     startQuietly();

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Timeout;
 
-/** A real agent against a scripted coordinator: what tests of its parts share. */
+/** Base class for tests that run a real agent against a scripted coordinator. */
 @Timeout(30)
 public abstract class AgentWithCoordinator {
   public FakeCoordinator coordinator;
@@ -42,7 +42,7 @@ public abstract class AgentWithCoordinator {
     await().untilAsserted(() -> assertThat(coordinator.lastReadiness()).isEqualTo(said));
   }
 
-  /** What each join has said of the member. */
+  /** Returns the readiness in each join request that the coordinator has received. */
   public final List<String> joins() {
     return coordinator.heard().stream()
         .filter(AgentMessage::hasJoin)

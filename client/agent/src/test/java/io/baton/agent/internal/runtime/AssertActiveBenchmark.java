@@ -5,7 +5,10 @@ import io.baton.agent.Lease;
 import io.baton.agent.Readiness;
 import java.time.Duration;
 
-/** Prints what one look at a lease costs. Run by hand: it measures, it judges nothing. */
+/**
+ * Prints the cost of one {@code assertActive} call. This benchmark is run manually and asserts
+ * nothing.
+ */
 final class AssertActiveBenchmark {
   private static final int CALLS = 500_000;
 

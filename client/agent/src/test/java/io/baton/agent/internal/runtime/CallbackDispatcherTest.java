@@ -9,7 +9,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
-/** Who runs a call: a callback thread, or a spare one, or whoever notices. */
+/**
+ * Tests which thread runs a callback: a callback thread, a spare thread, or the thread that finds
+ * the call stranded.
+ */
 class CallbackDispatcherTest {
   private final ManualThreads callbacks = new ManualThreads();
   private final ManualThreads spare = new ManualThreads();
@@ -41,7 +44,7 @@ class CallbackDispatcherTest {
     assertThat(spare.runAll()).isFalse();
     look(100);
     assertThat(spare.runAll()).isTrue();
-    callbacks.mood(Mood.WILLING);
+    callbacks.mood(Mood.NORMAL);
     callbacks.runAll();
     assertThat(ran).as("only once").containsExactly("call");
   }
@@ -49,7 +52,7 @@ class CallbackDispatcherTest {
   @Test
   void whatNobodyTakesIsStranded() {
     callbacks.mood(Mood.EXHAUSTED);
-    spare.mood(Mood.REFUSES);
+    spare.mood(Mood.REJECTING);
     CallbackRun call = begin(true);
     look(0);
     assertThat(starter.stranded(0)).isSameAs(call);
@@ -61,7 +64,7 @@ class CallbackDispatcherTest {
     begin(false);
     assertThat(look(0)).isEqualTo(TimeUnit.MILLISECONDS.toNanos(10));
     assertThat(starter.stranded(TimeUnit.SECONDS.toNanos(10))).isNull();
-    callbacks.mood(Mood.WILLING);
+    callbacks.mood(Mood.NORMAL);
     look(10);
     callbacks.runAll();
     assertThat(ran).containsExactly("call");

@@ -9,7 +9,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.BiConsumer;
 import org.junit.jupiter.api.Test;
 
-/** Whatever a listener does, its return is told once. */
+/** Tests that the result of a callback is delivered exactly once, whatever the listener does. */
 class CallbackRunTest {
   private final List<String> told = new ArrayList<>();
 
@@ -61,9 +61,12 @@ class CallbackRunTest {
   }
 
   @Test
-  @SuppressWarnings("NullAway") // as a user's listener may
+  @SuppressWarnings("NullAway") // a user's listener may return null
   void noStageIsAnError() {
-    assertThat(run(() -> null)).singleElement().asString().contains("returned no stage");
+    assertThat(run(() -> null))
+        .singleElement()
+        .asString()
+        .contains("returned null instead of a CompletionStage");
   }
 
   @Test

@@ -25,7 +25,10 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Checks and loops decide whether a member is ready, whoever has named them. */
+/**
+ * Tests that health checks and progress loops determine a member's readiness, whether the service
+ * or the group's spec defines them.
+ */
 final class ChecksEndToEndTest extends AgentWithCoordinator {
   private static final CheckSettings OFTEN =
       new CheckSettings(Duration.ofMillis(10), Duration.ofMillis(500), 1, 3);
@@ -51,7 +54,7 @@ final class ChecksEndToEndTest extends AgentWithCoordinator {
       broken.set(false);
       awaitReadiness("READY");
       agent.syncing();
-      awaitReadiness("SYNCING waits for the service to call ready()");
+      awaitReadiness("SYNCING waiting for the service to call ready()");
     }
   }
 
@@ -177,25 +180,25 @@ final class ChecksEndToEndTest extends AgentWithCoordinator {
     coordinator.checks(command, Check.newBuilder().setName("newer").build());
     try (Agent agent = builder().start()) {
       awaitReadiness(
-          "READY check spec/touch is not run: the service does not allow commands of the group's"
-              + " spec; check spec/newer is not run: this version of the agent does not know its"
-              + " kind");
+          "READY check spec/touch is not run: the service does not allow command checks from the"
+              + " group's spec; check spec/newer is not run: this agent version does not support"
+              + " its type");
       coordinator.checks(command);
       awaitReadiness(
-          "READY check spec/touch is not run: the service does not allow commands of the group's"
-              + " spec");
+          "READY check spec/touch is not run: the service does not allow command checks from the"
+              + " group's spec");
       assertThat(agent.groups()).containsExactly("orders");
     }
     assertThat(trace).doesNotExist();
 
     try (Agent agent = builder().allowSpecCommands(true).start()) {
-      awaitReadiness("UNHEALTHY check spec/touch: sh ended with 3: no word");
+      awaitReadiness("UNHEALTHY check spec/touch: sh exited with code 3: no output");
       assertThat(trace).exists();
       assertThat(agent.groups()).containsExactly("orders");
     }
   }
 
-  /** Every kind, against something that answers and something that does not. */
+  /** Runs a TCP check that passes, and HTTP and gRPC checks that fail. */
   @Test
   void eachKindOfCheckIsRunAsTheSpecSays() {
     coordinator.checks(
@@ -235,7 +238,7 @@ final class ChecksEndToEndTest extends AgentWithCoordinator {
                 },
                 OFTEN.within(Duration.ofMillis(200)));
     try (Agent agent = builder.start()) {
-      awaitReadiness("UNHEALTHY check stuck: no answer within 200 ms");
+      awaitReadiness("UNHEALTHY check stuck: timed out after 200 ms");
       assertThat(most.get()).isEqualTo(1);
       end.countDown();
       await().until(() -> coordinator.lastReadiness().equals("READY"));
@@ -243,7 +246,7 @@ final class ChecksEndToEndTest extends AgentWithCoordinator {
     }
   }
 
-  /** As code does that takes no notice of an interrupt. */
+  /** Waits for the latch and ignores interrupts. */
   private static void awaitWhateverComes(CountDownLatch end) {
     while (end.getCount() > 0) {
       try {
@@ -269,7 +272,7 @@ final class ChecksEndToEndTest extends AgentWithCoordinator {
       loop.start();
       awaitReadiness("READY");
       moving.set(false);
-      awaitReadiness("UNHEALTHY check poll: has not moved for more than 1000 ms");
+      awaitReadiness("UNHEALTHY check poll: no progress for more than 1000 ms");
       assertThatThrownBy(() -> agent.progress("other")).hasMessageContaining("other");
     }
   }

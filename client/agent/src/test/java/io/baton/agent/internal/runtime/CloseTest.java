@@ -26,7 +26,10 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Ends in the order in which people's programs happen to do it. */
+/**
+ * Tests shutdown in the orders that occur in real services, such as exiting from a callback or
+ * closing the runtime before its agents.
+ */
 @Timeout(120)
 class CloseTest {
   private static final int ENDED_BY_THE_SERVICE = 7;
@@ -54,9 +57,13 @@ class CloseTest {
     return coordinator.grant("g");
   }
 
-  // ------------------------------------------------------------------ the process ends itself
+  // ------------------------------------------------------------------ the service calls
+  // System.exit
 
-  /** A service that ends its process in the place that its second argument names. */
+  /**
+   * A service that calls {@code System.exit} in the callback or task that its second argument
+   * names.
+   */
   static final class Quitter implements RoleListener {
     private final String place;
 
@@ -94,7 +101,10 @@ class CloseTest {
     }
   }
 
-  /** The shutdown hook closes the agent, which waits for callbacks, of which one waits for it. */
+  /**
+   * The shutdown hook closes the agent, which waits for callbacks. The exiting callback waits for
+   * the hook in turn, so waiting for it would deadlock.
+   */
   @ParameterizedTest
   @ValueSource(strings = {"onActive", "onPassive", "task"})
   void whoEndsTheProcessInACallbackIsNotWaitedFor(String place) throws Exception {
@@ -116,14 +126,14 @@ class CloseTest {
         await().atMost(Duration.ofSeconds(60)).until(() -> coordinator.heardStarted(epoch));
         coordinator.revoke("g", io.baton.proto.v1.Cause.CAUSE_SWITCHOVER);
       }
-      assertThat(process.waitFor(20, TimeUnit.SECONDS)).as("it ended").isTrue();
+      assertThat(process.waitFor(20, TimeUnit.SECONDS)).as("the process exited").isTrue();
       assertThat(process.exitValue()).isEqualTo(ENDED_BY_THE_SERVICE);
     } finally {
       process.destroyForcibly();
     }
   }
 
-  // ------------------------------------------------------------------ the runtime ends first
+  // ------------------------------------------------------------------ the runtime is closed first
 
   @Test
   void aRuntimeThatIsClosedFirstEndsItsAgents() throws Exception {
@@ -140,9 +150,9 @@ class CloseTest {
     agent.close();
   }
 
-  // ------------------------------------------------------------------ nobody is alarmed
+  // ------------------------------------------------------------------ no warnings or leaks
 
-  /** What gRPC has to say to the process's own log. */
+  /** Collects the warnings that gRPC writes to {@code java.util.logging}. */
   private static final class Alarms extends Handler {
     private final Logger grpc = Logger.getLogger("io.grpc");
     private final List<String> lines = new CopyOnWriteArrayList<>();
@@ -167,7 +177,10 @@ class CloseTest {
     }
   }
 
-  /** A pool that is shut down at once interrupts its threads, which close their agents then. */
+  /**
+   * {@code shutdownNow()} interrupts the threads of a pool, which then close their agents with the
+   * interrupt flag set.
+   */
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
   void closingSoonAfterTheStartIsNothingToWorryAbout(boolean interrupted) throws Exception {

@@ -43,7 +43,7 @@ class CoordinatorAddressesTest {
     }
   }
 
-  /** What gRPC makes of it. */
+  /** Returns the authority that gRPC derives from the address. */
   private static String authority(String address) {
     try (CoordinatorChannels channels = new CoordinatorChannels(Runnable::run, Runnable::run)) {
       ManagedChannel channel = channels.to(address);
@@ -82,7 +82,8 @@ class CoordinatorAddressesTest {
     assertThatIllegalArgumentException()
         .isThrownBy(() -> agent(System.getenv("THIS_IS_NOT_SET")))
         .withMessage(
-            "endpoints: an address is null: is the variable or property that it comes from set?");
+            "endpoints: an address is null: check that the variable or property it comes from is"
+                + " set");
     assertThatIllegalArgumentException()
         .isThrownBy(() -> agent())
         .withMessageStartingWith("endpoints: no address given");

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Nothing that an agent throws ends the watchdog, nor makes it busy. */
+/** Tests that an error thrown by an agent neither stops the watchdog nor causes a busy loop. */
 @Timeout(60)
 class DeadlineWatchdogTest {
   private static final long MILLI = 1_000_000L;
@@ -29,7 +29,7 @@ class DeadlineWatchdogTest {
     log.close();
   }
 
-  /** Stands still unless moved. */
+  /** A clock that advances only when the test sets it. */
   private static class ManualClock implements AgentClock {
     final AtomicLong millis = new AtomicLong();
     final AtomicInteger suspensions = new AtomicInteger();
@@ -61,7 +61,10 @@ class DeadlineWatchdogTest {
     }
   }
 
-  /** One that sets itself anew, unless it is told to fail. */
+  /**
+   * Creates an alarm that reschedules itself to {@code next}, or throws while {@code fails[0]} is
+   * set.
+   */
   private DeadlineWatchdog.Alarm alarm(
       DeadlineWatchdog watchdog, String name, long next, boolean[] fails) {
     DeadlineWatchdog.Alarm[] itself = new DeadlineWatchdog.Alarm[1];
@@ -122,7 +125,10 @@ class DeadlineWatchdogTest {
     }
   }
 
-  /** Its thread may be lent to a callback that nobody else can run, for any time. */
+  /**
+   * The thread that fired the alarm may be borrowed indefinitely to run a callback for which no
+   * other thread is available.
+   */
   @Test
   void whoIsHeldUpAfterItWasSetAnewIsWokenByAnotherThread() throws Exception {
     ManualClock clock = new ManualClock();
@@ -156,7 +162,7 @@ class DeadlineWatchdogTest {
     }
   }
 
-  /** A clock that fails from the watchdog's first look on, which is counted down. */
+  /** Returns a clock that, once it is past 0, counts down the latch and throws on every reading. */
   private static ManualClock failing(CountDownLatch looks) {
     return new ManualClock() {
       @Override
@@ -170,7 +176,7 @@ class DeadlineWatchdogTest {
     };
   }
 
-  /** Too many looks in the time that has passed: it may have been longer, and never shorter. */
+  /** Asserts only a lower bound on the elapsed time, so a slow machine cannot fail the test. */
   @Test
   void itsOwnFailuresAreFollowedByAPause() throws InterruptedException {
     CountDownLatch looks = new CountDownLatch(10);
@@ -185,7 +191,7 @@ class DeadlineWatchdogTest {
   }
 
   @Test
-  @SuppressWarnings("NullAway") // to say something fails, as where there is no memory for the words
+  @SuppressWarnings("NullAway") // with a null log, logging fails, as it would without free memory
   void itsThreadsOutliveTheWordsForTheirFailure() throws InterruptedException {
     CountDownLatch looks = new CountDownLatch(5);
     ManualClock failing = failing(looks);

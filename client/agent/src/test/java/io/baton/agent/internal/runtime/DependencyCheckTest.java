@@ -15,7 +15,10 @@ import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Starts the agent in class loaders that lack something, as other versions of a library do. */
+/**
+ * Starts the agent in class loaders that lack a class or resource, to simulate an incompatible
+ * version of a library.
+ */
 class DependencyCheckTest {
   @ParameterizedTest
   @ValueSource(
@@ -32,12 +35,12 @@ class DependencyCheckTest {
               process.loadClass(Start.class.getName()).getDeclaredConstructor().newInstance();
       assertThatThrownBy(start::run)
           .isInstanceOf(IllegalStateException.class)
-          .hasMessageStartingWith("the agent can't use its libraries: ")
+          .hasMessageStartingWith("the agent cannot use its dependencies: ")
           .hasMessageContaining(missing.substring(missing.lastIndexOf('/') + 1, missing.length()));
     }
   }
 
-  /** Run in the loader's world. */
+  /** Starts and closes an agent inside the class loader under test. */
   public static final class Start implements Runnable {
     @Override
     public void run() {
@@ -45,7 +48,7 @@ class DependencyCheckTest {
     }
   }
 
-  /** This test's class path but for one class or resource, beside the JDK. */
+  /** A class loader with the JDK and this test's class path, except for one class or resource. */
   private static final class Without extends URLClassLoader {
     private final String missing;
 

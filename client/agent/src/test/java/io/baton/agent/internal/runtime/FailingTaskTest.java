@@ -19,12 +19,15 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.slf4j.LoggerFactory;
 
-/** A task that throws what nobody expected: the lease goes back, and people learn why. */
+/**
+ * Tests that the lease is released, and the reason is logged and reported, when a task throws an
+ * unexpected exception.
+ */
 @Timeout(30)
 class FailingTaskTest {
   private static final Logger ROOT = (Logger) LoggerFactory.getLogger("io.baton.agent");
 
-  /** Keeps what is logged. */
+  /** Collects log events. */
   private static final class Lines extends AppenderBase<ILoggingEvent> {
     private final List<ILoggingEvent> events = new CopyOnWriteArrayList<>();
 
@@ -47,7 +50,10 @@ class FailingTaskTest {
     ROOT.detachAppender(lines);
   }
 
-  /** Until the lease has been given back: the lapse's own words. */
+  /**
+   * Runs a task that throws, waits until the lease is released, and returns the detail of the
+   * reported lapse.
+   */
   private String detailAfter(Throwable thrown) throws Exception {
     try (FakeCoordinator coordinator = new FakeCoordinator(5_000);
         Agent agent =
@@ -100,7 +106,7 @@ class FailingTaskTest {
         .until(() -> lines.events.stream().anyMatch(e -> e.getFormattedMessage().endsWith(name)));
   }
 
-  /** It looked, as it should: the member stays a candidate. */
+  /** The task checked its lease as it should, so the member remains a candidate. */
   @Test
   void whoSeesThatTheLeaseMayHaveEndedHasNotFailed() throws Exception {
     assertThat(detailAfter(NotActiveException.unconfirmed("orders", 0, 1)))
@@ -109,7 +115,7 @@ class FailingTaskTest {
   }
 
   private static boolean isAbout(ILoggingEvent event, String text) {
-    return event.getFormattedMessage().contains("the task failed, the lease is given back")
+    return event.getFormattedMessage().contains("the task failed; releasing the lease")
         && event.getThrowableProxy() != null
         && text.equals(event.getThrowableProxy().getMessage());
   }

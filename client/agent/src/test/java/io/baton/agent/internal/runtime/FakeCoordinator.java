@@ -46,9 +46,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A coordinator that does as the test says: it admits every join, acknowledges every keepalive
- * unless told not to, and grants on demand. Long, since it has an answer to everything that an
- * agent says.
+ * A scripted coordinator. By default it accepts every join and acknowledges every keepalive. It
+ * grants and revokes leases only when the test calls for it.
  */
 public final class FakeCoordinator extends SessionServiceGrpc.SessionServiceImplBase
     implements AutoCloseable {
@@ -69,7 +68,7 @@ public final class FakeCoordinator extends SessionServiceGrpc.SessionServiceImpl
   private Peers peers = Peers.getDefaultInstance();
   private List<Check> checks = List.of();
 
-  /** Whether an operator keeps the members from being active. */
+  /** Whether the members are reported as drained. */
   volatile boolean drained;
 
   /** Whether the cluster is at feature level 3. */
@@ -80,7 +79,7 @@ public final class FakeCoordinator extends SessionServiceGrpc.SessionServiceImpl
     this.server =
         NettyServerBuilder.forAddress(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))
             .directExecutor()
-            .maxInboundMessageSize(256 * 1024) // as a coordinator's
+            .maxInboundMessageSize(256 * 1024) // the limit of a real coordinator
             .addService(this)
             .addTransportFilter(
                 new ServerTransportFilter() {
@@ -104,7 +103,7 @@ public final class FakeCoordinator extends SessionServiceGrpc.SessionServiceImpl
     this.server = none;
   }
 
-  /** One that only who has it can call. */
+  /** Creates a coordinator without a server, whose service methods are called directly. */
   static FakeCoordinator withoutNetwork(long ttlMillis) {
     return new FakeCoordinator(ttlMillis, null);
   }
@@ -113,7 +112,7 @@ public final class FakeCoordinator extends SessionServiceGrpc.SessionServiceImpl
     return server == null ? "nowhere:1" : "127.0.0.1:" + server.getPort();
   }
 
-  // ------------------------------------------------------------------ the script
+  // ------------------------------------------------------------------ test controls
 
   synchronized long grant(String group) {
     long epoch = ++revision;
@@ -122,12 +121,12 @@ public final class FakeCoordinator extends SessionServiceGrpc.SessionServiceImpl
     return epoch;
   }
 
-  /** Whether the group has a member and nobody holds a lease of it. */
+  /** Returns whether the group has a member and no lease is granted. */
   synchronized boolean isFree(String group) {
     return joined.containsKey(group) && ordersOf(group).isEmpty();
   }
 
-  /** Each under an epoch of its own; the first one's is returned. */
+  /** Grants {@code count} more slots, each with its own epoch, and returns the first epoch. */
   synchronized long grantSlots(String group, int count) {
     long first = revision + 1;
     List<Order> all = new ArrayList<>(ordersOf(group));
@@ -139,19 +138,21 @@ public final class FakeCoordinator extends SessionServiceGrpc.SessionServiceImpl
     return first;
   }
 
-  /** What groups say to an active whose lease nobody confirms. */
+  /** Sets the coordinator loss policy of all groups. */
   synchronized void onCoordinatorLoss(CoordinatorLoss loss) {
     onLoss = loss;
   }
 
-  /** On whom the active may rely; it has acknowledged that. */
+  /**
+   * Sends the peers that the active member may rely on, as a list that it has already acknowledged.
+   */
   synchronized void showPeers(String group, Peer... all) {
     PeerList list = PeerList.newBuilder().setRevision(++revision).addAllPeers(List.of(all)).build();
     peers = Peers.newBuilder().setAcknowledged(list).setOffered(list).build();
     send(assign(group));
   }
 
-  /** The last join that was heard. */
+  /** Returns the last join request that was received. */
   public Join lastJoin() {
     return heard.stream()
         .filter(AgentMessage::hasJoin)
@@ -160,14 +161,16 @@ public final class FakeCoordinator extends SessionServiceGrpc.SessionServiceImpl
         .orElseThrow();
   }
 
-  /** What groups have their members look at; told at once where they are members already. */
+  /**
+   * Sets the health checks of all groups, and sends them to the members that have already joined.
+   */
   synchronized void checks(Check... all) {
     checks = List.of(all);
     revision++;
     joined.keySet().forEach(group -> send(assign(group)));
   }
 
-  /** Loses the session, and all that hangs on it. */
+  /** Ends the session, with all of its memberships and leases. */
   synchronized void endSession() {
     revision++;
     joined.clear();
@@ -188,13 +191,16 @@ public final class FakeCoordinator extends SessionServiceGrpc.SessionServiceImpl
             .build());
   }
 
-  /** What the agent said last of its member: {@code UNHEALTHY check db: no answer}, say. */
+  /**
+   * Returns the last readiness that the agent reported, with its detail, for example {@code
+   * UNHEALTHY check db: connection refused}.
+   */
   String lastReadiness() {
     List<String> all = readiness();
     return all.isEmpty() ? "" : all.get(all.size() - 1);
   }
 
-  /** All that the agent said of its member. */
+  /** Returns every readiness that the agent reported, in order. */
   List<String> readiness() {
     List<String> all = new ArrayList<>();
     for (AgentMessage message : heard) {
@@ -239,12 +245,12 @@ public final class FakeCoordinator extends SessionServiceGrpc.SessionServiceImpl
     send(assign(group));
   }
 
-  /** What joins are refused with; null: they are admitted. */
+  /** Rejects subsequent joins with the given error, or accepts them again if it is null. */
   synchronized void refuseJoins(@Nullable ErrorDetail why) {
     refusal = why;
   }
 
-  /** From now on nothing is answered, as if the network were gone. */
+  /** Stops sending responses, as if the network were down. */
   synchronized void fallSilent() {
     silent = true;
   }
@@ -280,7 +286,7 @@ public final class FakeCoordinator extends SessionServiceGrpc.SessionServiceImpl
         .anyMatch(e -> e == epoch);
   }
 
-  /** How many lapses were heard of, each counted once. */
+  /** Returns the number of distinct epochs that were reported as lapsed. */
   long heardLapsed() {
     return heard.stream()
         .filter(AgentMessage::hasReport)
@@ -294,7 +300,7 @@ public final class FakeCoordinator extends SessionServiceGrpc.SessionServiceImpl
     watchers.forEach(watcher -> watcher.onNext(hint));
   }
 
-  /** Whether watches are refused. */
+  /** Sets whether leader watches are rejected. */
   public void refuseWatchers(boolean refuse) {
     refusing = refuse;
   }
@@ -311,7 +317,7 @@ public final class FakeCoordinator extends SessionServiceGrpc.SessionServiceImpl
     return watchers.size();
   }
 
-  // ------------------------------------------------------------------ the service
+  // ------------------------------------------------------------------ gRPC service
 
   @Override
   public void watchLeader(WatchLeaderRequest request, StreamObserver<LeaderHint> observer) {
@@ -413,7 +419,7 @@ public final class FakeCoordinator extends SessionServiceGrpc.SessionServiceImpl
             .build());
   }
 
-  /** A lease that was stopped leaves its set. */
+  /** Removes the leases that were reported as stopped from the assignment. */
   private void report(Report report) {
     List<Long> stopped = report.getStoppedList().stream().map(SlotEpoch::getEpoch).toList();
     if (!stopped.isEmpty()) {

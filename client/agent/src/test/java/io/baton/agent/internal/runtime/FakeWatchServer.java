@@ -27,7 +27,7 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BiConsumer;
 
-/** A coordinator that serves watches of a group as the test says. */
+/** A scripted coordinator that serves only group watches. */
 final class FakeWatchServer extends WatchServiceGrpc.WatchServiceImplBase implements AutoCloseable {
   final List<WatchGroupRequest> requests = new CopyOnWriteArrayList<>();
   final List<StreamObserver<WatchGroupResponse>> streams = new CopyOnWriteArrayList<>();
@@ -47,7 +47,7 @@ final class FakeWatchServer extends WatchServiceGrpc.WatchServiceImplBase implem
     return "127.0.0.1:" + server.getPort();
   }
 
-  /** What it does with each watch from now on. */
+  /** Sets the handler for subsequent watch requests. */
   FakeWatchServer does(BiConsumer<WatchGroupRequest, StreamObserver<WatchGroupResponse>> next) {
     script = next;
     return this;
@@ -61,7 +61,7 @@ final class FakeWatchServer extends WatchServiceGrpc.WatchServiceImplBase implem
     script.accept(request, stream);
   }
 
-  /** Sends on the newest stream. */
+  /** Sends a message on the newest stream. */
   void says(WatchGroupResponse message) {
     streams.get(streams.size() - 1).onNext(message);
   }
@@ -91,7 +91,10 @@ final class FakeWatchServer extends WatchServiceGrpc.WatchServiceImplBase implem
         .build();
   }
 
-  /** Held and started by {@code a}, who joined at 1, or {@code b}, who joined at 2. */
+  /**
+   * Returns a started slot held by member {@code a} (join revision 1) or {@code b} (join revision
+   * 2).
+   */
   static ActiveSlot held(int slot, String member, long epoch) {
     return ActiveSlot.newBuilder()
         .setSlot(slot)

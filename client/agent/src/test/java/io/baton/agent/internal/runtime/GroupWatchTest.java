@@ -35,8 +35,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /**
- * A watch goes on whatever happens to coordinators, and shows nothing older than it has shown. Long
- * for its cases; each test stands alone.
+ * Tests that a group watch survives coordinator failures and never goes back to an older revision.
  */
 @Timeout(60)
 class GroupWatchTest {
@@ -73,7 +72,10 @@ class GroupWatchTest {
     return all;
   }
 
-  /** Whichever the watch has chosen plays the first part, and the other one the second. */
+  /**
+   * Waits for the first request, and swaps the servers if necessary so that {@code one} is the
+   * server that the watch chose.
+   */
   private void awaitFirst() {
     await().atMost(PATIENCE).until(() -> !requests().isEmpty());
     if (one.requests.isEmpty()) {
@@ -121,7 +123,7 @@ class GroupWatchTest {
   void aPictureThatNoThreadToldIsToldLater() {
     one.does(
         (request, stream) -> {
-          if (request.getFromRevision() == 0) { // and nothing ever changes
+          if (request.getFromRevision() == 0) { // no changes follow
             stream.onNext(snapshot(10, 4, held(0, "a", 5)).build());
           }
         });
@@ -139,7 +141,7 @@ class GroupWatchTest {
             RunningGroupWatch.open(
                 new WatchSettings(List.of(one.address()), "g", told::add, runtime))) {
       awaitRevision(watch, 10);
-      observers.mood(ManualThreads.Mood.WILLING);
+      observers.mood(ManualThreads.Mood.NORMAL);
       await().atMost(PATIENCE).until(observers::runAll);
       assertThat(told).hasSize(1);
     }
@@ -156,11 +158,13 @@ class GroupWatchTest {
 
       one.says(changes(11, held(slot, "b", 9).toBuilder().setRevoked(true).build()).build());
       awaitRevision(watch, 11);
-      assertThat(watch.ownerOf("customer-7")).as("told to stop").isEmpty();
+      assertThat(watch.ownerOf("customer-7")).as("owner of a revoked slot").isEmpty();
 
       one.says(changes(12, held(slot, "a", 12).toBuilder().setStarted(false).build()).build());
       awaitRevision(watch, 12);
-      assertThat(watch.ownerOf("customer-7")).as("not started yet").isEmpty();
+      assertThat(watch.ownerOf("customer-7"))
+          .as("owner of a slot that has not started yet")
+          .isEmpty();
       assertThat(watch.latest().actives()).containsKey(slot);
     }
   }
@@ -195,11 +199,11 @@ class GroupWatchTest {
 
       awaitRevision(watch, 40);
       assertThat(two.requests.get(0).getFromRevision())
-          .as("after the last whole one")
+          .as("the revision after the last complete update")
           .isEqualTo(31);
       assertThat(two.requests.get(0).getClusterId()).isEqualTo("c");
       assertThat(watch.ownerOf(0).map(ActiveMember::epoch)).contains(40L);
-      assertThat(watch.latest().members()).as("what did not change").hasSize(2);
+      assertThat(watch.latest().members()).as("unchanged members").hasSize(2);
     }
   }
 
@@ -298,7 +302,10 @@ class GroupWatchTest {
     }
   }
 
-  /** Before the next picture comes: a listener that is late is told the latest alone. */
+  /**
+   * Waits until the listener has received the revision. A listener that lags behind receives only
+   * the latest snapshot, so a test must wait before it sends the next one.
+   */
   private void awaitTold(long revision) {
     await()
         .atMost(PATIENCE)

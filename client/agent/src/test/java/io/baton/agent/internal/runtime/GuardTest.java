@@ -26,7 +26,8 @@ import org.slf4j.LoggerFactory;
 import org.slf4j.Marker;
 
 /**
- * Whatever the guard stands on fails: an activity ends by its deadline, and onPassive is called.
+ * Injects faults into the clocks, threads, network and logging that the agent depends on. Despite
+ * them, a lease must end by its deadline and {@code onPassive} must be called.
  */
 @Timeout(120)
 class GuardTest {
@@ -45,27 +46,27 @@ class GuardTest {
     NETWORK.closeForGood();
   }
 
-  /** What fails, and whether it can work again. */
+  /** A fault that can be switched on and off. */
   enum Fault {
-    CLOCK_CAN_NOT_BE_READ(GuardWorld::clockFails),
+    CLOCK_IS_UNREADABLE(GuardWorld::clockFails),
     MACHINE_IS_SUSPENDED((world, on) -> world.suspend(on ? 10_000 : 500)),
     MACHINE_IS_PAUSED_BY_ITS_HOST((world, on) -> world.pauseByHost(on ? 10_000 : 500)),
     WALL_CLOCK_IS_SET((world, on) -> world.setWall(on ? 3_600_000 : -3_600_000)),
-    STACK_IS_SHORT(GuardWorld::stackIsShort),
-    CALLBACKS_ARE_REFUSED((world, on) -> world.callbacks.mood(on ? Mood.REFUSES : Mood.WILLING)),
-    CALLBACK_THREADS_HANG((world, on) -> world.callbacks.mood(on ? Mood.STUCK : Mood.WILLING)),
-    SPARE_THREADS_HANG((world, on) -> world.spare.mood(on ? Mood.STUCK : Mood.WILLING)),
+    STACK_OVERFLOWS(GuardWorld::stackIsShort),
+    CALLBACKS_ARE_REFUSED((world, on) -> world.callbacks.mood(on ? Mood.REJECTING : Mood.NORMAL)),
+    CALLBACK_THREADS_HANG((world, on) -> world.callbacks.mood(on ? Mood.STUCK : Mood.NORMAL)),
+    SPARE_THREADS_HANG((world, on) -> world.spare.mood(on ? Mood.STUCK : Mood.NORMAL)),
     NO_THREAD_CAN_BE_STARTED(
         (world, on) -> {
-          Mood mood = on ? Mood.EXHAUSTED : Mood.WILLING;
+          Mood mood = on ? Mood.EXHAUSTED : Mood.NORMAL;
           world.callbacks.mood(mood);
           world.blocking.mood(mood);
           world.observers.mood(mood);
         }),
-    IO_IS_REFUSED((world, on) -> world.io.mood(on ? Mood.REFUSES : Mood.WILLING)),
-    IO_HANGS((world, on) -> world.io.mood(on ? Mood.STUCK : Mood.WILLING)),
-    DISK_HANGS((world, on) -> world.blocking.mood(on ? Mood.STUCK : Mood.WILLING)),
-    CLASSES_ARE_GONE((world, on) -> world.network.broken(on)),
+    IO_IS_REFUSED((world, on) -> world.io.mood(on ? Mood.REJECTING : Mood.NORMAL)),
+    IO_HANGS((world, on) -> world.io.mood(on ? Mood.STUCK : Mood.NORMAL)),
+    DISK_HANGS((world, on) -> world.blocking.mood(on ? Mood.STUCK : Mood.NORMAL)),
+    CLASS_LOADING_FAILS((world, on) -> world.network.broken(on)),
     STREAM_BREAKS((world, on) -> world.network.breakStream()),
     COORDINATORS_ARE_SILENT(
         (world, on) -> {
@@ -77,7 +78,7 @@ class GuardTest {
         }),
     LISTENER_THROWS((world, on) -> world.listenerThrows = on);
 
-    @SuppressWarnings("ImmutableEnumChecker") // none of them holds anything
+    @SuppressWarnings("ImmutableEnumChecker") // the lambdas are stateless
     private final BiConsumer<GuardWorld, Boolean> effect;
 
     Fault(BiConsumer<GuardWorld, Boolean> effect) {
@@ -111,7 +112,7 @@ class GuardTest {
     world.end();
   }
 
-  /** Nor is there one where the clock shows whole seconds: the lease lasts as long as ever. */
+  /** The lease stays valid even if the boot clock has a resolution of one second. */
   @ParameterizedTest
   @ValueSource(longs = {10, 100, 1_000})
   void withoutAFaultItStaysActive(long bootStepMillis) {
@@ -131,7 +132,7 @@ class GuardTest {
     world.end();
   }
 
-  /** On the thread that closes, which waits for it anyway. */
+  /** {@code onPassive} runs on the closing thread, which would have to wait for it anyway. */
   @Test
   void whoClosesCallsOnPassiveWhereNobodyElseLives() {
     GuardWorld world = active(4, Thread::new, 10);
@@ -142,7 +143,10 @@ class GuardTest {
     world.end();
   }
 
-  /** Once it has a thread: a lack of memory there would count as the return of the listener. */
+  /**
+   * Once a thread runs the callback, the path to the listener must not allocate. An {@code
+   * OutOfMemoryError} there would be mistaken for the return of the listener.
+   */
   @Test
   void toCallOnPassiveTakesNoMemory() {
     ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
@@ -150,7 +154,7 @@ class GuardTest {
     long[] taken = new long[2];
     world.callbacks.before(() -> taken[0] = threads.getCurrentThreadAllocatedBytes());
     world.whenPassive = () -> taken[1] = threads.getCurrentThreadAllocatedBytes();
-    for (int i = 0; i < 3; i++) { // the first time, classes are loaded
+    for (int i = 0; i < 3; i++) { // warm-up, to load classes
       world.coordinator.revoke("g", Cause.CAUSE_SWITCHOVER);
       world.run(100);
       world.grant();

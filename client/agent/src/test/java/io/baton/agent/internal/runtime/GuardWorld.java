@@ -25,9 +25,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /**
- * A whole agent in one thread and in made-up time, with everything its guard stands on in the
- * test's hands. After each step it is compared with what the coordinator knows: nobody is active,
- * nor has an onPassive to come, once another may be.
+ * Runs a complete agent on one thread in simulated time, with clocks, thread pools and a network
+ * that the test controls.
+ *
+ * <p>After each step, the agent is compared with the coordinator's view: once the lease could be
+ * granted to another member, the agent must not be active, and {@code onPassive} must have been
+ * called.
  */
 final class GuardWorld {
   private static final long MILLI = 1_000_000L;
@@ -48,7 +51,7 @@ final class GuardWorld {
   private final Agent agent;
   private final SuspendAwareClock clock;
 
-  // the machine's clocks, in nanoseconds
+  // The machine's clocks, in nanoseconds
   private long monotonic = 1_000 * MILLI;
   private long slept;
   private long paused;
@@ -60,10 +63,13 @@ final class GuardWorld {
   private boolean stackIsShort;
   private boolean spared;
 
-  /** What it may take to notice a suspension and to find a thread, once the machine runs again. */
+  /**
+   * The time that the agent may take, after the machine resumes, to detect the suspension and find
+   * a thread.
+   */
   private long noticeMillis = 400;
 
-  // what the coordinator knows, in true time
+  // The coordinator's view, in true time
   private final Map<Long, Long> heard = new HashMap<>();
   private long joinHeard;
   private long coveredUntil = Long.MIN_VALUE;
@@ -71,7 +77,7 @@ final class GuardWorld {
 
   boolean watchdogHangs;
 
-  // the service
+  // Service state
   boolean listenerThrows;
   Runnable whenPassive = () -> {};
   private final List<Long> open = new ArrayList<>();
@@ -79,7 +85,9 @@ final class GuardWorld {
   private final Queue<CompletableFuture<Void>> slow = new ArrayDeque<>();
 
   /**
-   * @param bootStepMillis of the clock that counts suspensions
+   * Starts the agent.
+   *
+   * @param bootStepMillis the resolution of the clock that detects suspensions
    */
   GuardWorld(long seed, LoopbackNetwork network, AsyncLog log, long bootStepMillis) {
     this.random = new SplittableRandom(seed);
@@ -103,12 +111,12 @@ final class GuardWorld {
                 runtime));
   }
 
-  /** As Linux's, until it can't be read. */
+  /** Simulates the Linux boot clock, with injected failures. */
   private final class Boot implements BootTime {
     @Override
     public long nanos() throws IOException {
       if (stackIsShort && !spared && random.nextInt(4) == 0) {
-        throw new StackOverflowError("made up");
+        throw new StackOverflowError("injected failure");
       }
       if (clockFails) {
         throw new IOException("Transport endpoint is not connected");
@@ -129,10 +137,13 @@ final class GuardWorld {
     clockFails = does;
   }
 
-  /** Whoever looks at the clock may run out of stack, but for the test and the service. */
+  /**
+   * Sets whether reading the clock may throw {@code StackOverflowError}. The test's own checks are
+   * exempt.
+   */
   void stackIsShort(boolean is) {
     stackIsShort = is;
-    noticeMillis = 1_000; // some looks fail, and each is followed by a pause
+    noticeMillis = 1_000; // some ticks fail, and each failure is followed by a delay
   }
 
   private long trueNow() {
@@ -145,7 +156,10 @@ final class GuardWorld {
     wokeAt = trueNow();
   }
 
-  /** The host stops the machine, with all its clocks, and sets its wall clock afterwards. */
+  /**
+   * Simulates a hypervisor that pauses the machine with all of its clocks, and corrects the wall
+   * clock afterwards.
+   */
   void pauseByHost(long millis) {
     mayDoubt = true;
     paused += millis * MILLI;
@@ -171,13 +185,13 @@ final class GuardWorld {
         watchdog.wakeDue();
       }
     } catch (StackOverflowError e) {
-      // Its threads go on.
+      // The real watchdog's threads also continue after an error.
     }
     for (int returning = slow.size(); returning > 0; returning--) {
       slow.remove().complete(null);
     }
     while (pools.stream().filter(ManualThreads::runAll).count() > 0) {
-      // What has run may have left something for the others.
+      // A task may have submitted work to another pool.
     }
     spared = true;
     check();
@@ -211,15 +225,15 @@ final class GuardWorld {
     long now = trueNow();
     if (now >= coveredUntil) {
       boolean awake = now > wokeAt + noticeMillis * MILLI;
-      if (awake || !stackIsShort) { // which may keep the watchdog from its first look
-        assertThat(agent.lease(GROUP)).as("nobody believes to be active past the TTL").isEmpty();
+      if (awake || !stackIsShort) { // a stack overflow may delay the watchdog's first tick
+        assertThat(agent.lease(GROUP)).as("the agent's lease after the TTL").isEmpty();
       }
       if (awake) {
-        assertThat(open).as("what was active past the TTL without an onPassive").isEmpty();
+        assertThat(open).as("epochs without an onPassive after the TTL").isEmpty();
       }
     }
     if (!mayDoubt) {
-      assertThat(clock.reading().suspensions()).as("suspensions that never were").isZero();
+      assertThat(clock.reading().suspensions()).as("falsely detected suspensions").isZero();
     }
   }
 
@@ -235,13 +249,15 @@ final class GuardWorld {
     @Override
     public CompletionStage<?> onPassive(Lease lease, Cause cause) {
       whenPassive.run();
-      paired &= open.remove(lease.epoch()); // what is thrown here is the agent's to forgive
+      paired &=
+          open.remove(
+              lease.epoch()); // recorded, because the agent would swallow an assertion error
       return answer();
     }
 
     private CompletionStage<?> answer() {
       if (listenerThrows && random.nextBoolean()) {
-        throw new StackOverflowError("a service's");
+        throw new StackOverflowError("injected listener failure");
       }
       CompletableFuture<Void> later = new CompletableFuture<>();
       slow.add(later);
@@ -253,19 +269,19 @@ final class GuardWorld {
     return agent.lease(GROUP).isPresent();
   }
 
-  /** Grants the slot if it is free, as coordinators do. */
+  /** Grants the slot if it is free, as a real coordinator would. */
   void grant() {
     if (coordinator.isFree(GROUP)) {
       coordinator.grant(GROUP);
     }
   }
 
-  // ------------------------------------------------------------------ the end
+  // ------------------------------------------------------------------ shutdown
 
-  /** Closes the runtime under the agent, as a container may, and then the agent. */
+  /** Closes the runtime before the agent, as a dependency injection container may do. */
   void end() {
     runtime.close();
-    assertThat(open).as("closed without an onPassive").isEmpty();
+    assertThat(open).as("epochs without an onPassive after close").isEmpty();
     agent.close();
   }
 }

@@ -14,10 +14,13 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** A lease is judged by the clock at each look, not by what any thread got round to. */
+/**
+ * Tests that every validity check of a lease reads the clock, and does not depend on a background
+ * thread.
+ */
 @Timeout(30)
 class HeldLeaseTest {
-  /** Stands still unless moved. */
+  /** A clock that advances only when the test moves it. */
   private static final class ManualClock implements AgentClock {
     private final AtomicLong nanos = new AtomicLong(1_000_000_000L);
 

@@ -11,7 +11,10 @@ import java.time.Duration;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 
-/** A try-lock while no coordinator answers. The agent's clock moves only when the test moves it. */
+/**
+ * Tests a try-lock while no coordinator responds. The agent's clock advances only when the test
+ * moves it.
+ */
 final class LockOutageTest extends AgentWithCoordinator {
   private final AtomicLong nanos = new AtomicLong();
 

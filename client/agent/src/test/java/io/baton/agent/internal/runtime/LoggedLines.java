@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.slf4j.LoggerFactory;
 
-/** What agents log, for as long as it is open. */
+/** Captures the log events of all agents until it is closed. */
 final class LoggedLines extends AppenderBase<ILoggingEvent> implements AutoCloseable {
   private static final Logger AGENT = (Logger) LoggerFactory.getLogger("io.baton.agent");
 
@@ -35,7 +35,10 @@ final class LoggedLines extends AppenderBase<ILoggingEvent> implements AutoClose
         .toList();
   }
 
-  /** Whether there is a warning of exactly these words, with the stack trace of that exception. */
+  /**
+   * Returns whether a warning with exactly this text was logged, with the stack trace of an
+   * exception whose message is {@code thrown}.
+   */
   boolean warned(String text, String thrown) {
     return events.stream()
         .filter(event -> event.getLevel() == Level.WARN)

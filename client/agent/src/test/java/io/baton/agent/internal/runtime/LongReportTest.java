@@ -16,7 +16,10 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** A coordinator takes 256 KB in one message, and ends a stream that brings more. */
+/**
+ * Tests large reports. A coordinator accepts messages of up to 256 KB, and closes a stream that
+ * sends a larger one.
+ */
 @Timeout(30)
 class LongReportTest {
   private static final int SLOTS = 1_024;

@@ -17,8 +17,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Leads every call to one {@link FakeCoordinator} in this process, without a socket or a thread.
- * Answers arrive on the given executor.
+ * Routes every call to one {@link FakeCoordinator} in this process, without sockets or threads.
+ * Responses are delivered on the given executor.
  */
 final class LoopbackNetwork extends CoordinatorChannels {
   private Executor arrivals = Runnable::run;
@@ -33,10 +33,10 @@ final class LoopbackNetwork extends CoordinatorChannels {
   }
 
   /**
-   * Forgets whom it served before.
+   * Routes calls to the given coordinator, and resets the state of any previous use.
    *
-   * @param heard told of what reaches the coordinator, just before
-   * @param told told of what reaches the agent, just before
+   * @param heard called just before a message reaches the coordinator
+   * @param told called just before a message reaches the agent
    */
   void serve(
       FakeCoordinator whom,
@@ -51,12 +51,12 @@ final class LoopbackNetwork extends CoordinatorChannels {
     present = null;
   }
 
-  /** Whether opening a stream fails, as with a class that can't be loaded. */
+  /** Sets whether opening a stream throws {@code NoClassDefFoundError}. */
   void broken(boolean is) {
     broken = is;
   }
 
-  /** Ends the present stream. */
+  /** Breaks the current stream. */
   void breakStream() {
     LoopbackCall<?, ?> call = present;
     if (call != null) {
@@ -72,7 +72,7 @@ final class LoopbackNetwork extends CoordinatorChannels {
     return new Direct();
   }
 
-  /** Its users come and go. */
+  /** Does nothing, because several runtimes use this network one after another. */
   @Override
   public void close() {}
 
@@ -117,7 +117,10 @@ final class LoopbackNetwork extends CoordinatorChannels {
     }
   }
 
-  /** A session's; any other call hears nothing. */
+  /**
+   * A call that connects a session stream to the coordinator. Calls of other methods never get a
+   * response.
+   */
   private final class LoopbackCall<A, B> extends ClientCall<A, B>
       implements StreamObserver<CoordinatorMessage> {
     private final boolean session;
@@ -158,7 +161,7 @@ final class LoopbackNetwork extends CoordinatorChannels {
           });
     }
 
-    /** Whoever fails at a message has no stream any more. */
+    /** Delivers a message, and cancels the stream if the listener overflows its stack. */
     private void hand(B message, Listener<B> to) {
       try {
         to.onMessage(message);
@@ -167,12 +170,12 @@ final class LoopbackNetwork extends CoordinatorChannels {
       }
     }
 
-    /** What no thread brings is lost. */
+    /** Submits a delivery to the executor. The delivery is lost if the executor rejects it. */
     private void arrive(Runnable answer) {
       try {
         arrivals.execute(answer);
       } catch (RejectedExecutionException | OutOfMemoryError e) {
-        // As when a connection's thread fails.
+        // Simulates the failure of a connection's thread.
       }
     }
 

@@ -23,7 +23,10 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** The class path of a running service goes: its files were replaced, or it may open no more. */
+/**
+ * Tests a running service that can no longer load classes, for example because its jars were
+ * replaced or it has run out of file descriptors.
+ */
 @Timeout(60)
 class LostClassPathTest {
   private final List<String> heard = new CopyOnWriteArrayList<>();
@@ -31,7 +34,7 @@ class LostClassPathTest {
   private FakeCoordinator coordinator;
   private AutoCloseable service;
 
-  /** That of this process, once more. */
+  /** A second class loader for this process's class path, which can be made to fail. */
   private static final class ClassPath extends URLClassLoader {
     private volatile boolean gone;
 
@@ -65,7 +68,7 @@ class LostClassPathTest {
     }
   }
 
-  /** Has only classes of the JDK in common with the test. */
+  /** A service that shares only JDK classes with the test. */
   public static final class Service implements RoleListener, AutoCloseable {
     private final List<String> told;
     private final Agent agent;
@@ -132,7 +135,7 @@ class LostClassPathTest {
   void theActivityEndsByItsDeadline() {
     coordinator.fallSilent();
     await()
-        .dontCatchUncaughtExceptions() // other threads, such as the network's, fail as they must
+        .dontCatchUncaughtExceptions() // other threads, such as the network's, are expected to fail
         .untilAsserted(() -> assertThat(heard).containsExactly("active", "passive"));
   }
 

@@ -13,26 +13,29 @@ import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** A pool whose tasks run when the test says so, and which has the troubles of real ones. */
+/**
+ * An executor that runs its tasks only when the test calls {@link #runAll}, and that can simulate
+ * the failures of a real thread pool.
+ */
 public final class ManualThreads extends AbstractExecutorService
     implements ScheduledExecutorService {
-  /** How it takes and runs its tasks. */
+  /** Determines how the executor accepts and runs tasks. */
   enum Mood {
-    WILLING,
-    /** As a pool that was shut down. */
-    REFUSES,
-    /** As a machine that has no thread to give. */
+    NORMAL,
+    /** Rejects tasks, like a pool that was shut down. */
+    REJECTING,
+    /** Throws {@code OutOfMemoryError}, like a machine that cannot start another thread. */
     EXHAUSTED,
-    /** Takes tasks, and all its threads hang. */
+    /** Accepts tasks but does not run them, like a pool whose threads all hang. */
     STUCK
   }
 
   private final Queue<Runnable> tasks = new ArrayDeque<>();
-  private Mood mood = Mood.WILLING;
+  private Mood mood = Mood.NORMAL;
   private boolean shutdown;
   private Runnable before = () -> {};
 
-  /** What is run before each task. */
+  /** Sets a hook that runs before each task. */
   void before(Runnable look) {
     before = look;
   }
@@ -43,7 +46,7 @@ public final class ManualThreads extends AbstractExecutorService
 
   @Override
   public synchronized void execute(Runnable task) {
-    if (shutdown || mood == Mood.REFUSES) {
+    if (shutdown || mood == Mood.REJECTING) {
       throw new RejectedExecutionException("refused");
     }
     if (mood == Mood.EXHAUSTED) {
@@ -52,7 +55,9 @@ public final class ManualThreads extends AbstractExecutorService
     tasks.add(task);
   }
 
-  /** Runs what waits, and what that adds; whether there was anything. */
+  /**
+   * Runs the queued tasks, including those that they submit, and returns whether there were any.
+   */
   public boolean runAll() {
     boolean any = false;
     for (Runnable task = next(); task != null; task = next()) {
@@ -60,7 +65,7 @@ public final class ManualThreads extends AbstractExecutorService
         before.run();
         task.run();
       } catch (StackOverflowError e) {
-        // It ends one thread of the pool, which takes another.
+        // A real pool would replace the failed thread.
       }
       any = true;
     }
@@ -97,7 +102,7 @@ public final class ManualThreads extends AbstractExecutorService
     return isTerminated();
   }
 
-  // ------------------------------------------------------------------ later never comes
+  // ------------------------------------------------------------------ scheduled tasks never run
 
   @Override
   public ScheduledFuture<?> schedule(Runnable task, long delay, TimeUnit unit) {

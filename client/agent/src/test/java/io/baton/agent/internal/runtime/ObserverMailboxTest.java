@@ -14,7 +14,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** The latest view always comes; how many were overtaken depends on the observer. */
+/**
+ * Tests that an observer always receives the latest view, and that a slow observer skips
+ * intermediate views.
+ */
 class ObserverMailboxTest {
   private final List<String> told = new ArrayList<>();
   private final List<Runnable> threads = new ArrayList<>();
@@ -77,7 +80,7 @@ class ObserverMailboxTest {
         new IllegalStateException("unchecked"),
         new StackOverflowError("error"),
         new IOException("checked, but undeclared"),
-        new RuntimeException("can't describe itself") {
+        new RuntimeException("getMessage throws") {
           @Override
           public String getMessage() {
             throw new IllegalStateException("no text");

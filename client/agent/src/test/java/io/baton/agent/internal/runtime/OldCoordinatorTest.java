@@ -11,8 +11,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /**
- * A coordinator of an older version, as it was recorded, serves an agent of this one. That older
- * agents are served by this version's coordinators is {@code RecordedSessionsIT}'s.
+ * Tests the current agent against recorded sessions of older coordinators. {@code
+ * RecordedSessionsIT} covers older agents against the current coordinator.
  */
 @Timeout(60)
 final class OldCoordinatorTest {
@@ -28,7 +28,10 @@ final class OldCoordinatorTest {
     follow("sessions-2.txt", 1_798_291_775_724L, 1_798_291_775_736L);
   }
 
-  /** Plays member a, which is active, is switched over, is active again, and closes. */
+  /**
+   * Replays the session of member a, which becomes active, is switched over, becomes active again,
+   * and closes.
+   */
   private static void follow(String file, long firstEpoch, long secondEpoch) throws Exception {
     RecordingListener listener = new RecordingListener();
     try (RecordedCoordinator coordinator = new RecordedCoordinator(RECORDED.resolve(file), 1)) {

@@ -21,7 +21,9 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Two real agents of a group with hold-if-peers-agree, each with a scripted coordinator. */
+/**
+ * Tests hold-if-peers-agree with two real agents, each of which has its own scripted coordinator.
+ */
 @Timeout(60)
 class PeersEndToEndTest {
   private static final String GROUP = "orders";
@@ -73,7 +75,7 @@ class PeersEndToEndTest {
         .build();
   }
 
-  /** A is active, and its coordinator falls silent. */
+  /** Makes member a active with b as its peer, and then stops the responses of a's coordinator. */
   private Lease cutOff(Agent a) throws InterruptedException {
     peer(coordinatorOfA);
     long epoch = coordinatorOfA.grant(GROUP);

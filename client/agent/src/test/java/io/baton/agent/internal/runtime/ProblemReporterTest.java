@@ -9,7 +9,10 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** The log learns of what lasts, once; whoever asks learns of everything at once. */
+/**
+ * Tests that a problem is visible to callers immediately, but is logged only once, and only if it
+ * is unexpected or persists.
+ */
 final class ProblemReporterTest {
   private final LoggedLines lines = new LoggedLines();
   private final AsyncLog lane = new AsyncLog(Thread::new);
@@ -25,7 +28,10 @@ final class ProblemReporterTest {
     troubles.look("g", obstacle, why -> null, TimeUnit.SECONDS.toNanos(second));
   }
 
-  /** Lines are written in order, so what comes before this one is there. */
+  /**
+   * Asserts the logged warnings. Lines are written in order, so all earlier lines are present once
+   * a marker line has appeared.
+   */
   private void assertWarned(String... expected) {
     lane.warn("the last line");
     await().until(() -> lines.warnings().contains("the last line"));
@@ -39,7 +45,7 @@ final class ProblemReporterTest {
     look(29, new ReadinessBlocker("waits", false));
     look(29, ReadinessBlocker.NONE);
     assertThat(troubles.text()).isEmpty();
-    look(40, new ReadinessBlocker("waits", false)); // another time
+    look(40, new ReadinessBlocker("waits", false)); // a new occurrence
     look(69, new ReadinessBlocker("waits", false));
     assertWarned();
   }
@@ -66,12 +72,12 @@ final class ProblemReporterTest {
     troubles.said("g", "there is no group g");
     look(1, new ReadinessBlocker("waits", false));
     assertThat(troubles.text()).contains("group g: there is no group g");
-    troubles.said(null, "nobody answers");
-    assertThat(troubles.text()).contains("nobody answers");
+    troubles.said(null, "no coordinator responds");
+    assertThat(troubles.text()).contains("no coordinator responds");
     troubles.said(null, null);
     troubles.said("g", null);
     look(2, new ReadinessBlocker("waits", false));
     assertThat(troubles.text()).contains("group g: waits");
-    assertWarned("group g: there is no group g", "nobody answers");
+    assertWarned("group g: there is no group g", "no coordinator responds");
   }
 }

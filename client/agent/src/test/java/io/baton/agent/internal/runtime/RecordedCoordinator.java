@@ -22,9 +22,11 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A coordinator of an older version, as it was recorded: it says what it said then, each time the
- * agent has said what an agent said then. Keepalives are not waited for, and each is acknowledged
- * with what was covered at that point. Guarded by itself.
+ * Replays a recorded session of an older coordinator. Whenever the agent sends a message that
+ * matches the recording, this class sends the recorded responses.
+ *
+ * <p>The replay does not wait for keepalives. It acknowledges each one with the coverage that was
+ * recorded at that point. All state is guarded by {@code this}.
  */
 final class RecordedCoordinator extends SessionServiceGrpc.SessionServiceImplBase
     implements AutoCloseable {
@@ -34,11 +36,11 @@ final class RecordedCoordinator extends SessionServiceGrpc.SessionServiceImplBas
   private CoordinatorMessage lastAck;
   private long joinId;
 
-  /** What one side said. */
+  /** A recorded message from either the agent or the coordinator. */
   private record Line(
       @Nullable AgentMessage fromAgent, @Nullable CoordinatorMessage fromCoordinator) {}
 
-  /** Plays one stream of a file of {@code proto/src/recorded}. */
+  /** Loads one stream from a file in {@code proto/src/recorded} and starts the server. */
   RecordedCoordinator(Path file, int stream) throws IOException {
     for (String line : Files.readAllLines(file)) {
       List<String> words = List.of(line.split(" ", -1));
@@ -69,7 +71,7 @@ final class RecordedCoordinator extends SessionServiceGrpc.SessionServiceImplBas
     return "127.0.0.1:" + server.getPort();
   }
 
-  /** Whether all has been said. */
+  /** Returns whether the whole recording has been replayed. */
   synchronized boolean isOver() {
     return rest.isEmpty();
   }
@@ -108,7 +110,7 @@ final class RecordedCoordinator extends SessionServiceGrpc.SessionServiceImplBas
     while (more && !rest.isEmpty() && isSaidBy(said)) {
       rest.remove();
       tellUntilTheAgentSpeaks(said.hasClose());
-      more = said.hasReport(); // one that says what two said then
+      more = said.hasReport(); // one report may match several recorded ones
     }
   }
 
@@ -131,7 +133,10 @@ final class RecordedCoordinator extends SessionServiceGrpc.SessionServiceImplBas
         .toList();
   }
 
-  /** To the next word of the agent that orders something; after its last one, to the end. */
+  /**
+   * Sends the recorded responses up to the next agent message that must be awaited, or to the end
+   * of the recording if {@code last} is set.
+   */
   private void tellUntilTheAgentSpeaks(boolean last) {
     while (!rest.isEmpty() && (last || !isToBeWaitedFor(rest.element().fromAgent()))) {
       CoordinatorMessage next = rest.remove().fromCoordinator();

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.jspecify.annotations.Nullable;
 
-/** Remembers its calls. */
+/** A listener that records its calls. */
 class RecordingListener implements RoleListener {
   private final List<String> calls = new CopyOnWriteArrayList<>();
   private volatile @Nullable Lease lease;

@@ -27,7 +27,9 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** What a release looks like on the wire, in the log, to checks and in the metrics. */
+/**
+ * Tests how a release appears in gRPC messages, logs and metrics, and how it affects health checks.
+ */
 final class ReleaseRuntimeTest extends AgentWithCoordinator {
   private static final String GROUP = "orders";
 

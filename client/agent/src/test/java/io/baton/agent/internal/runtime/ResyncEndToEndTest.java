@@ -11,7 +11,10 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
-/** A member that has lost its membership catches up before it is ready again. */
+/**
+ * Tests that a member resyncs before it becomes ready, both at startup and after it has lost its
+ * membership.
+ */
 final class ResyncEndToEndTest extends AgentWithCoordinator {
   @Test
   void aMemberCatchesUpAtItsStartAndAgainAfterItHasLostItsMembership() throws Exception {

@@ -27,7 +27,10 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Work that a timer starts: on whoever is active, and on nobody else until it is done. */
+/**
+ * Tests that {@code runIfActive} runs a task only on the active member, and that no other member
+ * runs one until it has finished.
+ */
 @Timeout(60)
 final class RunIfActiveTest {
   private static final String GROUP = "orders";
@@ -66,7 +69,7 @@ final class RunIfActiveTest {
     return epoch;
   }
 
-  /** Two members, each with a timer; the lease moves in the middle of a job. */
+  /** Two members each run the job on a timer, and the lease moves while a job is running. */
   @Test
   void aTimersJobIsNeverAtWorkTwiceAcrossASwitchover() throws Exception {
     AtomicInteger atWork = new AtomicInteger();
@@ -85,7 +88,7 @@ final class RunIfActiveTest {
                       most.accumulateAndGet(atWork.incrementAndGet(), Math::max);
                       workers.add(member);
                       begun.countDown();
-                      if (member == first) { // it is told to stop, and has something left to do
+                      if (member == first) { // keep working after the lease is revoked
                         await().until(() -> member.role() == Role.PASSIVE);
                         long said = coordinator.keepAlives();
                         await().until(() -> coordinator.keepAlives() > said);
@@ -99,7 +102,7 @@ final class RunIfActiveTest {
 
       coordinator.revoke(GROUP, SWITCHOVER);
       await().until(() -> coordinator.heardStopped(epoch));
-      activate(others, second); // as a coordinator would, and not before
+      activate(others, second); // a real coordinator also grants only after the stop
 
       await().until(() -> workers.size() > 5);
       assertThat(most).hasValue(1);
@@ -118,7 +121,7 @@ final class RunIfActiveTest {
   }
 
   private static void fail() {
-    throw new AssertionError("it ran");
+    throw new AssertionError("the task must not run");
   }
 
   @Test
@@ -138,7 +141,7 @@ final class RunIfActiveTest {
     }
   }
 
-  /** None of these waits for another. */
+  /** Nested calls must not deadlock. */
   @Test
   void itMayBeUsedWithinItselfAndWithinCallbacks() throws Exception {
     List<String> ran = new CopyOnWriteArrayList<>();

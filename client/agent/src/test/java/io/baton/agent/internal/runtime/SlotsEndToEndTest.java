@@ -15,7 +15,10 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Test;
 
-/** Slots come and go together, and a key leads to the owner of its slot. */
+/**
+ * Tests that slots are assigned and revoked in batches, and that a key maps to the owner of its
+ * slot.
+ */
 final class SlotsEndToEndTest extends AgentWithCoordinator {
   private static final class Shards implements ShardListener {
     private final List<String> calls = new CopyOnWriteArrayList<>();
@@ -61,7 +64,7 @@ final class SlotsEndToEndTest extends AgentWithCoordinator {
     }
   }
 
-  /** A sharded group takes nobody in who could hold one slot only. */
+  /** A sharded group rejects members that can hold only one slot. */
   @Test
   void onlyWhoListensForSlotsSaysThatItTakesSeveral() {
     try (Agent agent = builder().group("shares").member("a").shards(new Shards()).start()) {

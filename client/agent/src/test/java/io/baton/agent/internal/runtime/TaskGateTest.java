@@ -9,10 +9,10 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** An interrupt reaches the task that it is meant for, where one began another. */
+/** Tests that an interrupt reaches the intended task when tasks are nested on one thread. */
 @Timeout(60)
 final class TaskGateTest {
-  /** Held for ever. */
+  /** A lease that never expires. */
   private record Slot(String group, int slot) implements Lease {
     @Override
     public long epoch() {
@@ -53,7 +53,8 @@ final class TaskGateTest {
   }
 
   /**
-   * What an onPassive does that waits for the task, and is interrupted when that takes too long.
+   * Interrupts the task of a lease indirectly, by interrupting an {@code onPassive} thread that
+   * waits for the task.
    */
   private static void interruptTaskOf(TaskGate gate, Lease ended) {
     Thread onPassive = new Thread(() -> gate.awaitExit(ended));

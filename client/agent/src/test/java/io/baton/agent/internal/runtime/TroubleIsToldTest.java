@@ -28,8 +28,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /**
- * What keeps a member from being active has the same words in {@link Agent#problem}, in the log and
- * in what the cluster is told, which is the NOTE of {@code baton members}.
+ * Tests that the reason why a member cannot become active has the same text in {@link
+ * Agent#problem}, in the log, and in the report to the cluster, which {@code baton members} shows
+ * in its NOTE column.
  */
 @Timeout(60)
 final class TroubleIsToldTest {
@@ -75,13 +76,13 @@ final class TroubleIsToldTest {
   @Test
   void thatReadyWasForgotten() {
     try (Agent agent = builder().start()) {
-      awaitTold(agent, "SYNCING", "waits for the service to call ready()");
+      awaitTold(agent, "SYNCING", "waiting for the service to call ready()");
       agent.ready();
       awaitAllWell(agent);
       agent.unhealthy();
-      awaitTold(agent, "UNHEALTHY", "the service says that it is unhealthy");
+      awaitTold(agent, "UNHEALTHY", "the service reported itself unhealthy");
       assertThat(log.warnings())
-          .containsExactly("group orders: the service says that it is unhealthy");
+          .containsExactly("group orders: the service reported itself unhealthy");
     }
   }
 
@@ -107,7 +108,7 @@ final class TroubleIsToldTest {
       coordinator.grant("orders");
       await().until(() -> coordinator.readiness().contains("UNHEALTHY " + told));
       await().until(() -> log.warned("group orders: " + told, "port 80 is taken"));
-      awaitTold(agent, "READY", told); // it contends again, and has not been started yet
+      awaitTold(agent, "READY", told); // a candidate again, but not yet started successfully
 
       broken.set(null);
       coordinator.grant("orders");
@@ -125,23 +126,23 @@ final class TroubleIsToldTest {
 
           @Override
           public void onPassive(Cause cause) {
-            throw new IllegalStateException("no way back");
+            throw new IllegalStateException("flush failed");
           }
         };
-    String told = "onPassive failed: java.lang.IllegalStateException: no way back";
+    String told = "onPassive failed: java.lang.IllegalStateException: flush failed";
     try (Agent agent = builder().listener(listener).readiness(Readiness.READY).start()) {
       awaitAllWell(agent);
       long epoch = coordinator.grant("orders");
       await().until(() -> coordinator.heardStarted(epoch));
       agent.resign();
       awaitTold(agent, "READY", told);
-      await().until(() -> log.warned("group orders: " + told, "no way back"));
+      await().until(() -> log.warned("group orders: " + told, "flush failed"));
     }
   }
 
   @Test
   void whatACheckFailedWith() {
-    AtomicReference<@Nullable String> broken = new AtomicReference<>("no answer");
+    AtomicReference<@Nullable String> broken = new AtomicReference<>("connection refused");
     AgentBuilder builder =
         builder()
             .readiness(Readiness.READY)
@@ -155,8 +156,10 @@ final class TroubleIsToldTest {
                 },
                 ONCE);
     try (Agent agent = builder.start()) {
-      awaitTold(agent, "UNHEALTHY", "check db: no answer");
-      await().until(() -> log.warned("group orders: check db: no answer", "no answer"));
+      awaitTold(agent, "UNHEALTHY", "check db: connection refused");
+      await()
+          .until(
+              () -> log.warned("group orders: check db: connection refused", "connection refused"));
       broken.set(null);
       awaitAllWell(agent);
     }
@@ -217,7 +220,7 @@ final class TroubleIsToldTest {
     coordinator.close();
     try (Agent agent = builder.start()) {
       awaitProblem(
-          agent, "no coordinator answers at " + endpoint, "are running", "that the endpoints are");
+          agent, "no coordinator responds at " + endpoint, "are running", "that the endpoints are");
     }
   }
 
@@ -239,7 +242,7 @@ final class TroubleIsToldTest {
       awaitTold(agent, "SYNCING", "the service is not ready");
       agent.unhealthy("last line");
       await().until(() -> log.warnings().contains("group orders: last line"));
-      assertThat(log.lines()).noneMatch(line -> line.contains("daemons"));
+      assertThat(log.lines()).noneMatch(line -> line.contains("daemon threads"));
     }
   }
 
@@ -248,7 +251,7 @@ final class TroubleIsToldTest {
     HttpServer http =
         HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
     http.start();
-    Server raft = // speaks gRPC, and knows nothing of sessions
+    Server raft = // a gRPC server without the session service
         NettyServerBuilder.forAddress(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))
             .addService(new HealthStatusManager().getHealthService())
             .build()
@@ -264,7 +267,7 @@ final class TroubleIsToldTest {
                           .hasValueSatisfying(
                               why ->
                                   assertThat(why)
-                                      .startsWith("no coordinator answers at 127.0.0.1:" + port)
+                                      .startsWith("no coordinator responds at 127.0.0.1:" + port)
                                       .endsWith("; is this the API port?")));
           await().until(() -> log.warnings().contains(agent.problem().orElse("")));
         }

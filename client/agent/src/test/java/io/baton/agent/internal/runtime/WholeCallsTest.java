@@ -22,12 +22,15 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /**
- * A call for several leases is made for all of them that have not ended, however long the process
- * is held up on its way to the listener. The deadline is 740 ms away.
+ * Tests that a batched callback includes every lease that has not ended, even if the process pauses
+ * just before it calls the listener. The deadline is 740 ms away.
  */
 @Timeout(30)
 class WholeCallsTest {
-  /** Stands still, but for one leap when a callback's thread looks for the second time. */
+  /**
+   * A clock that jumps by one second when a callback thread reads it for the second time, and does
+   * not advance otherwise.
+   */
   private static final class LeapingClock implements AgentClock {
     private final AtomicLong nanos = new AtomicLong(1_000_000_000L);
     private final AtomicInteger looks = new AtomicInteger();

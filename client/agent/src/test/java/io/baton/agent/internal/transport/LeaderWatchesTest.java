@@ -19,10 +19,15 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Whoever answers is listened to; whoever does not is not hammered. */
+/**
+ * Tests that leader watches stay connected to responsive coordinators and back off from
+ * unresponsive ones.
+ */
 @Timeout(30)
 class LeaderWatchesTest {
-  /** Writes down the delays, and waits for none or for ever. */
+  /**
+   * A scheduler that records the requested delays, and runs each task either immediately or never.
+   */
   private static final class NotedDelays extends ScheduledThreadPoolExecutor {
     private final List<Long> millis = new CopyOnWriteArrayList<>();
     private final boolean runs;

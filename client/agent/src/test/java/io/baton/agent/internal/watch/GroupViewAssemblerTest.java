@@ -9,7 +9,7 @@ import io.baton.proto.v1.PresentMember;
 import io.baton.proto.v1.WatchGroupResponse;
 import org.junit.jupiter.api.Test;
 
-/** Where a watch shows a holder during a handover. */
+/** Tests whether a watch lists a holder as active or as releasing during a handover. */
 final class GroupViewAssemblerTest {
   private final GroupViewAssembler states = new GroupViewAssembler("orders");
 
