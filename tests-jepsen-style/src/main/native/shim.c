@@ -1,17 +1,19 @@
 /*
- * Lies to one process about time and disk: loaded with LD_PRELOAD into the process, told what to do
- * through a page of shared memory, by ShimControl.java. Long, since each call of libc that it stands in
- * for needs a function, and one file keeps all that they share static, unseen by the process.
+ * Injects clock and disk faults into one process. The library is loaded with LD_PRELOAD and intercepts
+ * libc calls. ShimControl.java controls it through a page of shared memory. It is a single file so that
+ * all shared state can be static, and therefore invisible to the process.
  *
- *   BATON_SHIM       the control file; unset: every call goes straight through
- *   BATON_SHIM_DISK  the directory whose files may fail; unset: no disk faults
+ *   BATON_SHIM       the control file; if unset, every call is passed through unchanged
+ *   BATON_SHIM_DISK  the directory to which disk faults apply; if unset, there are none
  *
- * What it can't reach: waits inside of libc (sleep, timerfd, futex by number), files written through
- * mapped memory or stdio, /proc/uptime by stdio. JDK 17, RocksDB, gRPC and Ratis use none of these
- * where it matters. Linux on 64 bits, little-endian, with glibc. The process must be in the harness's time
- * namespace, since the harness says from when on a rate holds.
+ * The library cannot intercept waits inside libc (sleep, timerfd, raw futex calls), files written through
+ * mapped memory or stdio, or reads of /proc/uptime through stdio. JDK 17, RocksDB, gRPC and Ratis use none
+ * of these in a way that affects the tests.
  *
- * Thread-safe and without locks; nothing is allocated after loading.
+ * Requires 64-bit little-endian Linux with glibc. The process must be in the harness's time namespace,
+ * because the harness supplies the time from which a clock rate applies.
+ *
+ * Thread-safe and lock-free. Nothing is allocated after loading.
  */
 #define _GNU_SOURCE
 #include <dlfcn.h>
@@ -41,7 +43,7 @@
 
 /* ------------------------------------------------------------------ the control page */
 
-/* "BATSHIM1", which carries the version; the layout is ControlPage.java's. */
+/* "BATSHIM1", which includes the version. The layout must match ControlPage.java. */
 #define MAGIC 0x314d494853544142LL
 #define PAGE 4096
 
@@ -51,8 +53,8 @@ struct control {
   word magic;
   /* Odd while the five words below are being written. */
   word sequence;
-  word base_real; /* CLOCK_MONOTONIC, ns, when the rate changed last */
-  word base_fake; /* what the process saw then, ns */
+  word base_real; /* CLOCK_MONOTONIC at the last rate change, in ns */
+  word base_fake; /* the process's fake time at that moment, in ns */
   word rate;      /* the bits of a double */
   word boot_ahead;
   word wall_ahead;
@@ -60,14 +62,14 @@ struct control {
 
   word fsync_delay; /* ns */
   word fsync_errno;
-  word fsync_errors; /* how many are left; below 0: for ever */
+  word fsync_errors; /* remaining failures; negative means unlimited */
   word write_errno;
   word write_errors;
-  word write_most; /* bytes a call; 0: any number */
-  word free_bytes; /* below 0: the truth */
+  word write_max_bytes; /* maximum bytes per call; 0 means no limit */
+  word free_bytes; /* negative means that the real value is reported */
   word unused_2;
 
-  /* From here on the process writes. */
+  /* The process writes the remaining fields. */
   word pid;
   word fsyncs;
   word fsyncs_delayed;
@@ -88,14 +90,14 @@ static int64_t boot_offset;
 #define COUNT(counter) atomic_fetch_add_explicit(&control->counter, 1, memory_order_relaxed)
 #define GET(field) atomic_load_explicit(&control->field, memory_order_relaxed)
 
-/* The next definition of a function: libc's. Finding it twice at once does no harm. */
+/* Looks up libc's definition of a function. Concurrent lookups are harmless. */
 #define REAL(name)                                                              \
   static __typeof__(&name) real_##name;                                         \
   if (!__atomic_load_n(&real_##name, __ATOMIC_RELAXED))                         \
   __atomic_store_n(&real_##name, (__typeof__(&name))find(#name), __ATOMIC_RELAXED)
 
 static void *find(const char *name) {
-  /* On x86-64 there are two kinds of condition variable; this version is the one in use. */
+  /* x86-64 has two versions of the condition variable functions. Programs use this one. */
   void *found = strncmp(name, "pthread_cond_", 13) ? NULL : dlvsym(RTLD_NEXT, name, "GLIBC_2.3.2");
   if (!found) found = dlsym(RTLD_NEXT, name);
   if (!found) abort();
@@ -112,7 +114,10 @@ static void *map(const char *path) {
 
 static int64_t real_now(clockid_t id);
 
-/* CLOCK_BOOTTIME's lead; the greatest of some readings, since every interruption makes one smaller. */
+/*
+ * Returns how far CLOCK_BOOTTIME is ahead of CLOCK_MONOTONIC. Takes the maximum of several readings,
+ * because an interruption between the two calls makes a reading too small.
+ */
 static int64_t boot_lead(void) {
   int64_t most = INT64_MIN;
   for (int i = 0; i < 5; i++) {
@@ -122,13 +127,13 @@ static int64_t boot_lead(void) {
   return most;
 }
 
-/* Without its control file the process would run unharmed and the harness believe otherwise. */
+/* Exits if the control file is invalid, so that the process cannot silently run without faults. */
 __attribute__((constructor(101))) static void load(void) {
   const char *path = getenv("BATON_SHIM");
   if (!path) return;
   struct control *page = map(path);
   if (page == MAP_FAILED || atomic_load(&page->magic) != MAGIC) {
-    fprintf(stderr, "shim: %s is no control file of this version\n", path);
+    fprintf(stderr, "shim: %s is not a control file of this version\n", path);
     _exit(127);
   }
   const char *prefix = getenv("BATON_SHIM_DISK");
@@ -159,22 +164,22 @@ static int64_t real_now(clockid_t id) {
   return nanos(&now);
 }
 
-/* One consistent view of all clocks: the truth, and what is made of it. */
+/* A consistent snapshot of the real time and the parameters of the fake clocks. */
 struct view {
-  int64_t now; /* CLOCK_MONOTONIC in truth */
+  int64_t now; /* the real CLOCK_MONOTONIC */
   int64_t base_real, base_fake, boot_ahead, wall_ahead;
   double rate;
 };
 
-/* A writer that stays away for so long died in between. */
-#define WRITER_IS_DEAD (10 * SECOND)
+/* A writer that holds the sequence lock for this long is assumed to have died. */
+#define WRITER_TIMEOUT (10 * SECOND)
 
 /*
- * The clock is read inside of the sequence lock, and the harness reads its own inside too. So who
- * still sees the old rate has a time before the change, who sees the new one a time after it, and no
- * time is seen to go back.
+ * Takes a snapshot. The clock is read inside the sequence lock, and the harness also reads its clock
+ * inside the lock. A reader that sees the old rate therefore has a time from before the change, and one
+ * that sees the new rate has a time from after it, so time never appears to go backwards.
  */
-static struct view look(void) {
+static struct view read_view(void) {
   struct view view;
   for (int64_t tries = 0, since = 0;; tries++) {
     int64_t before = atomic_load_explicit(&control->sequence, memory_order_acquire);
@@ -188,7 +193,7 @@ static struct view look(void) {
     atomic_thread_fence(memory_order_acquire);
     if (!(before & 1) && GET(sequence) == before) return view;
     if (tries == 0) since = view.now;
-    if (view.now - since > WRITER_IS_DEAD) return view;
+    if (view.now - since > WRITER_TIMEOUT) return view;
     if (tries > 100) sched_yield();
   }
 }
@@ -214,9 +219,9 @@ static int is_wall(clockid_t id) {
 
 static int is_faked(clockid_t id) { return is_monotonic(id) || is_boot(id) || is_wall(id); }
 
-/* What the process sees on one of these clocks. */
+/* Returns the fake time of the given clock. */
 static int64_t fake_now(clockid_t id) {
-  struct view view = look();
+  struct view view = read_view();
   if (is_wall(id)) return real_now(CLOCK_REALTIME) + view.wall_ahead;
   return is_boot(id) ? boot_time(&view) : monotonic(&view);
 }
@@ -249,89 +254,92 @@ time_t time(time_t *seconds) {
 
 /* ------------------------------------------------------------------ waiting */
 
-/* Longer waits are cut into such pieces, since the rate may change in the middle of one. Real ns. */
-#define PIECE 200000000LL
+/* Waits are split into slices of at most this many real ns, because the rate may change during a wait. */
+#define SLICE 200000000LL
 
-/* Of what is left until a moment of a faked clock, a piece: real ns; 0 if the moment has come. */
-static int64_t piece_until(clockid_t id, int64_t deadline) {
-  double rate = is_wall(id) ? 1 : look().rate;
+/* Returns the next slice of a wait for a fake deadline in real ns, or 0 if the deadline has passed. */
+static int64_t slice_until(clockid_t id, int64_t deadline) {
+  double rate = is_wall(id) ? 1 : read_view().rate;
   int64_t left = deadline - fake_now(id);
   if (left <= 0) return 0;
   double real = (double)left / rate;
-  return real > PIECE ? PIECE : (int64_t)real + 1;
+  return real > SLICE ? SLICE : (int64_t)real + 1;
 }
 
-/* A moment of a faked clock after so many ns. */
+/* Returns the fake time that is `length` ns from now. */
 static int64_t after(clockid_t id, int64_t length) {
   int64_t now = fake_now(id);
   return length > INT64_MAX - now ? INT64_MAX : now + length;
 }
 
 /*
- * A deadline doesn't say which clock it is of. Monotonic ones count from the boot, a few years at most;
- * those by the wall clock from 1970. One that is 0 or below has passed by either.
+ * Infers the clock of a deadline from its value. Monotonic time counts from boot and is a few years at
+ * most, while wall clock time counts from 1970. A deadline of 0 or less has passed on either clock.
  */
 static clockid_t clock_of(const struct timespec *deadline) {
   return deadline->tv_sec < 500000000 ? CLOCK_MONOTONIC : CLOCK_REALTIME;
 }
 
-static int is_sound(const struct timespec *time) {
+static int is_valid(const struct timespec *time) {
   return time && time->tv_nsec >= 0 && time->tv_nsec < SECOND;
 }
 
 /*
- * The end of a piece is passed on as a wakeup without a cause, which POSIX allows, and not waited out in
- * here: a signal that came between two pieces would be lost.
+ * Reports the end of a slice as a spurious wakeup, which POSIX allows. Waiting again here would lose a
+ * signal that arrives between two slices.
  */
-static int end_of_piece(int result, clockid_t id, int64_t deadline) {
+static int end_of_slice(int result, clockid_t id, int64_t deadline) {
   return result == ETIMEDOUT && fake_now(id) < deadline ? 0 : result;
 }
 
 int pthread_cond_timedwait(pthread_cond_t *restrict condition, pthread_mutex_t *restrict mutex,
                            const struct timespec *restrict deadline) {
   REAL(pthread_cond_timedwait);
-  if (!control || !is_sound(deadline)) {
+  if (!control || !is_valid(deadline)) {
     return real_pthread_cond_timedwait(condition, mutex, deadline);
   }
   clockid_t id = clock_of(deadline);
-  int64_t piece = piece_until(id, nanos(deadline));
-  struct timespec end = timespec_of(piece ? real_now(id) + piece : 0);
+  int64_t slice = slice_until(id, nanos(deadline));
+  struct timespec end = timespec_of(slice ? real_now(id) + slice : 0);
   COUNT(waits);
-  return end_of_piece(real_pthread_cond_timedwait(condition, mutex, &end), id, nanos(deadline));
+  return end_of_slice(real_pthread_cond_timedwait(condition, mutex, &end), id, nanos(deadline));
 }
 
 int pthread_cond_clockwait(pthread_cond_t *restrict condition, pthread_mutex_t *restrict mutex,
                            clockid_t id, const struct timespec *restrict deadline) {
   REAL(pthread_cond_clockwait);
-  if (!control || !is_faked(id) || !is_sound(deadline)) {
+  if (!control || !is_faked(id) || !is_valid(deadline)) {
     return real_pthread_cond_clockwait(condition, mutex, id, deadline);
   }
-  int64_t piece = piece_until(id, nanos(deadline));
-  struct timespec end = timespec_of(piece ? real_now(id) + piece : 0);
+  int64_t slice = slice_until(id, nanos(deadline));
+  struct timespec end = timespec_of(slice ? real_now(id) + slice : 0);
   COUNT(waits);
-  return end_of_piece(real_pthread_cond_clockwait(condition, mutex, id, &end), id, nanos(deadline));
+  return end_of_slice(real_pthread_cond_clockwait(condition, mutex, id, &end), id, nanos(deadline));
 }
 
-/* A semaphore keeps what was posted between two pieces. */
+/* Looping is safe here, because a semaphore keeps a post that arrives between two slices. */
 int sem_timedwait(sem_t *restrict semaphore, const struct timespec *restrict deadline) {
   REAL(sem_timedwait);
-  if (!control || !is_sound(deadline)) return real_sem_timedwait(semaphore, deadline);
+  if (!control || !is_valid(deadline)) return real_sem_timedwait(semaphore, deadline);
   COUNT(waits);
   for (;;) {
-    int64_t piece = piece_until(CLOCK_REALTIME, nanos(deadline));
-    struct timespec end = timespec_of(piece ? real_now(CLOCK_REALTIME) + piece : 0);
+    int64_t slice = slice_until(CLOCK_REALTIME, nanos(deadline));
+    struct timespec end = timespec_of(slice ? real_now(CLOCK_REALTIME) + slice : 0);
     int result = real_sem_timedwait(semaphore, &end);
-    if (result == 0 || errno != ETIMEDOUT || !piece) return result;
+    if (result == 0 || errno != ETIMEDOUT || !slice) return result;
   }
 }
 
-/* Calls until something is ready or so many ns have passed; the call may use `left`, real ns. */
+/*
+ * Repeats `call` until it reports an event or `length` fake ns have passed. `call` should use `left`,
+ * in real ns, as its timeout.
+ */
 #define REPEAT_FOR(length, call)                                                \
   COUNT(waits);                                                                 \
   int64_t end = after(CLOCK_MONOTONIC, length), left;                           \
   int result;                                                                   \
   do {                                                                          \
-    left = piece_until(CLOCK_MONOTONIC, end);                                   \
+    left = slice_until(CLOCK_MONOTONIC, end);                                   \
     result = (call);                                                            \
   } while (result == 0 && left > 0);                                            \
   return result
@@ -346,7 +354,7 @@ int poll(struct pollfd *files, nfds_t count, int timeout) {
 
 int ppoll(struct pollfd *files, nfds_t count, const struct timespec *timeout, const sigset_t *mask) {
   REAL(ppoll);
-  if (!control || !is_sound(timeout)) return real_ppoll(files, count, timeout, mask);
+  if (!control || !is_valid(timeout)) return real_ppoll(files, count, timeout, mask);
   REPEAT_FOR(nanos(timeout), real_ppoll(files, count, &(struct timespec){0, left}, mask));
 }
 
@@ -362,17 +370,17 @@ int epoll_pwait(int epoll, struct epoll_event *events, int most, int timeout, co
   REPEAT_FOR(timeout * 1000000LL, real_epoll_pwait(epoll, events, most, MILLIS(left), mask));
 }
 
-/* Sleeps in truth, whatever the process is told. */
+/* Sleeps in real time, regardless of the fake clocks. */
 static int really_sleep(int64_t length) {
   REAL(nanosleep);
   return real_nanosleep(&(struct timespec){length / SECOND, length % SECOND}, NULL);
 }
 
-/* 0, or EINTR after a signal. */
+/* Returns 0, or EINTR if a signal interrupted the sleep. */
 static int sleep_until(clockid_t id, int64_t end) {
   COUNT(waits);
-  for (int64_t piece; (piece = piece_until(id, end)) > 0;) {
-    if (really_sleep(piece)) return errno;
+  for (int64_t slice; (slice = slice_until(id, end)) > 0;) {
+    if (really_sleep(slice)) return errno;
   }
   return 0;
 }
@@ -385,7 +393,7 @@ static int sleep_for(clockid_t id, const struct timespec *length, struct timespe
 }
 
 int nanosleep(const struct timespec *length, struct timespec *left) {
-  if (!control || !is_sound(length)) {
+  if (!control || !is_valid(length)) {
     REAL(nanosleep);
     return real_nanosleep(length, left);
   }
@@ -401,12 +409,12 @@ int usleep(useconds_t micros) {
 }
 
 int clock_nanosleep(clockid_t id, int flags, const struct timespec *time, struct timespec *left) {
-  if (!control || !is_faked(id) || !is_sound(time)) {
+  if (!control || !is_faked(id) || !is_valid(time)) {
     REAL(clock_nanosleep);
     return real_clock_nanosleep(id, flags, time, left);
   }
   if (flags & TIMER_ABSTIME) return sleep_until(id, nanos(time));
-  /* A length of time doesn't become shorter because somebody sets the wall clock. */
+  /* A relative sleep must not be affected by changes to the wall clock. */
   return sleep_for(CLOCK_MONOTONIC, time, left);
 }
 
@@ -415,10 +423,10 @@ int clock_nanosleep(clockid_t id, int flags, const struct timespec *time, struct
 #define UPTIME "/proc/uptime"
 #define FILES 65536
 
-/* Whether the file may be /proc/uptime; somebody may have closed it meanwhile, so look twice. */
+/* Marks descriptors that may refer to /proc/uptime. They can be closed and reused, so verify on use. */
 static _Atomic unsigned char maybe_uptime[FILES];
 
-/* What an open file is called, as "/proc/self/fd" says it; 0 if there is none. Keeps errno. */
+/* Reads the path of an open file from /proc/self/fd. Returns its length, or 0. Preserves errno. */
 static ssize_t name_of(int fd, char *name, size_t room) {
   char link[32];
   int saved = errno;
@@ -441,7 +449,7 @@ static int opened(int fd, const char *path) {
   return fd;
 }
 
-/* In steps of 10 ms, like the kernel's. The second number, idle time, is 0. */
+/* Generates /proc/uptime with the kernel's resolution of 10 ms. The second number, idle time, is 0. */
 static ssize_t uptime_at(off_t offset, void *into, size_t room) {
   char text[64];
   int64_t hundredths = fake_now(CLOCK_BOOTTIME) / 10000000;
@@ -475,7 +483,7 @@ ssize_t pread64(int fd, void *into, size_t room, off64_t offset) {
   return pread(fd, into, room, offset);
 }
 
-/* The mode is given with some flags only; on these machines reading it does no harm where it isn't. */
+/* The mode argument is passed only with some flags. On these platforms, reading it anyway is harmless. */
 #define OPEN(name, parameters, ...)                                             \
   int name parameters {                                                         \
     REAL(name);                                                                 \
@@ -503,7 +511,7 @@ static int is_ours(int fd) {
   return name_of(fd, name, sizeof name) && is_below(name);
 }
 
-/* Takes one of the errors that are left, unless none is. */
+/* Consumes one of the remaining failures, and returns whether there was one. */
 static int take(word *left) {
   int64_t now = atomic_load(left);
   while (now > 0 && !atomic_compare_exchange_weak(left, &now, now - 1)) {
@@ -511,7 +519,7 @@ static int take(word *left) {
   return now != 0;
 }
 
-/* Waits until the delay is over, be it because it was made shorter. */
+/* Waits for the fsync delay. It is re-read while waiting, so a shorter delay ends the wait early. */
 static void delay_fsync(void) {
   int64_t begin = real_now(CLOCK_MONOTONIC), left = GET(fsync_delay);
   if (left <= 0) return;
@@ -521,7 +529,7 @@ static void delay_fsync(void) {
   }
 }
 
-/* The error that a sync is to end with, or 0. */
+/* Returns the errno that a sync should fail with, or 0. */
 static int sync_fault(int fd) {
   if (!control || !disk_length || !is_ours(fd)) return 0;
   COUNT(fsyncs);
@@ -531,7 +539,7 @@ static int sync_fault(int fd) {
   return GET(fsync_errno);
 }
 
-/* The error that a write is to end with, or 0. */
+/* Returns the errno that a write should fail with, or 0. */
 static int write_fault(int fd) {
   if (!control || !disk_length || !GET(write_errors) || !is_ours(fd)) return 0;
   if (!take(&control->write_errors)) return 0;
@@ -539,10 +547,10 @@ static int write_fault(int fd) {
   return GET(write_errno);
 }
 
-/* How much a write may take. */
+/* Returns how many bytes a write may transfer. */
 static size_t cut(int fd, size_t size) {
   if (!control || !disk_length) return size;
-  int64_t most = GET(write_most);
+  int64_t most = GET(write_max_bytes);
   if (most <= 0 || size <= (size_t)most || !is_ours(fd)) return size;
   COUNT(writes_cut);
   return most;
@@ -585,7 +593,7 @@ FAULTY(ssize_t, sendfile, write_fault, (int fd, int from, off_t *at, size_t size
 FAULTY(ssize_t, sendfile64, write_fault, (int fd, int from, off64_t *at, size_t size), fd, from, at,
        cut(fd, size))
 
-/* Cut, it writes of the first part only. */
+/* A shortened writev writes from the first buffer only. */
 ssize_t writev(int fd, const struct iovec *parts, int count) {
   REAL(writev);
   FAIL_IF(write_fault(fd));
@@ -596,7 +604,7 @@ ssize_t writev(int fd, const struct iovec *parts, int count) {
   return real_writev(fd, parts, count);
 }
 
-/* These return their error. */
+/* These functions return the error code instead of setting errno. */
 int posix_fallocate(int fd, off_t at, off_t length) {
   REAL(posix_fallocate);
   int failure = write_fault(fd);

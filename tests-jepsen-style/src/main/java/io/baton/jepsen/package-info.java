@@ -1,4 +1,4 @@
-/** Tests of whole clusters under faults, simulated and real. */
+/** Fault injection tests of complete clusters. */
 @NullMarked
 package io.baton.jepsen;
 

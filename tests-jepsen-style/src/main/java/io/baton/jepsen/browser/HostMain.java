@@ -19,13 +19,15 @@ import java.util.Map;
 import java.util.Objects;
 
 /**
- * All members of one host, which do no work. Arguments: endpoints, host and zone. It obeys the
- * lines of its input, whose words have tabs between them, and ends with it:
+ * Runs all members of one host for the browser test. The members do no work.
+ *
+ * <p>The arguments are the endpoints, the host and the zone. The process executes commands from
+ * standard input, one per line with tab-separated fields, and exits when the input is closed:
  *
  * <pre>
  * join      MEMBER GROUP,... ADDRESS NOTE
- * share     MEMBER GROUP,... ADDRESS NOTE    (of sharded groups)
- * unhealthy MEMBER WHY
+ * share     MEMBER GROUP,... ADDRESS NOTE    (joins sharded groups)
+ * unhealthy MEMBER REASON
  * ready     MEMBER
  * leave     MEMBER
  * </pre>
@@ -39,7 +41,7 @@ public final class HostMain {
     this.args = args;
   }
 
-  /** Runs until its input ends. */
+  /** Runs until standard input is closed. */
   public static void main(String[] args) throws IOException {
     HostMain host = new HostMain(List.of(args));
     BufferedReader input = new BufferedReader(new InputStreamReader(System.in, UTF_8));

@@ -1,4 +1,4 @@
-/** What the status page's test in a browser needs of Java. */
+/** Java support code for the browser test of the status page. */
 @NullMarked
 package io.baton.jepsen.browser;
 

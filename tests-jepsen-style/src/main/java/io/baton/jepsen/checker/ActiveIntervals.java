@@ -8,17 +8,17 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * When members believed that they were active, by their own writes; and whether two did at a time
- * in one slot (promise 1). Thread-safe.
+ * Records the intervals in which members considered themselves active, based on their own writes.
+ * Checks guarantee 1: a slot never has two active members at the same time.
  *
- * <p>Times are this process's {@link System#nanoTime}.
+ * <p>All times are {@link System#nanoTime} values of this process. Thread-safe.
  */
 public final class ActiveIntervals {
   /**
-   * A lease, as its holder believed in it.
+   * The interval in which a member considered its lease valid.
    *
-   * @param fromNanos the first time it was sure
-   * @param untilNanos the last time
+   * @param fromNanos the first time that the member found the lease valid
+   * @param untilNanos the last time that the member found the lease valid
    */
   public record Tenure(SlotName slot, String member, long epoch, long fromNanos, long untilNanos) {
     private Tenure at(long nanos) {
@@ -31,14 +31,17 @@ public final class ActiveIntervals {
     }
   }
 
-  /** Two at a time: from the first write of the newer to the last of the older. */
+  /**
+   * A period in which two members were active in one slot. It lasts from the first write under the
+   * newer lease to the last write under the older lease.
+   */
   public record Overlap(Tenure older, Tenure newer) {
-    /** How long, in nanoseconds. */
+    /** Returns the length of the overlap in nanoseconds. */
     public long nanos() {
       return older.untilNanos() - newer.fromNanos();
     }
 
-    /** In words. */
+    /** Returns a description for the report. */
     public String words() {
       return "%s and %s were active for %s at the same time, for %.1f ms"
           .formatted(older.words(), newer.words(), newer.slot(), nanos() / 1e6);
@@ -51,15 +54,15 @@ public final class ActiveIntervals {
   private long count;
 
   /**
-   * Nothing yet.
+   * Creates an empty record.
    *
-   * @param toleranceNanos by how much times of different processes may be wrong
+   * @param toleranceNanos the maximum error when times from different processes are compared
    */
   public ActiveIntervals(long toleranceNanos) {
     this.toleranceNanos = toleranceNanos;
   }
 
-  /** A member was sure of its lease at that time. */
+  /** Records that the member considered its lease valid at the given time. */
   public synchronized void believed(SlotName slot, String member, long epoch, long nanos) {
     count++;
     TreeMap<Long, Tenure> ofSlot = tenures.computeIfAbsent(slot, s -> new TreeMap<>());
@@ -69,31 +72,31 @@ public final class ActiveIntervals {
     } else if (tenure.member().equals(member)) {
       ofSlot.put(epoch, tenure.at(nanos));
     } else {
-      shared.add(tenure.words() + ": so is " + member);
+      shared.add(tenure.words() + ": " + member + " used the same epoch");
     }
   }
 
-  /** How many times a member was sure. */
+  /** Returns the number of times that a member was recorded as active. */
   public synchronized long count() {
     return count;
   }
 
-  /** Every lease of a slot that somebody was sure of, by epoch. */
+  /** Returns the slot's intervals, ordered by epoch. */
   public synchronized List<Tenure> tenures(SlotName slot) {
     return List.copyOf(tenures.getOrDefault(slot, new TreeMap<>()).values());
   }
 
-  /** Every slot somebody was sure of. */
+  /** Returns all slots that have at least one interval. */
   public synchronized Set<SlotName> slots() {
     return Set.copyOf(tenures.keySet());
   }
 
-  /** Epochs that two members used. */
+  /** Describes each case in which two members used the same epoch. */
   public synchronized List<String> shared() {
     return List.copyOf(shared);
   }
 
-  /** All overlaps, by the order of the newer lease. */
+  /** Returns all overlaps. Those of one slot are ordered by the epoch of the newer lease. */
   public synchronized List<Overlap> overlaps() {
     List<Overlap> overlaps = new ArrayList<>();
     for (TreeMap<Long, Tenure> ofSlot : tenures.values()) {
@@ -110,7 +113,7 @@ public final class ActiveIntervals {
     return overlaps;
   }
 
-  /** The longest time that a slot was without anybody who was sure, between its leases. */
+  /** Returns the longest time between two consecutive intervals of the slot. */
   public synchronized long longestGapNanos(SlotName slot) {
     long longest = 0;
     Tenure before = null;

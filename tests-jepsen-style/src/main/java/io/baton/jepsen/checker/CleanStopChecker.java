@@ -10,13 +10,13 @@ import java.util.TreeMap;
 
 /**
  * Compares the stops that the history records as clean with what the members' processes reported:
- * onPassive must have run to its end without an interrupt. One thread.
+ * onPassive must have run to its end without an interrupt. Not thread-safe.
  */
 public final class CleanStopChecker {
   private final Set<Long> clean = new HashSet<>();
   private final Map<String, Integer> counts = new TreeMap<>();
 
-  /** Takes the next event of the history. */
+  /** Processes the next event of the history. */
   public void happened(ObservedEvent change) {
     switch (change.type()) {
       case "LEASE_RELEASE_REQUESTED" -> count("requested");
@@ -38,12 +38,12 @@ public final class CleanStopChecker {
     counts.merge(what, 1, Integer::sum);
   }
 
-  /** The number of release requests, aborts, clean stops and forced stops, by name. */
+  /** Returns the number of release requests, aborts, clean stops and forced stops, by name. */
   public Map<String, Integer> counts() {
     return new TreeMap<>(counts);
   }
 
-  /** The number of stops that were recorded as clean. */
+  /** Returns the number of stops that were recorded as clean. */
   public int clean() {
     return clean.size();
   }

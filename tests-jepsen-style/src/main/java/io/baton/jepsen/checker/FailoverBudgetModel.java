@@ -9,12 +9,14 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Counts failovers as a flap budget does, and knows the cool-down after each: from the grant that
- * counts to the revision at which history says that the wait is over. One thread.
+ * Models each group's flap budget and cool-down, based on the event history. A cool-down lasts from
+ * the grant that counts as a failover until the event that reports the end of the wait. Not
+ * thread-safe.
  *
- * <p>Whoever loses several slots fails over once. When that is over is not looked at, so what it
- * loses later of what it had then is not counted again here, though the group may count it: this
- * count is never too high.
+ * <p>A member that loses several slots counts as one failover. The model does not track when that
+ * failover ends. If the member later loses another lease that it already held at the time, the
+ * group may count a second failover, but the model does not. The model's count is therefore never
+ * too high.
  */
 final class FailoverBudgetModel {
   private static final Set<String> FAILURES =
@@ -32,14 +34,17 @@ final class FailoverBudgetModel {
   private final Map<String, Integer> counted = new HashMap<>();
   private final Set<String> cooling = new HashSet<>();
 
-  /** By group and session: the revision at which something that it had lost was granted last. */
+  /**
+   * The revision at which a slot that a session lost was most recently granted, by group and
+   * session.
+   */
   private final Map<String, Map<Long, Long>> begun = new HashMap<>();
 
   FailoverBudgetModel(Map<String, GroupSpec> specs) {
     this.specs = specs;
   }
 
-  /** Takes in a change that is no grant. */
+  /** Processes an event other than a grant. */
   void happened(ObservedEvent change) {
     String group = change.group();
     switch (change.type()) {
@@ -60,7 +65,7 @@ final class FailoverBudgetModel {
     }
   }
 
-  /** Nothing is known any more. */
+  /** Clears all state. */
   void forget() {
     counted.clear();
     cooling.clear();
@@ -68,9 +73,9 @@ final class FailoverBudgetModel {
   }
 
   /**
-   * Takes in a grant.
+   * Processes a grant.
    *
-   * @return whether it is a failover that the budget had no room for
+   * @return true if the grant is a failover that exceeds the flap budget
    */
   boolean granted(ObservedEvent grant, HandoverModel handovers) {
     Optional<HandoverModel.Loss> loss = handovers.loss(grant);
@@ -91,18 +96,18 @@ final class FailoverBudgetModel {
     return tooMany;
   }
 
-  /** Whether the budget has no room for one more. */
+  /** Returns whether the group's flap budget allows no further failover. */
   boolean isUsedUp(String group) {
     int budget = policy(group).getFlapBudget();
     return budget > 0 && counted.getOrDefault(group, 0) >= budget;
   }
 
-  /** Whether the cool-down after a failover is not over yet. */
+  /** Returns whether the group is still in the cool-down that follows a failover. */
   boolean isCoolingDown(String group) {
     return cooling.contains(group);
   }
 
-  /** Whether the loss of that lease may be part of a failover that has counted. */
+  /** Returns whether the loss of this lease may belong to a failover that was already counted. */
   boolean mayHaveCounted(String group, HandoverModel.Loss lease) {
     return lease.epoch() < begun.getOrDefault(group, Map.of()).getOrDefault(lease.session(), 0L);
   }

@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Judges a database's fence (promise 2): nothing under an old epoch is accepted after something
- * under a newer one of the same slot; and counts what a database without a fence would have taken.
+ * Checks guarantee 2 at a database's fence: once a slot has seen a write, it accepts no write with
+ * an older epoch. Also counts the stale writes that a database without a fence would have accepted.
  * Thread-safe.
  */
 public final class FenceChecker {
@@ -18,7 +18,7 @@ public final class FenceChecker {
   private long late;
   private long longestNanos;
 
-  /** A write arrived. */
+  /** Records a write attempt and its outcome. */
   public synchronized void arrived(SlotName slot, long epoch, long nanos, boolean accepted) {
     Newest before = newest.get(slot);
     if (before == null || epoch > before.epoch) {
@@ -28,26 +28,26 @@ public final class FenceChecker {
       longestNanos = Math.max(longestNanos, nanos - before.nanos);
       if (accepted) {
         letThrough.add(
-            "%s took a write under epoch %d after one under %d"
+            "%s accepted a write under epoch %d after one under epoch %d"
                 .formatted(slot, epoch, before.epoch));
       }
     }
   }
 
-  /** What should have been refused. */
+  /** Describes each stale write that was accepted. */
   public synchronized List<String> letThrough() {
     return List.copyOf(letThrough);
   }
 
-  /** How many came late, accepted or not. */
+  /** Returns the number of stale writes, whether or not they were accepted. */
   public synchronized long late() {
     return late;
   }
 
-  /** How many, and how late. */
+  /** Describes how many stale writes arrived, and how late. */
   public synchronized String words() {
     return late == 0
         ? "0"
-        : "%d, up to %.0f ms after the newer active's first".formatted(late, longestNanos / 1e6);
+        : "%d, up to %.0f ms after the successor's first write".formatted(late, longestNanos / 1e6);
   }
 }

@@ -1,22 +1,24 @@
 package io.baton.jepsen.checker;
 
 /**
- * What a client did to one group through the admin API, and how it was answered. Every TTL that is
- * written is written once, so that it tells which write it was.
+ * An admin API operation on one group, together with its result. Every write uses a unique TTL, so
+ * the TTL identifies the write.
  */
 public sealed interface GroupAction {
-  /** Creates it; {@code revision}: the spec revision answered, 0 where the name was taken. */
+  /**
+   * Creates the group. {@code revision} is the returned spec revision, or 0 if the name was taken.
+   */
   record Create(long ttlMillis, long revision) implements GroupAction {}
 
   /**
-   * Changes its TTL, where {@code ifRevision} is its spec revision or 0; {@code revision} as
-   * answered, 0 where it was refused.
+   * Changes the group's TTL if {@code ifRevision} is 0 or equals the current spec revision. {@code
+   * revision} is the returned spec revision, or 0 if the update was rejected.
    */
   record Update(long ttlMillis, long ifRevision, long revision) implements GroupAction {}
 
-  /** Deletes it; {@code done} is false where there was none. */
+  /** Deletes the group. {@code done} is false if the group did not exist. */
   record Delete(boolean done) implements GroupAction {}
 
-  /** Reads it; {@code revision} 0: there is none. */
+  /** Reads the group. {@code revision} is 0 if the group does not exist. */
   record Read(long ttlMillis, long revision) implements GroupAction {}
 }

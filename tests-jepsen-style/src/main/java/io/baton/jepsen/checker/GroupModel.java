@@ -3,19 +3,20 @@ package io.baton.jepsen.checker;
 import java.util.Optional;
 
 /**
- * One group without members, as a register: create, compare-and-set of its TTL, delete, read.
+ * Models a group without members as a register that supports create, compare-and-set of the TTL,
+ * delete and read.
  *
- * <p>A write whose outcome is unknown has a revision that nobody has seen; the first read that
- * shows its TTL tells it. Clients name in a conditional update only revisions that an answer told
- * them, so that such an update never names one that is still unseen.
+ * <p>If the outcome of a write is unknown, so is its revision, until a read returns the TTL of that
+ * write. Clients base conditional updates only on revisions that they have received in a response,
+ * so a conditional update never refers to a revision that is still unknown.
  */
 public final class GroupModel implements SequentialModel<GroupModel.State, GroupAction> {
   /**
-   * A group, or none.
+   * The state of the register.
    *
-   * @param ttlMillis 0: there is none
-   * @param revision 0: not seen yet
-   * @param floor the newest revision that was seen; every later one is above it
+   * @param ttlMillis the group's TTL, or 0 if the group does not exist
+   * @param revision the group's spec revision, or 0 if it is not known yet
+   * @param floor the highest revision seen so far; every later revision is greater
    */
   public record State(long ttlMillis, long revision, long floor) {
     static final State NONE = new State(0, 0, 0);
@@ -24,7 +25,7 @@ public final class GroupModel implements SequentialModel<GroupModel.State, Group
       return ttlMillis != 0;
     }
 
-    /** Whether {@code seen} can be its revision. */
+    /** Returns whether {@code seen} can be the revision of this state. */
     boolean mayBe(long seen) {
       return revision == 0 ? seen > floor : seen == revision;
     }

@@ -8,12 +8,14 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /**
- * How slots pass from one holder to the next, as history tells it: whose lease was lost, what an
- * operator approved, what goes on to the next one where its new holder failed before it was active.
- * One thread.
+ * Models how slots pass from one holder to the next, based on the event history. It tracks which
+ * lease was lost, which failovers an operator approved, and which handovers continue with another
+ * member because the new holder failed before it became active. Not thread-safe.
  */
 final class HandoverModel {
-  /** A lease that ends for one of these was taken from its holder: it goes on to another. */
+  /**
+   * The causes for which a lease is taken from its holder so that the slot moves to another member.
+   */
   private static final Set<String> TAKEN =
       Set.of(
           "SWITCHOVER",
@@ -26,24 +28,27 @@ final class HandoverModel {
           "HANDOVER_ABORTED",
           "UNHEALTHY");
 
-  /** A lease of which nobody has told that it has ended. */
+  /** A lease whose end has not appeared in the history yet. */
   private record Held(long session, long epoch, boolean started) {}
 
-  /** The lease of whoever was active last, or of whoever was the first to try. */
+  /**
+   * The lost lease of the last active member, or else of the first member that tried to become
+   * active.
+   */
   record Loss(long session, long epoch) {}
 
   private final Set<SlotName> approved = new HashSet<>();
 
-  /** Slots whose last holder is known to have been active, or how it came to hold them. */
+  /** Slots for which the history shows the last holder's start or grant. */
   private final Set<SlotName> known = new HashSet<>();
 
-  /** Slots on their way to a holder that is not active yet, by an order or by the rules. */
+  /** Slots that an operator or the policy is moving to a new holder that is not active yet. */
   private final Set<SlotName> underWay = new HashSet<>();
 
   private final Map<SlotName, Held> held = new HashMap<>();
   private final Map<SlotName, Loss> losses = new HashMap<>();
 
-  /** Takes in a change; a grant after it was asked about. */
+  /** Processes an event. For a grant, call this after all queries about that grant. */
   void happened(ObservedEvent change) {
     SlotName slot = change.name();
     switch (change.type()) {
@@ -82,7 +87,7 @@ final class HandoverModel {
     }
   }
 
-  /** Nothing is known any more. */
+  /** Clears all state. */
   void forget() {
     forget(slot -> true);
   }
@@ -95,43 +100,50 @@ final class HandoverModel {
     losses.keySet().removeIf(which);
   }
 
-  /** Whether the lease before was taken from its holder, and not lost by it. */
+  /** Returns whether the previous lease was taken from its holder, rather than lost by it. */
   static boolean isTaken(ObservedEvent grant) {
     return TAKEN.contains(grant.cause());
   }
 
-  /** Whether an operator said that this slot is to be granted, whatever holds it back. */
+  /**
+   * Returns whether an operator approved granting this slot, which overrides any rule that holds it
+   * back.
+   */
   boolean isApproved(ObservedEvent grant) {
     return approved.contains(grant.name());
   }
 
-  /** Whether an operator's word, or a handover that was begun, lies behind the next grant. */
+  /**
+   * Returns whether the grant follows an operator's approval or continues a handover in progress.
+   */
   boolean goesOn(ObservedEvent grant) {
     return isApproved(grant) || isResumed(grant);
   }
 
-  /** Whether a handover that was begun goes on to the next one with it. */
+  /** Returns whether the grant continues a handover in progress with another member. */
   boolean isResumed(ObservedEvent grant) {
     return underWay.contains(grant.name());
   }
 
-  /** Whether it is told how the slot was held before. */
+  /** Returns whether the history shows who held the slot before. */
   boolean isKnown(ObservedEvent change) {
     return known.contains(change.name());
   }
 
-  /** Whose lease is granted anew; empty where it is not told. */
+  /** Returns the lost lease that this grant replaces, or empty if the history does not show it. */
   Optional<Loss> loss(ObservedEvent grant) {
     return Optional.ofNullable(losses.get(grant.name()));
   }
 
-  /** Whose lease a revocation takes; empty where it is not told. */
+  /** Returns the lease that this revocation ends, or empty if the history does not show it. */
   Optional<Loss> holder(ObservedEvent revocation) {
     return Optional.ofNullable(held.get(revocation.name()))
         .map(lease -> new Loss(lease.session, lease.epoch));
   }
 
-  /** Whether that process holds another slot of the group already. */
+  /**
+   * Returns whether the session that receives the grant already holds another slot of the group.
+   */
   boolean holdsAnother(ObservedEvent grant) {
     return held.entrySet().stream()
         .anyMatch(

@@ -5,14 +5,17 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Whether who is granted a lease is further behind than {@code max_lag}: than what other candidates
- * had said, as the grant tells, and than its last holder had, as the start tells. An operator may
- * name somebody who is. One thread.
+ * Computes how far a new lease holder lags, for comparison with {@code max_lag}. At the grant, it
+ * is compared with the positions of the other candidates. At the start, it is compared with the
+ * position of the previous holder. A member that an operator names is exempt. Not thread-safe.
  */
 final class LagChecker {
   private final Map<SlotName, Long> positions = new HashMap<>();
 
-  /** How far behind the furthest of the candidates the chosen one is; 0: that may be so. */
+  /**
+   * Returns how far the chosen member is behind the most advanced candidate, or 0 if the lag limit
+   * does not apply to this grant.
+   */
   long granted(ObservedEvent grant, boolean ordered) {
     Optional<ObservedEvent.Considered> chosen = grant.chosen().filter(c -> isBound(c, ordered));
     if (chosen.isEmpty()) {
@@ -33,13 +36,16 @@ final class LagChecker {
     };
   }
 
-  /** How far behind the last holder the new one was; 0 or less: not at all. */
+  /**
+   * Returns how far the new holder was behind the previous one. The result is 0 or negative if it
+   * was not behind.
+   */
   long started(ObservedEvent start) {
     Long position = positions.remove(start.name());
     return position == null ? 0 : start.position() - position;
   }
 
-  /** Nothing is known any more. */
+  /** Clears all state. */
   void forget() {
     positions.clear();
   }

@@ -12,33 +12,34 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Whether a history of one object could have come from a system that does one thing after another,
- * each at some moment between its call and its answer.
+ * Checks whether the history of one object is linearizable: whether each operation can have taken
+ * effect atomically at some point between its call and its response.
  *
- * <p>The search of Wing and Gong (1993) in Lowe's form (2017): calls and answers stand in one list
- * in the order of time; an operation that fits the state is taken out, and put back where no way
- * leads on; a set of (operations taken, state) remembers the ways that were tried. Histories of
- * several objects are to be judged object by object, which linearizability allows and which is what
- * makes the search fast.
+ * <p>This is the search of Wing and Gong (1993) in Lowe's form (2017). Calls and responses are kept
+ * in one list, ordered by time. An operation that is valid in the current state is removed from the
+ * list, and is put back if the search reaches a dead end. A set of (linearized operations, state)
+ * pairs prevents repeated work. Linearizability is compositional, so callers should check each
+ * object separately, which keeps the search fast.
  *
- * <p>Blocks for as long as the search takes; bounded by the number of ways. No thread of its own.
+ * <p>The search runs on the calling thread, and is bounded by a maximum number of visited states.
  */
 public final class LinearizabilityChecker {
-  /** What came of a search. */
+  /** The outcome of a search. */
   public enum Conclusion {
-    /** There is an order. */
+    /** A valid order exists. */
     LINEARIZABLE,
-    /** There is none. */
+    /** No valid order exists. */
     BROKEN,
-    /** The search was given up. */
+    /** The search reached its limit without a result. */
     UNDECIDED
   }
 
   /**
-   * What a search found.
+   * The result of a search.
    *
-   * @param farthest where it is broken: the longest order that was found
-   * @param stuck where it is broken: the answer that no order explains, after the longest one
+   * @param farthest the longest valid order that was found, if the history is not linearizable
+   * @param stuck the operation whose response cannot be explained after that order, or null if the
+   *     history is linearizable
    */
   public record SearchResult<A>(
       Conclusion answer, List<Operation<A>> farthest, @Nullable Operation<A> stuck) {
@@ -50,21 +51,23 @@ public final class LinearizabilityChecker {
   private LinearizabilityChecker() {}
 
   /**
-   * Judges the history of one object.
+   * Checks the history of one object.
    *
-   * @param mostWays ways tried after which the search is given up
+   * @param mostWays the number of visited states after which the search gives up
    */
   public static <S, A> SearchResult<A> check(
       SequentialModel<S, A> model, List<Operation<A>> history, int mostWays) {
     return new Search<>(model, history, mostWays).run();
   }
 
-  /** A place in a list from which operations are taken and into which they go back. */
+  /**
+   * A node of the linked list from which operations are removed and into which they are put back.
+   */
   private static class Place<A> {
     @Nullable Entry<A> after;
   }
 
-  /** A call or an answer. */
+  /** A call or a response. */
   private static final class Entry<A> extends Place<A> {
     final int id;
     final Operation<A> operation;
@@ -133,7 +136,8 @@ public final class LinearizabilityChecker {
         entries.add(call);
         entries.add(call.answer);
       }
-      // At one instant calls come first: operations that touch are taken as concurrent.
+      // Calls sort before responses with the same time, so that such operations count as
+      // concurrent.
       entries.sort(
           Comparator.comparingLong((Entry<A> e) -> e.nanos()).thenComparing(e -> e.call ? 0 : 1));
       Place<A> head = new Place<>();
@@ -165,7 +169,10 @@ public final class LinearizabilityChecker {
       return new SearchResult<>(Conclusion.LINEARIZABLE, List.of(), null);
     }
 
-    /** Takes the operation out, where it fits and leads to where no way has been. */
+    /**
+     * Linearizes the operation if it is valid in the current state and leads to a state that was
+     * not visited yet.
+     */
     private boolean take(Entry<A> call) {
       Operation<A> operation = call.operation;
       Optional<S> next = model.step(state, operation.action(), operation.isOpen());
@@ -199,7 +206,7 @@ public final class LinearizabilityChecker {
     private static <A> Entry<A> answerOf(Entry<A> call) {
       Entry<A> answer = call.answer;
       if (answer == null) {
-        throw new IllegalStateException("a call without its answer");
+        throw new IllegalStateException("call has no matching response");
       }
       return answer;
     }

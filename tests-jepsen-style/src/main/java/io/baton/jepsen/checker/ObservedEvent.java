@@ -5,13 +5,14 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * What matters of an event to those who judge what was decided.
+ * The fields of a history event that the checkers need.
  *
- * @param type the event's, such as LEASE_GRANTED
- * @param cause such as SESSION_EXPIRED; empty where there is none
- * @param details anything else, by name
- * @param candidates of a grant: who could have got it
- * @param position of a start: how far the holder was who lost the lease before; 0: not said
+ * @param type the event type, such as LEASE_GRANTED
+ * @param cause the cause, such as SESSION_EXPIRED, or empty if there is none
+ * @param details the event's other details, by name
+ * @param candidates for a grant, the members that were considered
+ * @param position for a start, the position of the holder that lost the previous lease, or 0 if it
+ *     was not reported
  */
 public record ObservedEvent(
     long revision,
@@ -26,10 +27,10 @@ public record ObservedEvent(
     List<Considered> candidates,
     long position) {
   /**
-   * A member in the decision about a grant.
+   * A member that was considered for a grant.
    *
-   * @param rule by which it was chosen or not
-   * @param position how far it was; 0: not said
+   * @param rule the rule that selected or excluded the member
+   * @param position the member's replication position, or 0 if it was not reported
    */
   public record Considered(String member, String rule, long position) {}
 
@@ -41,7 +42,9 @@ public record ObservedEvent(
     candidates = List.copyOf(candidates);
   }
 
-  /** Whether history begins with it. */
+  /**
+   * Returns whether this is the cluster's bootstrap event, which is the first event of the history.
+   */
   boolean isFounding() {
     return type.equals(FOUNDING);
   }
@@ -54,22 +57,22 @@ public record ObservedEvent(
     return new SlotName(group, slot);
   }
 
-  /** Of a grant: who lost the lease before; empty: nobody. */
+  /** For a grant, returns the member that lost the previous lease, or empty if there is none. */
   String previous() {
     return details.getOrDefault("previous", "");
   }
 
-  /** Of a drain. */
+  /** For a drain, returns the host. */
   String host() {
     return details.getOrDefault("host", "");
   }
 
-  /** Of a wait that is over: what it was for. */
+  /** For the end of a wait, returns the kind of wait. */
   String waitKind() {
     return details.getOrDefault("wait", "");
   }
 
-  /** Who got the grant, as a candidate for it. */
+  /** For a grant, returns the candidate entry of the member that received it. */
   Optional<Considered> chosen() {
     return candidates.stream().filter(c -> c.member().equals(member)).findFirst();
   }

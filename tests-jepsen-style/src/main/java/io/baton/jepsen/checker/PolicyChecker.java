@@ -13,13 +13,19 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * Judges what history tells of grants and revocations, exactly by revision: nobody who is drained
- * is granted a lease; what waits for an operator - in a pause, where failover is manual or
- * observed, after the flap budget was used up - is not moved or taken over by itself; nothing that
- * could stay is moved in a cool-down; nobody who lags gets a lease; and no process has two slots of
- * a group but where slots are shared out. One thread.
+ * Checks the grants and revocations in the history against the failover policy, in revision order:
  *
- * <p>What history does not tell any more is forgotten, and then judged again as it is told.
+ * <ul>
+ *   <li>A drained member is never granted a lease.
+ *   <li>A slot does not move automatically while it waits for an operator: during a pause, if
+ *       failover is manual or in observe mode, or after the flap budget is exhausted.
+ *   <li>During a cool-down, no lease is moved that could have stayed with its holder.
+ *   <li>A member that lags too far behind is never granted a lease.
+ *   <li>No process holds two slots of a group, unless the group is sharded.
+ * </ul>
+ *
+ * <p>After a gap in the history, the checker discards its state and rebuilds it from the events
+ * that follow. Not thread-safe.
  */
 public final class PolicyChecker {
   private static final String REVOCATION = "LEASE_REVOKED";
@@ -44,11 +50,11 @@ public final class PolicyChecker {
   private long judged;
 
   /**
-   * Nothing is known yet.
+   * Creates a checker with no history.
    *
-   * @param hosts of members, by id, as they tell the cluster
-   * @param specs of groups, by name: nobody changes their modes, who decides about failovers, flap
-   *     budgets and bounds of lag; other groups have the defaults
+   * @param hosts the host that each member reports to the cluster, by member id
+   * @param specs the group specs, by name. Their mode, failover kind, flap budget and lag limit
+   *     must not change during the run. Other groups are assumed to have the defaults.
    */
   public PolicyChecker(Map<String, String> hosts, Map<String, GroupSpec> specs) {
     this.hosts = Map.copyOf(hosts);
@@ -56,32 +62,35 @@ public final class PolicyChecker {
     this.failovers = new FailoverBudgetModel(this.specs);
   }
 
-  /** The revision up to which it has been told. */
+  /** Returns the revision of the last event that was processed. */
   public long last() {
     return last;
   }
 
-  /** How many grants and revocations it has judged. */
+  /** Returns the number of grants and revocations that were checked. */
   public long judged() {
     return judged;
   }
 
-  /** How many grants there were for each cause. */
+  /** Returns the number of grants for each cause. */
   public Map<String, Integer> causes() {
     return new TreeMap<>(causes);
   }
 
-  /** How often failovers were left to operators, and what these said, by what happened. */
+  /**
+   * Returns how often failovers were left to an operator and how the operator responded, by
+   * outcome.
+   */
   public Map<String, Integer> decisions() {
     return new TreeMap<>(decisions);
   }
 
-  /** Everything that is wrong so far, in words. */
+  /** Describes all violations found so far. */
   public List<String> wrong() {
     return List.copyOf(wrong);
   }
 
-  /** The next change in history, as far as history is still told. */
+  /** Processes the next event. A gap in the revisions resets the checker's state. */
   public void happened(ObservedEvent change) {
     if (change.revision() != last + 1) {
       forget();
@@ -96,7 +105,7 @@ public final class PolicyChecker {
       case "HOST_UNDRAINED" -> drainedHosts.remove(change.host());
       case "GROUP_PAUSED", "CLUSTER_PAUSED" -> paused.add(group);
       case "GROUP_RESUMED", "CLUSTER_RESUMED" -> paused.remove(group);
-      case "FAILOVER_WITHHELD" -> decided(isObserved(group) ? "would have been done" : "waited");
+      case "FAILOVER_WITHHELD" -> decided(isObserved(group) ? "only observed" : "waited");
       case "FAILOVER_APPROVED" -> decided("ordered");
       case "GROUP_FLAPPING" -> {
         flapping.add(group);
@@ -114,7 +123,7 @@ public final class PolicyChecker {
         }
       }
       case ObservedEvent.GRANT -> granted(change);
-      case "LEASE_STARTED" -> lagging(change, lags.started(change), "its last holder");
+      case "LEASE_STARTED" -> lagging(change, lags.started(change), "the previous holder");
       case "GROUP_REMOVED" -> removed(group);
       default -> {}
     }
@@ -148,39 +157,42 @@ public final class PolicyChecker {
     judged++;
     String reason = BY_ITSELF.contains(change.cause()) ? reasonToStay(change) : "";
     if (!reason.isEmpty()) {
-      wrong.add(words(change) + " is taken (" + change.cause() + ") though " + reason);
+      wrong.add(words(change) + " was revoked (" + change.cause() + ") although " + reason);
     }
   }
 
   private String reasonToStay(ObservedEvent change) {
     String group = change.group();
     if (isPaused(change)) {
-      return "it is paused";
+      return "the group is paused";
     }
     if (flapping.contains(group)) {
-      return "it waits for an acknowledgement";
+      return "the group is flapping and needs an acknowledgement";
     }
     if (!isAutomatic(group)) {
-      return "an operator decides";
+      return "failover is not automatic";
     }
     if (change.cause().equals(UNHEALTHY)) {
       return goesOn(change) ? "" : reasonToBear(group);
     }
-    return failovers.isCoolingDown(group) ? "it cools down" : "";
+    return failovers.isCoolingDown(group) ? "the group is in a cool-down" : "";
   }
 
-  /** Whether it may be part of a failover that has counted; also where that is not told. */
+  /**
+   * Returns whether the revocation may belong to a failover that was already counted. Also returns
+   * true if the history does not show the lease.
+   */
   private boolean goesOn(ObservedEvent revocation) {
     Optional<HandoverModel.Loss> holder = handovers.holder(revocation);
     return holder.isEmpty() || failovers.mayHaveCounted(revocation.group(), holder.get());
   }
 
-  /** Why an unhealthy holder keeps its lease. */
+  /** Returns why an unhealthy holder must keep its lease, or empty if there is no reason. */
   private String reasonToBear(String group) {
     if (failovers.isUsedUp(group)) {
-      return "the flap budget is used up";
+      return "the flap budget is exhausted";
     }
-    return failovers.isCoolingDown(group) ? "it cools down" : "";
+    return failovers.isCoolingDown(group) ? "the group is in a cool-down" : "";
   }
 
   // ------------------------------------------------------------------ grants
@@ -193,27 +205,31 @@ public final class PolicyChecker {
     if (!regained
         && (drained.contains(change.group() + "/" + change.member())
             || drainedHosts.contains(hosts.getOrDefault(change.member(), "")))) {
-      wrong.add(words(change) + " is granted though it is drained");
+      wrong.add(words(change) + " was granted although the member is drained");
     }
     if (mode(change) != Mode.MODE_SHARDED && handovers.holdsAnother(change)) {
-      wrong.add(words(change) + " is granted though it holds another slot");
+      wrong.add(words(change) + " was granted although the member holds another slot");
     }
     String reason = reasonToWait(change);
     if (!reason.isEmpty()) {
-      wrong.add(words(change) + " is granted (" + change.cause() + ") though " + reason);
+      wrong.add(words(change) + " was granted (" + change.cause() + ") although " + reason);
     }
     if (failovers.granted(change, handovers)) {
       wrong.add(
-          words(change) + " is granted (" + change.cause() + ") though the flap budget is used up");
+          words(change)
+              + " was granted ("
+              + change.cause()
+              + ") although the flap budget is exhausted");
     }
     boolean ordered = handovers.isApproved(change) || change.cause().equals("FAILOVER") || regained;
     lagging(change, lags.granted(change, ordered), "another");
   }
 
   /**
-   * Why only an operator may let this grant happen, or nobody; empty: nothing. A handover that was
-   * ordered or begun goes on, also to the next one where its new holder failed before it was
-   * active; and but for a group that flaps whoever held it last may have it back.
+   * Returns why this grant must not happen automatically, or empty if it may. A handover that an
+   * operator requested or that is in progress may continue, even with another member if the new
+   * holder failed before it became active. The previous holder may get its slot back, unless the
+   * group is flapping.
    */
   private String reasonToWait(ObservedEvent grant) {
     String group = grant.group();
@@ -225,22 +241,27 @@ public final class PolicyChecker {
       return "";
     }
     if (lost && flapping.contains(group)) {
-      return "it waits for an acknowledgement";
+      return "the group is flapping and needs an acknowledgement";
     }
     if (grant.member().equals(grant.previous())) {
       return "";
     }
     if (isPaused(grant)) {
-      return "it is paused";
+      return "the group is paused";
     }
-    return lost && !isAutomatic(group) ? "an operator decides" : "";
+    return lost && !isAutomatic(group) ? "failover is not automatic" : "";
   }
 
-  /** Of a sharded group a grant names nobody but who got it, and the furthest may hold nothing. */
+  /**
+   * Reports a violation if the lag exceeds the group's limit. In a sharded group, a grant lists
+   * only the member that received it, and the most advanced member may hold no slot.
+   */
   private void lagging(ObservedEvent change, long behind, String whom) {
     Preference preference = spec(change.group()).getPreference();
     if (preference.hasMaxLag() && behind > preference.getMaxLag()) {
-      wrong.add("%s is granted though it is %d behind %s".formatted(words(change), behind, whom));
+      wrong.add(
+          "%s was granted although the member is %d behind %s"
+              .formatted(words(change), behind, whom));
     }
   }
 
@@ -271,6 +292,7 @@ public final class PolicyChecker {
   }
 
   private static String words(ObservedEvent change) {
-    return "at %d %s to %s".formatted(change.revision(), change.name(), change.member());
+    return "at revision %d, the lease of %s for %s"
+        .formatted(change.revision(), change.name(), change.member());
   }
 }

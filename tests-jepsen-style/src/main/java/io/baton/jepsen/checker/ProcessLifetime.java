@@ -4,10 +4,10 @@ import io.baton.jepsen.cluster.AgentEvent;
 import java.util.List;
 
 /**
- * What one agent's process told in its life.
+ * The events that one agent process reported during its lifetime.
  *
- * @param endNanos when it was killed; {@link Long#MAX_VALUE} while it lives
- * @param freezeNanos when it was frozen for longer than its TTL, each time
+ * @param endNanos when the process was killed, or {@link Long#MAX_VALUE} if it is still running
+ * @param freezeNanos the start of each freeze that lasted longer than the TTL
  */
 public record ProcessLifetime(
     String member, List<AgentEvent> events, long endNanos, List<Long> freezeNanos) {
@@ -16,7 +16,7 @@ public record ProcessLifetime(
     freezeNanos = List.copyOf(freezeNanos);
   }
 
-  /** What it told of one slot. */
+  /** Returns a copy that contains only the events of one slot. */
   ProcessLifetime of(int slot) {
     return new ProcessLifetime(
         member, events.stream().filter(e -> e.slot() == slot).toList(), endNanos, freezeNanos);

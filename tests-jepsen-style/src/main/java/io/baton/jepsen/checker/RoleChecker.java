@@ -10,14 +10,14 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What must be true of the roles of one group's members at any time, whatever is done to them: one
- * is active at a time, epochs grow, callbacks come in pairs. Where slots are shared out that is
- * true of each slot. Pure.
+ * Checks the role invariants of one group's members, which must hold under any fault: at most one
+ * member is active at a time, epochs increase, and callbacks come in pairs. In a sharded group, the
+ * invariants apply to each slot. Performs no I/O.
  */
 public final class RoleChecker {
   /**
-   * A stay in the role ACTIVE, from the call of onActive to the call of onPassive, to the death of
-   * the process, or to the freeze that outlasted the lease.
+   * A period in the active role. It starts with the call to onActive, and ends with the call to
+   * onPassive, the death of the process, or a freeze that outlasts the lease.
    */
   private record Tenure(String member, long epoch, long from, long until) {}
 
@@ -25,7 +25,7 @@ public final class RoleChecker {
 
   private RoleChecker() {}
 
-  /** Everything that is wrong, in words. */
+  /** Describes all violations. */
   public static List<String> brokenIn(List<ProcessLifetime> lives) {
     RoleChecker promises = new RoleChecker();
     List<Tenure> tenures = new ArrayList<>();
@@ -37,7 +37,7 @@ public final class RoleChecker {
     return promises.broken;
   }
 
-  /** The same for each slot by itself. */
+  /** Describes all violations, checking each slot separately. */
   public static List<String> brokenInSlots(List<ProcessLifetime> lives) {
     Set<Integer> slots = new TreeSet<>();
     lives.forEach(life -> life.events().forEach(event -> slots.add(event.slot())));
@@ -54,7 +54,7 @@ public final class RoleChecker {
       broken.add(words(before) + " and " + words(after) + " were active at the same time");
     }
     if (after.epoch() <= before.epoch()) {
-      broken.add(words(after) + " came after " + words(before));
+      broken.add(words(after) + " became active after " + words(before));
     }
   }
 
@@ -69,7 +69,7 @@ public final class RoleChecker {
         }
         case ACTIVE -> expect(life, event, last == Kind.ACTIVATING);
         case PASSIVATING -> {
-          // onActive may have failed: then onPassive follows it all the same.
+          // onPassive is also called if onActive has failed.
           expect(life, event, last == Kind.ACTIVE || last == Kind.ACTIVATING);
           end(life, begun, event.nanos(), tenures);
           begun = null;
@@ -86,7 +86,7 @@ public final class RoleChecker {
 
   private void expect(ProcessLifetime life, AgentEvent event, boolean inOrder) {
     if (!inOrder) {
-      broken.add(life.member() + " was told " + event.kind() + " out of order");
+      broken.add(life.member() + " received " + event.kind() + " out of order");
     }
   }
 

@@ -3,20 +3,19 @@ package io.baton.jepsen.checker;
 import java.util.Optional;
 
 /**
- * What a correct, sequential system does.
+ * The specification of a correct, sequential system.
  *
- * @param <S> its state; compared by {@code equals}
- * @param <A> what is asked, and how it was answered
+ * @param <S> the state type, which is compared with {@code equals}
+ * @param <A> the type that describes a request and its result
  */
 public interface SequentialModel<S, A> {
-  /** The state before the first operation. */
+  /** Returns the state before the first operation. */
   S initial();
 
   /**
-   * The state after an operation; empty where the system can't have answered so in this state.
+   * Returns the state after an operation, or empty if its result is impossible in the given state.
    *
-   * @param open whether the answer is unknown: then any is right, and the operation is possible in
-   *     every state
+   * @param open whether the result is unknown. Such an operation is valid in every state.
    */
   Optional<S> step(S state, A action, boolean open);
 }

@@ -1,6 +1,6 @@
 package io.baton.jepsen.checker;
 
-/** A slot of a group, which one member holds at a time. */
+/** Identifies a slot of a group. */
 public record SlotName(String group, int slot) {
   @Override
   public String toString() {

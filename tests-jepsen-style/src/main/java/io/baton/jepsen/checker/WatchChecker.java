@@ -9,17 +9,18 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Collectors;
 
 /**
- * Judges what watchers are given (promises 2, 4 and 6): to each every event once and in order, to
- * all the same; epochs grow; what was acknowledged is among it. Thread-safe.
+ * Checks the events that watchers receive. Each watcher must receive every event once and in order,
+ * and all watchers must receive the same events (guarantee 6). Epochs must increase (guarantee 2),
+ * and every acknowledged change must appear (guarantee 4). Thread-safe.
  */
 public final class WatchChecker {
   /**
-   * An event that somebody was given.
+   * An event that a watcher received.
    *
-   * @param fingerprint equal for equal events
+   * @param fingerprint a hash of the complete event
    */
   public record Seen(ObservedEvent change, int fingerprint) {
-    /** The event's. */
+    /** Returns the event's revision. */
     public long revision() {
       return change.revision();
     }
@@ -28,7 +29,7 @@ public final class WatchChecker {
       return change.group();
     }
 
-    /** Of a grant; 0 for anything else. */
+    /** Returns the epoch of a grant, or 0 for any other event. */
     long epoch() {
       return change.isGrant() ? change.epoch() : 0;
     }
@@ -40,52 +41,64 @@ public final class WatchChecker {
   private final AtomicLong delivered = new AtomicLong();
 
   /**
-   * A watcher that waits for revision {@code next} is given an event; from 1 on it waits for the
-   * first there is, whose revision a cluster takes from its clock.
+   * Records that a watcher that expected revision {@code next} received an event. If {@code next}
+   * is 1, the watcher expects the bootstrap event, whose revision the cluster derives from its
+   * clock.
    *
-   * @return the revision it waits for now
+   * @return the revision that the watcher expects next
    */
   public long delivered(String watcher, long next, Seen event) {
     delivered.incrementAndGet();
     if (next == 1 ? !event.change().isFounding() : event.revision() != next) {
-      wrong.add(watcher + " waited for revision " + next + " and was given " + event.revision());
+      wrong.add(watcher + " expected revision " + next + " but received " + event.revision());
     }
     Seen other = events.putIfAbsent(event.revision(), event);
     if (other != null && !other.equals(event)) {
-      wrong.add(watcher + " was given " + event + " where others were given " + other);
+      wrong.add(watcher + " received " + event + " but other watchers received " + other);
     }
     return event.revision() + 1;
   }
 
-  /** A client was told that it changed that group at that revision, which is nobody else's. */
+  /**
+   * Records that a client's change to the group was acknowledged with this revision. No other
+   * change may have the same revision.
+   */
   public void acknowledged(String group, long revision) {
     String other = acknowledged.putIfAbsent(revision, group);
     if (other != null) {
-      wrong.add("revision " + revision + " was told for changes of " + other + " and " + group);
+      wrong.add(
+          "revision "
+              + revision
+              + " was acknowledged for changes to both "
+              + other
+              + " and "
+              + group);
     }
   }
 
-  /** How many events were delivered, each as often as it was. */
+  /**
+   * Returns the number of deliveries. An event that was delivered several times counts each time.
+   */
   public long delivered() {
     return delivered.get();
   }
 
-  /** How many changes were acknowledged. */
+  /** Returns the number of acknowledged changes. */
   public long acknowledged() {
     return acknowledged.size();
   }
 
-  /** How many grants there were. */
+  /** Returns the number of grants. */
   public long grants() {
     return events.values().stream().filter(e -> e.epoch() > 0).count();
   }
 
-  /** What anybody was told of later revisions, in their order; some may be missing. */
+  /** Returns the received events after the given revision, in order. The list may have gaps. */
   public List<ObservedEvent> after(long revision) {
     return events.tailMap(revision, false).values().stream().map(Seen::change).toList();
   }
 
-  /** What went wrong with deliveries since the last call. */
+  /** Returns the delivery violations found since the last call. */
   public List<String> drainWrong() {
     List<String> all = new ArrayList<>();
     for (String next = wrong.poll(); next != null; next = wrong.poll()) {
@@ -94,11 +107,20 @@ public final class WatchChecker {
     return all;
   }
 
-  /** Acknowledged changes that history, known up to {@code newest}, tells otherwise. */
+  /**
+   * Describes each acknowledged change up to revision {@code newest} that is missing from the
+   * history.
+   */
   public List<String> lost(long newest) {
     return acknowledged.entrySet().stream()
         .filter(change -> change.getKey() <= newest && !isTold(change.getKey(), change.getValue()))
-        .map(change -> change.getValue() + " was changed at " + change.getKey() + ", and is not")
+        .map(
+            change ->
+                "the change to "
+                    + change.getValue()
+                    + " was acknowledged at revision "
+                    + change.getKey()
+                    + " but is missing from the history")
         .collect(Collectors.toList());
   }
 
@@ -107,7 +129,7 @@ public final class WatchChecker {
     return event != null && event.group().equals(group);
   }
 
-  /** Grants whose epoch is not larger than all before. */
+  /** Describes each grant whose epoch is not greater than all earlier epochs. */
   public List<String> epochsThatFell() {
     List<String> fell = new ArrayList<>();
     long highest = 0;

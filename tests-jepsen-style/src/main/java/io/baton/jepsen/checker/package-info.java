@@ -1,4 +1,4 @@
-/** Judges of histories: what may have happened, and what cannot have. */
+/** Checkers that test recorded histories against Baton's guarantees. */
 @NullMarked
 package io.baton.jepsen.checker;
 

@@ -6,24 +6,23 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * What {@link AgentMain} is told, as {@code name=value} arguments.
+ * The configuration of {@link AgentMain}, which is passed as {@code name=value} arguments.
  *
- * @param endpoints of coordinators, host:port
- * @param host where it runs, by which its writes and its log are named
- * @param register of the {@link FencedRegister}, host:port
- * @param pauseMillis a stall from this length on is reported as a pause
- * @param writeMillis how often the service writes while it believes that it is active; 0: only when
- *     it becomes active and when it is told to
- * @param stateDirectory for proof of death; empty for none
- * @param leaveMillis how long the service takes to stop, at least
- * @param troublePercent how many of the callbacks take long or fail
- * @param shardWeight its share of a sharded group; 0: it takes a role, not slots
- * @param machine what the cluster is told to be its host; empty: nothing
- * @param zone likewise
- * @param peerHost where it answers other members of its group; empty: nowhere
- * @param replica whether it says how far its data are
- * @param checked whether it is a service with all that belongs to one: its health is checked, and
- *     slots that are shared out have fences
+ * @param endpoints the coordinators' addresses, as host:port
+ * @param host the test host that runs the process; it identifies the process's writes and log file
+ * @param register the address of the {@link FencedRegister}, as host:port
+ * @param pauseMillis the threshold above which a stall is reported as a pause
+ * @param writeMillis the interval between writes while the service considers itself active, or 0 to
+ *     write only on activation and on command
+ * @param stateDirectory the directory used for proof of death, or empty for none
+ * @param leaveMillis the minimum time that the service takes to stop
+ * @param troublePercent the percentage of callbacks that are slow or fail
+ * @param shardWeight the member's weight in a sharded group, or 0 if the group is not sharded
+ * @param machine the host name to report to the cluster, or empty for none
+ * @param zone the zone to report to the cluster, or empty for none
+ * @param peerHost the address on which to listen for other members of the group, or empty for none
+ * @param replica whether the service reports a replication position
+ * @param checked whether the service has health checks and, in a sharded group, fences its slots
  */
 public record AgentArguments(
     List<String> endpoints,
@@ -46,13 +45,13 @@ public record AgentArguments(
     endpoints = List.copyOf(endpoints);
   }
 
-  /** Of a service that does nothing by itself. */
+  /** Returns the arguments for a service that writes only on activation and on command. */
   public static AgentArguments quiet(
       List<String> endpoints, String group, String member, String register, long pauseMillis) {
     return simple(endpoints, group, member, register, pauseMillis, 0);
   }
 
-  /** Of a service that only tells which slots it serves. */
+  /** Returns the arguments for a sharded service that only reports which slots it serves. */
   public static AgentArguments shards(
       List<String> endpoints, String group, String member, String register, int weight) {
     return simple(endpoints, group, member, register, Integer.MAX_VALUE, weight);
@@ -102,14 +101,14 @@ public record AgentArguments(
     all.put("peer-host", peerHost);
     all.put("replica", replica);
     all.put("checked", checked);
-    List<String> words = new ArrayList<>();
-    all.forEach((name, value) -> words.add(name + "=" + value));
-    return words;
+    List<String> args = new ArrayList<>();
+    all.forEach((name, value) -> args.add(name + "=" + value));
+    return args;
   }
 
-  static AgentArguments parse(String[] words) {
+  static AgentArguments parse(String[] args) {
     Map<String, String> all = new TreeMap<>();
-    for (String word : words) {
+    for (String word : args) {
       String[] pair = word.split("=", 2);
       all.put(pair[0], pair[1]);
     }

@@ -7,39 +7,43 @@ import java.util.function.LongUnaryOperator;
 import java.util.stream.Collectors;
 
 /**
- * Something that happened in an agent's process, as one line {@code event=activating at=… nanos=…
- * epoch=17}.
+ * An event in an agent's process. It is printed as one line, such as {@code event=activating at=…
+ * nanos=… epoch=17}.
  *
- * @param atMillis wall clock, for people
- * @param nanos {@link System#nanoTime}, which all processes of one Linux machine share
- * @param details everything else, by name
+ * @param atMillis the wall clock time, for display only
+ * @param nanos the {@link System#nanoTime} value, which is comparable between the processes of one
+ *     Linux machine
+ * @param details all other fields, by name
  */
 public record AgentEvent(Kind kind, long atMillis, long nanos, Map<String, String> details) {
-  /** What happened. */
+  /** The type of an event. */
   public enum Kind {
-    /** The process runs; the agent connects. */
+    /** The process has started, and the agent is connecting. */
     STARTED,
-    /** The service said that it can take a lease. */
+    /** The service reported that it is ready for a lease. */
     READY,
     /** onActive was called. */
     ACTIVATING,
-    /** onActive returns: the fence is raised. */
+    /** onActive is about to return, and has raised the fence. */
     ACTIVE,
-    /** onPassive was called; {@code cause} says why. */
+    /** onPassive was called. {@code cause} holds the reason. */
     PASSIVATING,
-    /** onPassive returns; {@code interrupted} is set if it was cut short. */
+    /** onPassive is about to return. {@code interrupted} is set if it was interrupted. */
     PASSIVE,
     /** onAssigned was called with {@code slots}. */
     ASSIGNED,
-    /** onRevoked returns for {@code slots}; {@code cause} says why. */
+    /** onRevoked is about to return for {@code slots}. {@code cause} holds the reason. */
     UNASSIGNED,
-    /** Its check has failed so often that it counts as ill; the agent is about to say so. */
+    /**
+     * The health check has reached its failure threshold, and the agent is about to report the
+     * member as unhealthy.
+     */
     ILL,
-    /** The process did not run for a while; see {@link PauseProbe}. */
+    /** The process was paused. See {@link PauseProbe}. */
     PAUSED,
-    /** The answer to the command {@code write}. */
+    /** The result of the {@code write} command. */
     WRITTEN,
-    /** The answer to the command {@code assert}. */
+    /** The result of the {@code assert} command. */
     ASSERTED
   }
 
@@ -47,22 +51,22 @@ public record AgentEvent(Kind kind, long atMillis, long nanos, Map<String, Strin
     details = Map.copyOf(details);
   }
 
-  /** The epoch it is about; 0 where it is about none. */
+  /** Returns the event's epoch, or 0 if it has none. */
   public long epoch() {
     return Long.parseLong(details.getOrDefault("epoch", "0"));
   }
 
-  /** The slot it is about; 0 where it is about none. */
+  /** Returns the event's slot, or 0 if it has none. */
   public int slot() {
     return Integer.parseInt(details.getOrDefault("slot", "0"));
   }
 
-  /** A detail; empty where it has none of that name. */
+  /** Returns the named detail, or an empty string if it is absent. */
   public String detail(String name) {
     return details.getOrDefault(name, "");
   }
 
-  /** The same by another clock. */
+  /** Returns a copy whose time is converted to another clock. */
   AgentEvent at(LongUnaryOperator clock) {
     return new AgentEvent(kind, atMillis, clock.applyAsLong(nanos), details);
   }
@@ -83,16 +87,16 @@ public record AgentEvent(Kind kind, long atMillis, long nanos, Map<String, Strin
   }
 
   /**
-   * Reads a line.
+   * Parses an event line.
    *
-   * @throws IllegalArgumentException it is none of {@link #line}'s
+   * @throws IllegalArgumentException if the line does not have the format of {@link #line}
    */
   static AgentEvent parse(String line) {
     Map<String, String> fields = new TreeMap<>();
     for (String pair : line.split(" ", -1)) {
       int equals = pair.indexOf('=');
       if (equals < 0) {
-        throw new IllegalArgumentException("no event: " + line);
+        throw new IllegalArgumentException("malformed event line: " + line);
       }
       fields.put(pair.substring(0, equals), pair.substring(equals + 1));
     }
@@ -106,7 +110,7 @@ public record AgentEvent(Kind kind, long atMillis, long nanos, Map<String, Strin
   private static String take(Map<String, String> fields, String name) {
     String value = fields.remove(name);
     if (value == null) {
-      throw new IllegalArgumentException("an event without " + name);
+      throw new IllegalArgumentException("event line has no field " + name);
     }
     return value;
   }

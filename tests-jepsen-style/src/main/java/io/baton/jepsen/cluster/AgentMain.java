@@ -15,13 +15,19 @@ import java.util.Objects;
 import java.util.function.BiFunction;
 
 /**
- * A service for trials: it embeds the agent, raises the fence of a {@link FencedRegister} when it
- * becomes active, and prints an {@link AgentEvent} for whatever happens.
+ * A test service that embeds the agent. It raises the fence of a {@link FencedRegister} when it
+ * becomes active, and prints each {@link AgentEvent} to standard output.
  *
- * <p>Its arguments are {@link AgentArguments}. Commands on standard input, one a line: {@code
- * assert} and {@code write}, each about the newest lease it was given, ended or not; {@code
- * resign}; {@code ill} and {@code hang}, of a service whose fitness is checked, until {@code well};
- * {@code close} ends in good order. The end of the input ends the process.
+ * <p>{@link AgentArguments} describes the arguments. The service reads commands from standard
+ * input, one per line, and exits when the input is closed:
+ *
+ * <ul>
+ *   <li>{@code assert} and {@code write} use the most recently granted lease, even if it has ended.
+ *   <li>{@code resign} gives up the member's leases.
+ *   <li>{@code ill} makes the health check fail, and {@code hang} stalls the monitored loop. {@code
+ *       well} undoes both. These commands need a service with health checks.
+ *   <li>{@code close} shuts down gracefully.
+ * </ul>
  */
 public final class AgentMain {
   private final AgentArguments arguments;
@@ -48,7 +54,7 @@ public final class AgentMain {
             events, register, extension, arguments.leaveMillis(), arguments.troublePercent());
   }
 
-  /** Runs until it is told to close. */
+  /** Runs until it receives {@code close} or standard input is closed. */
   public static void main(String[] args) throws IOException {
     run(args, (arguments, register) -> AgentExtension.NONE);
   }
@@ -56,7 +62,7 @@ public final class AgentMain {
   static void run(String[] args, BiFunction<AgentArguments, RegisterClient, AgentExtension> extend)
       throws IOException {
     EventPrinter events = new EventPrinter(System.out);
-    // Nothing but events goes there, whatever a library has to say.
+    // Standard output is reserved for events, so redirect anything that libraries print.
     System.setOut(System.err);
     new AgentMain(AgentArguments.parse(args), events, extend).run();
     System.exit(0);
@@ -109,7 +115,7 @@ public final class AgentMain {
     return builder.host(arguments.machine()).zone(arguments.zone());
   }
 
-  /** Free a moment ago, which is as good as it gets. */
+  /** Returns a port that was free a moment ago. Another process may still take it first. */
   private static int freePort(String host) throws IOException {
     try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getByName(host))) {
       return socket.getLocalPort();
@@ -154,6 +160,6 @@ public final class AgentMain {
   }
 
   private Lease lastGiven() {
-    return Objects.requireNonNull(service.last(), "it was never active");
+    return Objects.requireNonNull(service.last(), "the member was never active");
   }
 }

@@ -17,17 +17,17 @@ import java.util.function.LongUnaryOperator;
 import java.util.function.Predicate;
 
 /**
- * {@link AgentMain} in a process of its own, and what it has told so far. Any thread may look; one
- * thread drives it.
+ * Runs {@link AgentMain} in a child process and collects the events that it prints. One thread
+ * controls the process. Any thread may read its state.
  */
 public final class AgentProcess implements AutoCloseable {
   /**
-   * Where and how the agent runs.
+   * Describes where and how the agent runs.
    *
-   * @param directory for its log
-   * @param trueNanos its clock's time, as this process's; the identity where nothing is wrong with
-   *     its clock
-   * @param classPath with {@link AgentMain} and the agent
+   * @param directory the directory for the log file
+   * @param trueNanos converts a time on the agent's clock to this process's clock; the identity if
+   *     the agent's clock is not manipulated
+   * @param classPath a class path that contains {@link AgentMain} and the agent
    */
   public record Plan(
       AgentArguments arguments,
@@ -35,7 +35,7 @@ public final class AgentProcess implements AutoCloseable {
       Path directory,
       LongUnaryOperator trueNanos,
       String classPath) {
-    /** Of this process's classes. */
+    /** Creates a plan that uses this process's class path. */
     public Plan(
         AgentArguments arguments,
         ProcessLocation site,
@@ -44,13 +44,13 @@ public final class AgentProcess implements AutoCloseable {
       this(arguments, site, directory, trueNanos, System.getProperty("java.class.path"));
     }
 
-    /** Of one beside this process. */
+    /** Returns a plan for an agent on the loopback interface. */
     public static Plan here(AgentArguments arguments, Path directory) {
       return new Plan(
           arguments, ProcessLocation.loopback(), directory, LongUnaryOperator.identity());
     }
 
-    /** The same of other classes. */
+    /** Returns a copy with another class path. */
     public Plan withClassPath(String other) {
       return new Plan(arguments, site, directory, trueNanos, other);
     }
@@ -74,12 +74,12 @@ public final class AgentProcess implements AutoCloseable {
     reader.start();
   }
 
-  /** Starts the process; does not wait for it. */
+  /** Starts the process without waiting for it. */
   public static AgentProcess start(Plan plan) {
     return start(plan, AgentMain.class);
   }
 
-  /** Starts the process with {@link AgentMain} or a variant of it; does not wait for it. */
+  /** Starts the process with {@link AgentMain} or a variant of it, without waiting for it. */
   public static AgentProcess start(Plan plan, Class<?> main) {
     List<String> command = new ArrayList<>(plan.site().prefix());
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
@@ -101,25 +101,25 @@ public final class AgentProcess implements AutoCloseable {
     return plan.directory().resolve(plan.arguments().host() + ".log");
   }
 
-  /** The member's id. */
+  /** Returns the member's id. */
   public String member() {
     return plan.member();
   }
 
-  /** Everything it has told, oldest first. */
+  /** Returns all events so far, oldest first. */
   public List<AgentEvent> events() {
     synchronized (events) {
       return List.copyOf(events);
     }
   }
 
-  /** What it has told that was not yet told when there were {@code position} events. */
+  /** Returns the events from index {@code position} on. */
   public List<AgentEvent> eventsAfter(int position) {
     List<AgentEvent> all = events();
     return all.subList(Math.min(position, all.size()), all.size());
   }
 
-  /** How many events it has told. */
+  /** Returns the number of events so far. */
   public int position() {
     synchronized (events) {
       return events.size();
@@ -127,9 +127,9 @@ public final class AgentProcess implements AutoCloseable {
   }
 
   /**
-   * Blocks until there is such an event at {@code position} or later; returns the first.
+   * Waits for a matching event at index {@code position} or later, and returns the first one.
    *
-   * @throws IllegalStateException not in time
+   * @throws IllegalStateException if the timeout expires
    */
   public AgentEvent await(
       String what, Duration patience, int position, Predicate<AgentEvent> wanted)
@@ -140,18 +140,27 @@ public final class AgentProcess implements AutoCloseable {
         () -> eventsAfter(position).stream().filter(wanted).findFirst());
   }
 
-  /** As {@link #await}, for the first event of a kind. */
+  /**
+   * Waits for an event of the given kind at index {@code position} or later, and returns the first
+   * one.
+   */
   public AgentEvent await(AgentEvent.Kind kind, Duration patience, int position)
       throws InterruptedException {
     return await("the event " + kind, patience, position, event -> event.kind() == kind);
   }
 
-  /** The lease under which it is active by what it told; any of several; empty if it is not. */
+  /**
+   * Returns the ACTIVE event of one lease that the member currently holds according to its events,
+   * or empty if it is not active.
+   */
   public Optional<AgentEvent> active() {
     return serving().values().stream().findFirst();
   }
 
-  /** The slots in which it is active by what it told, each with what it told of it. */
+  /**
+   * Returns the ACTIVE event of each slot in which the member is currently active according to its
+   * events.
+   */
   public Map<Integer, AgentEvent> serving() {
     Map<Integer, AgentEvent> serving = new TreeMap<>();
     for (AgentEvent event : events()) {
@@ -164,7 +173,7 @@ public final class AgentProcess implements AutoCloseable {
     return process.isAlive() ? serving : Map.of();
   }
 
-  /** Sends a command; see {@link AgentMain}. */
+  /** Sends one of the commands that {@link AgentMain} describes. */
   public void send(String command) {
     try {
       commands.write(command);
@@ -175,57 +184,60 @@ public final class AgentProcess implements AutoCloseable {
     }
   }
 
-  /** SIGTERM; does not wait. */
+  /** Sends SIGTERM without waiting for the process to exit. */
   public void terminate() {
     process.terminate();
   }
 
-  /** The process's id. */
+  /** Returns the process id. */
   public long pid() {
     return process.process().pid();
   }
 
-  /** Whether the process lives, frozen or not. */
+  /** Returns whether the process is alive, even if it is frozen. */
   public boolean isRunning() {
     return process.isAlive();
   }
 
-  /** SIGKILL; returns when the process is gone. */
+  /** Sends SIGKILL and waits for the process to exit. */
   public void kill9() {
     process.kill9();
   }
 
-  /** SIGSTOP until that is released. */
+  /** Freezes the process with SIGSTOP until the returned suspension is released. */
   public ProcessSuspension hold() {
     return process.hold();
   }
 
-  /** Whether somebody does. */
+  /** Returns whether the process is frozen. */
   public boolean isHeld() {
     return process.isHeld();
   }
 
-  /** SIGCONT, whoever holds it. */
+  /** Releases all freezes and resumes the process with SIGCONT. */
   public void releaseAll() {
     process.releaseAll();
   }
 
-  /** A tenth of the time it asks for, until that is released. */
+  /** Lets the process run only a tenth of the time until the returned suspension is released. */
   public ProcessSuspension starve() {
     return process.starve();
   }
 
-  /** When it ended; now while it lives. */
+  /** Returns when the process exited, or the current time if it is still running. */
   public long endNanos() {
     return process.endNanos();
   }
 
-  /** What it prints but for its events, with what its predecessors did. */
+  /**
+   * Returns the log file. It holds all output other than events, including that of earlier
+   * processes on the same host.
+   */
   public Path log() {
     return log(plan);
   }
 
-  /** Its exit status; empty while it lives. */
+  /** Returns the exit code, or empty if the process is still running. */
   public OptionalInt status() {
     return process.status();
   }
@@ -239,11 +251,11 @@ public final class AgentProcess implements AutoCloseable {
         }
       }
     } catch (IOException killed) {
-      // A killed process may close its end in the middle of a line.
+      // A killed process may close the pipe in the middle of a line.
     }
   }
 
-  /** Kills the process if it still runs. */
+  /** Kills the process if it is still running. */
   @Override
   public void close() {
     if (process.isAlive()) {

@@ -13,23 +13,27 @@ public final class Await {
   private Await() {}
 
   /**
-   * Blocks until the condition holds; looks every 10 ms.
+   * Polls the condition every 10 ms until it is true.
    *
-   * @param what completes "waited 10 s in vain: "
-   * @throws IllegalStateException it did not hold in time
+   * @param what the awaited condition, which completes the message "timed out after 10 ms waiting
+   *     for: "
+   * @throws IllegalStateException if the timeout expires
    */
   public static void until(String what, Duration patience, BooleanSupplier condition)
       throws InterruptedException {
     value(what, patience, () -> condition.getAsBoolean() ? Optional.of(true) : Optional.empty());
   }
 
-  /** As {@link #until}; returns the first value that is there. */
+  /** Polls the source like {@link #until}, and returns the first value that is present. */
   public static <T> T value(String what, Duration patience, Supplier<Optional<T>> source)
       throws InterruptedException {
     return value(what, patience, Duration.ofMillis(PAUSE_MILLIS), source);
   }
 
-  /** The same with another pause between attempts, for a source that is expensive to ask. */
+  /**
+   * Polls the source at the given interval, and returns the first value that is present. Use this
+   * if the source is expensive.
+   */
   public static <T> T value(
       String what, Duration patience, Duration pause, Supplier<Optional<T>> source)
       throws InterruptedException {
@@ -40,7 +44,8 @@ public final class Await {
         return value.get();
       }
       if (System.nanoTime() - deadline >= 0) {
-        throw new IllegalStateException("waited " + patience.toMillis() + " ms in vain: " + what);
+        throw new IllegalStateException(
+            "timed out after " + patience.toMillis() + " ms waiting for: " + what);
       }
       TimeUnit.NANOSECONDS.sleep(pause.toNanos());
     }

@@ -11,8 +11,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A process that this one started, and the signals it may get. Those that still live when this
- * process ends are killed; no other process is ever signalled. Any thread.
+ * A child process that can be killed, frozen and throttled. Children that are still running when
+ * this JVM exits are killed. No other process is ever signalled. Thread-safe.
  */
 public final class ChildProcess {
   private static final Set<Process> LIVING = ConcurrentHashMap.newKeySet();
@@ -55,41 +55,44 @@ public final class ChildProcess {
     return process.isAlive();
   }
 
-  /** SIGKILL, without another process in between; returns when it is gone. */
+  /**
+   * Sends SIGKILL directly, without starting a {@code kill} process, and waits for the process to
+   * exit.
+   */
   public void kill9() {
     process.destroyForcibly();
     awaitEnd();
   }
 
-  /** SIGTERM; does not wait. */
+  /** Sends SIGTERM without waiting for the process to exit. */
   void terminate() {
     process.destroy();
   }
 
-  /** SIGTERM; returns its exit status when it is gone. */
+  /** Sends SIGTERM, waits for the process to exit, and returns its exit code. */
   public int stop() {
     terminate();
     return awaitEnd();
   }
 
-  /** SIGINT; returns its exit status when it is gone. */
+  /** Sends SIGINT, waits for the process to exit, and returns its exit code. */
   public int interrupt() {
     signal("INT");
     return awaitEnd();
   }
 
-  /** Its exit status; empty while it lives. */
+  /** Returns the exit code, or empty if the process is still running. */
   OptionalInt status() {
     return process.isAlive() ? OptionalInt.empty() : OptionalInt.of(process.exitValue());
   }
 
-  /** When it was seen to have ended; now while it lives. */
+  /** Returns when the exit was detected, or the current time if the process is still running. */
   long endNanos() {
     long end = endNanos;
     return end == 0 ? System.nanoTime() : end;
   }
 
-  /** Blocks until it has ended, for 30 s at most; returns its exit status. */
+  /** Waits up to 30 s for the process to exit, and returns its exit code. */
   int awaitEnd() {
     try {
       if (process.waitFor(REAP_SECONDS, TimeUnit.SECONDS)) {
@@ -98,13 +101,14 @@ public final class ChildProcess {
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
-    throw new IllegalStateException(name + " (pid " + process.pid() + ") did not end");
+    throw new IllegalStateException(name + " (pid " + process.pid() + ") did not exit");
   }
 
   /**
-   * SIGSTOP, unless somebody holds it already: it stands still until the last hold is released.
+   * Freezes the process with SIGSTOP, unless it is already frozen. It stays frozen until all
+   * suspensions are released.
    *
-   * @throws IllegalStateException it has ended
+   * @throws IllegalStateException if the process has exited
    */
   public synchronized ProcessSuspension hold() {
     if (!process.isAlive()) {
@@ -123,7 +127,7 @@ public final class ChildProcess {
     return !holds.isEmpty() && process.isAlive();
   }
 
-  /** SIGCONT, whoever holds it. */
+  /** Releases all freezes and resumes the process with SIGCONT. */
   public synchronized void releaseAll() {
     if (!holds.isEmpty()) {
       holds.clear();
@@ -131,7 +135,7 @@ public final class ChildProcess {
     }
   }
 
-  /** Gives it a tenth of the time it asks for, until that is released. */
+  /** Lets the process run only a tenth of the time until the returned suspension is released. */
   synchronized ProcessSuspension starve() {
     ProcessThrottle strobe = ProcessThrottle.start(process.pid());
     if (!holds.isEmpty()) {
@@ -150,7 +154,7 @@ public final class ChildProcess {
 
   private void signal(String signal) {
     if (!Signals.send(signal, process.pid()) && process.isAlive()) {
-      throw new IllegalStateException(name + " could not be sent SIG" + signal);
+      throw new IllegalStateException("could not send SIG" + signal + " to " + name);
     }
   }
 
@@ -195,7 +199,7 @@ public final class ChildProcess {
       }
     }
 
-    /** It never stands still for sure. */
+    /** Returns false, because a throttled process is never guaranteed to be stopped. */
     @Override
     public boolean during(Runnable action) {
       return false;

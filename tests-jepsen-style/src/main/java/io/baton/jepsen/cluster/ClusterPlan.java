@@ -4,13 +4,14 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * What a {@link LocalCluster} is to be like.
+ * The configuration of a {@link LocalCluster}.
  *
- * @param coordinators how many
- * @param home the unpacked distribution: {@code bin/baton} and {@code lib}
- * @param flags for every coordinator, such as {@code --advanced.snapshot-entries=1000}
- * @param jvmOptions for every coordinator, beyond those that {@code bin/baton} gives each
- * @param placement where they run
+ * @param coordinators the number of coordinators
+ * @param home the unpacked distribution, which contains {@code bin/baton} and {@code lib}
+ * @param flags the flags for every coordinator, such as {@code --advanced.snapshot-entries=1000}
+ * @param jvmOptions the JVM options for every coordinator, in addition to those that {@code
+ *     bin/baton} sets
+ * @param placement decides where the coordinators run
  */
 public record ClusterPlan(
     int coordinators,
@@ -18,7 +19,10 @@ public record ClusterPlan(
     List<String> flags,
     List<String> jvmOptions,
     CoordinatorPlacement placement) {
-  /** Many run at once; all else is as {@code bin/baton} has it for users. */
+  /**
+   * Limits the heap, because many JVMs run at once. All other options are the defaults of {@code
+   * bin/baton}.
+   */
   private static final List<String> SMALL = List.of("-Xmx256m");
 
   public ClusterPlan {
@@ -27,8 +31,8 @@ public record ClusterPlan(
   }
 
   /**
-   * That many small coordinators, from the distribution that the system property {@code baton.home}
-   * or the environment variable {@code BATON_HOME} names.
+   * Returns a plan for coordinators with small heaps. The distribution is taken from the system
+   * property {@code baton.home} or the environment variable {@code BATON_HOME}.
    */
   public static ClusterPlan of(int coordinators) {
     String home = System.getProperty("baton.home", System.getenv("BATON_HOME"));
@@ -44,22 +48,22 @@ public record ClusterPlan(
         CoordinatorPlacement.LOOPBACK);
   }
 
-  /** The same of another distribution. */
+  /** Returns a copy with another distribution. */
   public ClusterPlan withHome(Path other) {
     return new ClusterPlan(coordinators, other, flags, jvmOptions, placement);
   }
 
-  /** The same with other flags. */
+  /** Returns a copy with other flags. */
   public ClusterPlan withFlags(String... more) {
     return new ClusterPlan(coordinators, home, List.of(more), jvmOptions, placement);
   }
 
-  /** The same with other JVM options. */
+  /** Returns a copy with other JVM options. */
   public ClusterPlan withJvmOptions(String... options) {
     return new ClusterPlan(coordinators, home, flags, List.of(options), placement);
   }
 
-  /** The same elsewhere. */
+  /** Returns a copy with another placement. */
   public ClusterPlan withPlacement(CoordinatorPlacement other) {
     return new ClusterPlan(coordinators, home, flags, jvmOptions, other);
   }

@@ -7,8 +7,8 @@ import io.grpc.netty.shaded.io.grpc.netty.NettyChannelBuilder;
 import java.nio.file.Path;
 
 /**
- * One coordinator of a {@link LocalCluster}: where it is, its files, and a connection for the
- * harness.
+ * One coordinator of a {@link LocalCluster}: its addresses, its files, and the harness's channel to
+ * it.
  */
 final class CoordinatorNode implements AutoCloseable {
   private final String id;
@@ -25,7 +25,10 @@ final class CoordinatorNode implements AutoCloseable {
     this.channel = connect(site);
   }
 
-  /** Its certificate has the name by which the other processes know it. */
+  /**
+   * Opens a channel that expects the advertised host name, because the coordinator's certificate is
+   * issued for that name.
+   */
   private static ManagedChannel connect(ProcessLocation site) {
     return new Dialer(Credentials.ofThisProcess())
         .open(
@@ -34,7 +37,7 @@ final class CoordinatorNode implements AutoCloseable {
                 .maxInboundMessageSize(64 << 20));
   }
 
-  /** With the credentials that this process has now. */
+  /** Reopens the channel with this process's current credentials. */
   void reconnect() {
     channel.shutdownNow();
     channel = connect(site);
@@ -48,12 +51,12 @@ final class CoordinatorNode implements AutoCloseable {
     return site;
   }
 
-  /** For clients among the processes. */
+  /** Returns the API address that the other child processes use. */
   String apiAddress() {
     return site.advertisedHost() + ":" + site.apiPort();
   }
 
-  /** For the harness. */
+  /** Returns the API address that the harness uses. */
   String harnessAddress() {
     return site.harnessHost() + ":" + site.apiPort();
   }
@@ -70,7 +73,7 @@ final class CoordinatorNode implements AutoCloseable {
     return site.advertisedHost() + ":" + site.httpPort();
   }
 
-  /** Its entry in the configuration that all share. */
+  /** Returns this coordinator's entry in the shared configuration file. */
   String configuration() {
     return "  - id: "
         + id
@@ -93,7 +96,7 @@ final class CoordinatorNode implements AutoCloseable {
     return log;
   }
 
-  /** A connection that tries again at once, however often it failed. */
+  /** Returns the channel after resetting its backoff, so that it reconnects immediately. */
   ManagedChannel channel() {
     channel.resetConnectBackoff();
     return channel;

@@ -6,10 +6,10 @@ import java.util.List;
 /** Decides where coordinators run. */
 @FunctionalInterface
 public interface CoordinatorPlacement {
-  /** All of them on the loopback interface, each with free ports of its own. */
+  /** Places all coordinators on the loopback interface, each with its own free ports. */
   CoordinatorPlacement LOOPBACK = CoordinatorPlacement::onLoopback;
 
-  /** The sites of these coordinators, in their order. */
+  /** Returns the locations of the given coordinators, in the same order. */
   List<ProcessLocation> sites(List<String> ids);
 
   private static List<ProcessLocation> onLoopback(List<String> ids) {

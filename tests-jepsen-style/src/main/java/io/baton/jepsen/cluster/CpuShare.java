@@ -8,8 +8,9 @@ import java.util.Optional;
 import java.util.UUID;
 
 /**
- * A part of one core, of which a process gets no more, and hardly less however busy the machine is:
- * a control group of Linux, of version 2 or 1. Needs root.
+ * Limits processes to a fraction of one core with a Linux control group (version 1 or 2). The group
+ * has a high weight, so its processes get close to that fraction even on a busy machine. Requires
+ * root.
  */
 public final class CpuShare implements AutoCloseable {
   private static final Path GROUPS = Path.of("/sys/fs/cgroup");
@@ -21,7 +22,10 @@ public final class CpuShare implements AutoCloseable {
     this.group = group;
   }
 
-  /** Makes one; empty where this process may not, or there are none. */
+  /**
+   * Creates a control group. Returns empty if this process lacks permission or control groups are
+   * unavailable.
+   */
   public static Optional<CpuShare> of(int percent) {
     boolean first = Files.exists(GROUPS.resolve("cpu/cpu.cfs_quota_us"));
     Path parent = first ? GROUPS.resolve("cpu") : GROUPS;
@@ -48,7 +52,7 @@ public final class CpuShare implements AutoCloseable {
     }
   }
 
-  /** Holds a process to it from now on, and whatever that starts. */
+  /** Moves a process into the control group. Children that it starts later inherit the limit. */
   public void hold(long pid) {
     try {
       write("cgroup.procs", "" + pid);
@@ -61,7 +65,7 @@ public final class CpuShare implements AutoCloseable {
     Files.writeString(group.resolve(file), value);
   }
 
-  /** Its processes must have ended. */
+  /** Deletes the control group. Its processes must have exited. */
   @Override
   public void close() {
     try {

@@ -5,7 +5,7 @@ import java.io.PrintStream;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Prints {@link AgentEvent}s, one line each, with the time of the call; any thread. */
+/** Prints {@link AgentEvent}s, one per line, stamped with the time of the call. Thread-safe. */
 final class EventPrinter {
   private final PrintStream out;
 
@@ -26,14 +26,14 @@ final class EventPrinter {
     }
   }
 
-  /** Of a lease. */
+  /** Prints an event with the lease's slot and epoch. */
   void print(AgentEvent.Kind kind, Lease lease, Map<String, String> details) {
     Map<String, String> all = new TreeMap<>(details);
     all.put("slot", Integer.toString(lease.slot()));
     print(kind, lease.epoch(), all);
   }
 
-  /** For people; goes to the log beside the events. */
+  /** Writes a problem to standard error, which goes to the process's log file. */
   void problem(String text) {
     System.err.println("problem: " + text);
   }

@@ -16,24 +16,24 @@ import java.util.Map;
 import java.util.function.Consumer;
 
 /**
- * A resource in slots that is written over TCP. Each slot refuses every epoch older than the newest
- * it has seen, like a database with a fence. It also checks on its own what fencing promises: an
- * epoch belongs to one process.
+ * A TCP server that stands in for a database with a fence. Each slot rejects writes whose epoch is
+ * older than the newest one that it has seen. The register also checks that each epoch is used by
+ * only one process.
  *
- * <p>A line {@code SLOT EPOCH WRITER NANOS} is answered with {@code accepted} or {@code refused}. A
- * writer is one process, named by its host and its process id.
+ * <p>A request is a line {@code SLOT EPOCH WRITER NANOS}, and the response is {@code accepted} or
+ * {@code refused}. A writer is one process, identified by its host and process id.
  */
 public final class FencedRegister implements AutoCloseable {
   /** A write that was accepted. */
   public record Write(long nanos, long epoch, String writer) {}
 
   /**
-   * A write, accepted or not.
+   * A write attempt, whether accepted or not.
    *
-   * @param arrivedNanos by the clock of this process
-   * @param slot of the group whose resource this is
-   * @param believedNanos when its service was sure of its lease, by its own clock; 0 where it did
-   *     not ask
+   * @param arrivedNanos the arrival time on this process's clock
+   * @param slot the slot of the group that owns this register
+   * @param believedNanos when the writer found its lease valid, on the writer's clock, or 0 if it
+   *     did not check
    */
   public record Attempt(
       long arrivedNanos,
@@ -42,13 +42,13 @@ public final class FencedRegister implements AutoCloseable {
       long epoch,
       long believedNanos,
       boolean accepted) {
-    /** The host that the writer named. */
+    /** Returns the host part of the writer's name. */
     public String host() {
       return writer.substring(0, writer.indexOf(BEFORE_PROCESS));
     }
   }
 
-  /** What a slot has seen. */
+  /** The newest epoch that a slot has seen, and its writer. */
   private record Newest(long epoch, String writer) {
     static final Newest NONE = new Newest(0, "");
   }
@@ -66,7 +66,7 @@ public final class FencedRegister implements AutoCloseable {
     this.listener = listener;
   }
 
-  /** How a process names itself. */
+  /** Returns the writer name of a process. */
   static String writer(String host, long pid) {
     return host + BEFORE_PROCESS + pid;
   }
@@ -77,9 +77,9 @@ public final class FencedRegister implements AutoCloseable {
   }
 
   /**
-   * Listens on a free port of that address.
+   * Listens on a free port of the given address.
    *
-   * @param listener is told of every write, in their order; must not block
+   * @param listener called for every write attempt, in order; must not block
    */
   public static FencedRegister open(String host, Consumer<Attempt> listener) {
     try {
@@ -92,17 +92,17 @@ public final class FencedRegister implements AutoCloseable {
     }
   }
 
-  /** Where it listens, host:port. */
+  /** Returns the listening address as host:port. */
   public String address() {
     return server.getInetAddress().getHostAddress() + ":" + server.getLocalPort();
   }
 
-  /** Every write accepted so far, in order. */
+  /** Returns all accepted writes so far, in order. */
   public synchronized List<Write> writes() {
     return List.copyOf(writes);
   }
 
-  /** What no lease should allow: two processes under one epoch. Empty as long as all is well. */
+  /** Describes each case in which two processes wrote under the same epoch. */
   public synchronized List<String> broken() {
     return List.copyOf(broken);
   }
@@ -153,7 +153,7 @@ public final class FencedRegister implements AutoCloseable {
         out.println(write(line) ? "accepted" : "refused");
       }
     } catch (IOException clientGone) {
-      // A killed process says no goodbye.
+      // A killed client does not close its connection gracefully.
     }
   }
 

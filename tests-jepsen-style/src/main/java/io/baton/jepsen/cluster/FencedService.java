@@ -13,8 +13,9 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a role, or slots that are shared out, mean to a service for trials: it raises the fence of
- * each slot that it is given, and takes a while to stop. It is in trouble now and then.
+ * The listener of the test service, for both roles and shards. It raises the fence of each slot
+ * that it is assigned, and takes a configurable time to stop. A configurable percentage of its
+ * callbacks is slow or fails.
  */
 final class FencedService implements RoleListener, ShardListener {
   private static final int LONGEST_MILLIS = 8_000;
@@ -41,17 +42,19 @@ final class FencedService implements RoleListener, ShardListener {
     this.troublePercent = troublePercent;
   }
 
-  /** The lease it was given last, ended or not. */
+  /** Returns the most recently granted lease, even if it has ended. */
   @Nullable Lease last() {
     return last;
   }
 
-  /** The lease it was given last of each slot, ended or not. */
+  /** Returns the most recently granted lease of each slot, even if it has ended. */
   synchronized List<Lease> newest() {
     return List.copyOf(newest.values());
   }
 
-  /** A lease that it was given and not told to have lost. */
+  /**
+   * Returns a lease for which no revocation callback has been received, or null if there is none.
+   */
   synchronized @Nullable Lease held() {
     return held.values().stream().findFirst().orElse(null);
   }
@@ -84,7 +87,7 @@ final class FencedService implements RoleListener, ShardListener {
     if (isInTrouble()) {
       dawdle();
       if (ThreadLocalRandom.current().nextBoolean()) {
-        throw new IOException("in trouble");
+        throw new IOException("simulated activation failure");
       }
     }
     for (Lease lease : leases) {
@@ -100,7 +103,7 @@ final class FencedService implements RoleListener, ShardListener {
 
   @Override
   public void onPassive(Cause cause) {
-    throw new UnsupportedOperationException("the agent calls the form that names the lease");
+    throw new UnsupportedOperationException("the agent calls onPassive(Lease, Cause) instead");
   }
 
   @Override

@@ -10,8 +10,8 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.stream.IntStream;
 
 /**
- * Free ports of the loopback interface, outside of the range from which the system takes ports for
- * outgoing connections: a port that is free here stays free while a process restarts.
+ * Finds free ports on the loopback interface. The ports are outside the system's ephemeral range,
+ * so an outgoing connection cannot take one while a process restarts.
  */
 public final class FreePorts {
   private static final int FIRST = 20_000;
@@ -19,7 +19,7 @@ public final class FreePorts {
 
   private FreePorts() {}
 
-  /** That many different ones. */
+  /** Returns the given number of distinct free ports. */
   public static List<Integer> free(int count) {
     List<Integer> ports = new ArrayList<>();
     for (int tries = 0; tries < 10_000 && ports.size() < count; tries++) {
@@ -29,12 +29,12 @@ public final class FreePorts {
       }
     }
     if (ports.size() < count) {
-      throw new IllegalStateException("found no " + count + " free ports");
+      throw new IllegalStateException("could not find " + count + " free ports");
     }
     return ports;
   }
 
-  /** The first of that many that follow each other. */
+  /** Returns the first of the given number of consecutive free ports. */
   public static int neighbours(int count) {
     for (int tries = 0; tries < 10_000; tries++) {
       int first = ThreadLocalRandom.current().nextInt(FIRST, LAST - count);
@@ -42,7 +42,7 @@ public final class FreePorts {
         return first;
       }
     }
-    throw new IllegalStateException("found no " + count + " free ports in a row");
+    throw new IllegalStateException("could not find " + count + " consecutive free ports");
   }
 
   private static boolean isFree(int port) {

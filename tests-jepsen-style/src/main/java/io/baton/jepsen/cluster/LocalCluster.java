@@ -23,12 +23,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 
 /**
- * Coordinators on this machine, each a process of its own, started from the distribution with
- * {@code bin/baton server}. They live in a temporary directory, which goes when the cluster is
- * closed unless {@link #keepFiles} was called.
+ * A cluster of coordinator processes on this machine, started from the distribution with {@code
+ * bin/baton server}. Their files are in a temporary directory, which is deleted on close unless
+ * {@link #keepFiles} was called.
  *
- * <p>Coordinators are named by their index, from 0; their ids are n1, n2, ... One thread drives a
- * cluster. Long, since it has a method for all that can be done to a coordinator.
+ * <p>Methods identify a coordinator by its zero-based index. The ids are n1, n2, and so on. One
+ * thread controls a cluster.
  */
 public final class LocalCluster implements AutoCloseable {
   private static final Duration START = Duration.ofSeconds(90);
@@ -49,22 +49,22 @@ public final class LocalCluster implements AutoCloseable {
     writeConfig();
   }
 
-  /** Chooses ports and writes the configuration; starts nothing. */
+  /** Chooses ports and writes the configuration, but starts no coordinator. */
   public static LocalCluster prepared(ClusterPlan plan) {
     return prepared(plan, TemporaryDirectories.temporary("baton-cluster."));
   }
 
-  /** The same in that directory, which goes with the cluster. */
+  /** Prepares a cluster in the given directory, which is deleted when the cluster is closed. */
   public static LocalCluster prepared(ClusterPlan plan, Path directory) {
     return new LocalCluster(plan, directory);
   }
 
-  /** Starts every coordinator, and waits until all of them serve. */
+  /** Starts every coordinator, and waits until all of them are serving. */
   public static LocalCluster started(ClusterPlan plan) throws InterruptedException {
     return started(plan, TemporaryDirectories.temporary("baton-cluster."));
   }
 
-  /** The same in that directory, which goes with the cluster. */
+  /** Starts a cluster in the given directory, which is deleted when the cluster is closed. */
   public static LocalCluster started(ClusterPlan plan, Path directory) throws InterruptedException {
     LocalCluster cluster = prepared(plan, directory);
     try {
@@ -79,8 +79,8 @@ public final class LocalCluster implements AutoCloseable {
   }
 
   /**
-   * One more coordinator in the configuration, which those that run don't read again; returns its
-   * index. It is neither started nor added to the cluster.
+   * Adds a coordinator to the configuration file and returns its index. The coordinator is neither
+   * started nor added to the cluster, and running coordinators do not reload the file.
    */
   public int plan() {
     plan(1);
@@ -101,7 +101,7 @@ public final class LocalCluster implements AutoCloseable {
 
   // ------------------------------------------------------------------ processes
 
-  /** Starts every coordinator that does not run. */
+  /** Starts every coordinator that is not running. */
   public void startAll() {
     for (int i = 0; i < nodes.size(); i++) {
       if (!isRunning(i)) {
@@ -110,25 +110,25 @@ public final class LocalCluster implements AutoCloseable {
     }
   }
 
-  /** From its next start on a coordinator is of that distribution, whatever the others are of. */
+  /** Sets the distribution that this coordinator uses from its next start on. */
   public void install(int index, Path home) {
     homes.put(index, home);
   }
 
-  /** From its next start on a coordinator has these flags, beside those of all. */
+  /** Sets additional flags that this coordinator uses from its next start on. */
   public void configure(int index, List<String> own) {
     flags.put(index, own);
   }
 
-  /** The harness connects anew, with the credentials that this process has now. */
+  /** Reopens the harness's channels with this process's current credentials. */
   public void reconnect() {
     nodes.forEach(CoordinatorNode::reconnect);
   }
 
-  /** Starts a coordinator that does not run; does not wait for it. */
+  /** Starts a coordinator that is not running, without waiting for it. */
   public void start(int index) {
     if (isRunning(index)) {
-      throw new IllegalStateException(id(index) + " is running already");
+      throw new IllegalStateException(id(index) + " is already running");
     }
     CoordinatorNode node = nodes.get(index);
     List<String> command = new ArrayList<>(node.site().prefix());
@@ -150,57 +150,65 @@ public final class LocalCluster implements AutoCloseable {
     processes.put(index, ChildProcess.start(node.id(), builder));
   }
 
-  /** SIGKILL; returns when the process is gone. */
+  /** Sends SIGKILL and waits for the process to exit. */
   public void kill9(int index) {
     process(index).kill9();
   }
 
-  /** SIGSTOP until that is released. */
+  /** Freezes the coordinator with SIGSTOP until the returned suspension is released. */
   public ProcessSuspension hold(int index) {
     return process(index).hold();
   }
 
-  /** Whether somebody does. */
+  /** Returns whether the coordinator is frozen. */
   public boolean isHeld(int index) {
     return process(index).isHeld();
   }
 
-  /** SIGCONT, whoever holds it. */
+  /** Releases all freezes and resumes the coordinator with SIGCONT. */
   public void releaseAll(int index) {
     process(index).releaseAll();
   }
 
-  /** A tenth of the time it asks for, until that is released. */
+  /**
+   * Lets the coordinator run only a tenth of the time until the returned suspension is released.
+   */
   public ProcessSuspension starve(int index) {
     return process(index).starve();
   }
 
-  /** When the last process ended; now while it lives. */
+  /**
+   * Returns when the coordinator's latest process exited, or the current time if it is still
+   * running.
+   */
   public long endNanos(int index) {
     return process(index).endNanos();
   }
 
-  /** The exit status of the last process; empty while it lives or where there was none. */
+  /**
+   * Returns the exit code of the coordinator's latest process, or empty if it is running or was
+   * never started.
+   */
   public OptionalInt status(int index) {
     ChildProcess process = processes.get(index);
     return process == null ? OptionalInt.empty() : process.status();
   }
 
-  /** SIGTERM; returns the exit status when the process is gone. */
+  /** Sends SIGTERM, waits for the process to exit, and returns its exit code. */
   public int terminate(int index) {
     return process(index).stop();
   }
 
-  /** Whether its process lives, frozen or not. */
+  /** Returns whether the coordinator's process is alive, even if it is frozen. */
   public boolean isRunning(int index) {
     ChildProcess process = processes.get(index);
     return process != null && process.isAlive();
   }
 
   /**
-   * The process id of a coordinator that was started.
+   * Returns the coordinator's process id.
    *
-   * @throws IllegalStateException it was not
+   * @throws IllegalStateException if the coordinator was never started
    */
   public long pid(int index) {
     return process(index).process().pid();
@@ -214,9 +222,9 @@ public final class LocalCluster implements AutoCloseable {
     return process;
   }
 
-  // ------------------------------------------------------------------ what they say
+  // ------------------------------------------------------------------ status
 
-  /** Blocks until every coordinator that runs serves and all name one leader, for 90 s at most. */
+  /** Waits up to 90 s until every started coordinator is serving and a leader is confirmed. */
   public void awaitServing() throws InterruptedException {
     long begun = System.nanoTime();
     for (int i = 0; i < nodes.size(); i++) {
@@ -228,9 +236,10 @@ public final class LocalCluster implements AutoCloseable {
   }
 
   /**
-   * Blocks until a coordinator serves: it answers, and knows a leader.
+   * Waits until a coordinator is serving, which means that it responds and knows a leader.
    *
-   * @throws IllegalStateException not in time, or its process has ended; says where its log is
+   * @throws IllegalStateException if the timeout expires or the process has exited; the message
+   *     names the log file
    */
   public void awaitServing(int index, Duration patience) throws InterruptedException {
     Await.until(
@@ -240,14 +249,15 @@ public final class LocalCluster implements AutoCloseable {
           if (!isRunning(index)) {
             keepFiles();
             throw new IllegalStateException(
-                id(index) + " has ended; its log is " + nodes.get(index).log());
+                id(index) + " has exited; its log is " + nodes.get(index).log());
           }
           return localStatus(index).map(s -> !s.getLeaderId().isEmpty()).orElse(false);
         });
   }
 
   /**
-   * Who leads, by the newest term that anybody knows; empty while nobody does. Local reads only.
+   * Returns the leader according to the coordinator with the highest term, or empty if there is
+   * none. Uses only local reads.
    */
   public OptionalInt leader() {
     Optional<GetStatusResponse> newest = Optional.empty();
@@ -261,7 +271,7 @@ public final class LocalCluster implements AutoCloseable {
     return newest.map(status -> index(status.getLeaderId())).orElse(OptionalInt.empty());
   }
 
-  /** Blocks until {@link #leader} is there, running, and answers a linearizable read itself. */
+  /** Waits until the {@link #leader} serves a linearizable read, and returns its index. */
   public int awaitLeader(Duration patience) throws InterruptedException {
     return Await.value(
         "a leader",
@@ -283,7 +293,10 @@ public final class LocalCluster implements AutoCloseable {
     }
   }
 
-  /** What a coordinator says of the cluster, stale or not; empty if it does not answer at once. */
+  /**
+   * Returns the coordinator's local status, which may be stale, or empty if it does not respond
+   * within 500 ms.
+   */
   public Optional<GetStatusResponse> localStatus(int index) {
     try {
       return Optional.of(
@@ -293,30 +306,33 @@ public final class LocalCluster implements AutoCloseable {
     }
   }
 
-  /** The admin API of one coordinator; each call may take that long from now. */
+  /**
+   * Returns an admin API stub for one coordinator. The deadline starts now, and applies to all
+   * calls on the stub.
+   */
   public AdminServiceBlockingStub admin(int index, Duration deadline) {
     return AdminServiceGrpc.newBlockingStub(channel(index))
         .withDeadlineAfter(deadline.toMillis(), TimeUnit.MILLISECONDS);
   }
 
-  /** A connection to one coordinator, shared; closed with the cluster. */
+  /** Returns the shared channel to one coordinator. It is closed with the cluster. */
   public ManagedChannel channel(int index) {
     return nodes.get(index).channel();
   }
 
-  // ------------------------------------------------------------------ names and places
+  // ------------------------------------------------------------------ ids, addresses and paths
 
-  /** How many coordinators are planned. */
+  /** Returns the number of configured coordinators. */
   public int size() {
     return nodes.size();
   }
 
-  /** Its id, such as n1. */
+  /** Returns the coordinator's id, such as n1. */
   public String id(int index) {
     return nodes.get(index).id();
   }
 
-  /** The index behind an id; empty for an unknown one. */
+  /** Returns the index of the coordinator with this id, or empty if there is none. */
   public OptionalInt index(String id) {
     for (int i = 0; i < nodes.size(); i++) {
       if (id(i).equals(id)) {
@@ -326,57 +342,62 @@ public final class LocalCluster implements AutoCloseable {
     return OptionalInt.empty();
   }
 
-  /** The API addresses of all, host:port, for the other processes. */
+  /**
+   * Returns the API addresses (host:port) of all coordinators, for use by the other child
+   * processes.
+   */
   public List<String> endpoints() {
     return nodes.stream().map(CoordinatorNode::apiAddress).toList();
   }
 
-  /** The API addresses of all, host:port, for the harness. */
+  /** Returns the API addresses (host:port) of all coordinators, for use by the harness. */
   public List<String> harnessEndpoints() {
     return nodes.stream().map(CoordinatorNode::harnessAddress).toList();
   }
 
-  /** Its API address, host:port, as the other processes know it. */
+  /** Returns the coordinator's API address (host:port) for use by the other child processes. */
   public String apiAddress(int index) {
     return nodes.get(index).apiAddress();
   }
 
-  /** Its API address, host:port, for the harness. */
+  /** Returns the coordinator's API address (host:port) for use by the harness. */
   public String harnessAddress(int index) {
     return nodes.get(index).harnessAddress();
   }
 
-  /** Its HTTP address, host:port, for the harness. */
+  /** Returns the coordinator's HTTP address (host:port) for use by the harness. */
   public String httpAddress(int index) {
     return nodes.get(index).httpAddress();
   }
 
-  /** Its HTTP address, host:port, as the other processes know it. */
+  /** Returns the coordinator's HTTP address (host:port) for use by the other child processes. */
   public String advertisedHttpAddress(int index) {
     return nodes.get(index).advertisedHttpAddress();
   }
 
-  /** Its own Raft address, host:port, without what stands in between. */
+  /** Returns the Raft address (host:port) that the coordinator advertises. */
   public String raftAddress(int index) {
     return nodes.get(index).raftAddress();
   }
 
-  /** Where it keeps its data; not there before its first start. */
+  /** Returns the coordinator's data directory, which does not exist before the first start. */
   public Path dataDirectory(int index) {
     return nodes.get(index).dataDirectory();
   }
 
-  /** What it printed, over all of its starts. */
+  /** Returns the coordinator's log file, which covers all of its starts. */
   public Path log(int index) {
     return nodes.get(index).log();
   }
 
-  /** Where coordinators put temporary files, in {@link #directory}. */
+  /**
+   * Returns the coordinators' directory for temporary files, which is inside {@link #directory}.
+   */
   public Path temporaryDirectory() {
     return directory.resolve("tmp");
   }
 
-  /** Holds everything the cluster has written. */
+  /** Returns the directory that contains all files of the cluster. */
   public Path directory() {
     return directory;
   }
@@ -398,14 +419,16 @@ public final class LocalCluster implements AutoCloseable {
     }
   }
 
-  // ------------------------------------------------------------------ end
+  // ------------------------------------------------------------------ shutdown
 
-  /** Leaves the directory with its logs behind when the cluster is closed, for somebody to read. */
+  /** Keeps the directory and its logs when the cluster is closed, for debugging. */
   public void keepFiles() {
     keepFiles = true;
   }
 
-  /** Kills what still runs, and deletes the directory. */
+  /**
+   * Kills all running coordinators, and deletes the directory unless {@link #keepFiles} was called.
+   */
   @Override
   public void close() {
     processes.values().stream().filter(ChildProcess::isAlive).forEach(ChildProcess::kill9);

@@ -11,11 +11,14 @@ import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** An operator's shell in a directory, with {@code baton} on its path. */
+/**
+ * Runs shell commands as an operator would, in a given directory and with {@code baton} on the
+ * path.
+ */
 public record OperatorShell(Path home, Path directory, Map<String, String> environment) {
   private static final long PATIENCE_MINUTES = 3;
 
-  /** In a cluster's directory, beside its {@code baton.yaml}. */
+  /** Returns a shell in the cluster's directory, which contains {@code baton.yaml}. */
   public static OperatorShell of(LocalCluster cluster) {
     return new OperatorShell(
         ClusterPlan.of(1).home(),
@@ -23,28 +26,29 @@ public record OperatorShell(Path home, Path directory, Map<String, String> envir
         Map.of("BATON_ENDPOINTS", String.join(",", cluster.endpoints())));
   }
 
-  /** As on the machine of one of its coordinators. */
+  /** Returns a shell with the environment of one coordinator's machine. */
   public static OperatorShell at(LocalCluster cluster, int index) {
     return of(cluster)
         .with("BATON_NODE_ID", cluster.id(index))
         .with("BATON_NODE_DATA_DIR", cluster.dataDirectory(index).toString());
   }
 
-  /** The same with one more variable. */
+  /** Returns a copy with an additional environment variable. */
   public OperatorShell with(String name, String value) {
     Map<String, String> more = new HashMap<>(environment);
     more.put(name, value);
     return new OperatorShell(home, directory, more);
   }
 
-  /** The lines to type that a page of the manual has under a heading. */
+  /** Returns the first shell code block under the given heading of a page in the manual. */
   public String lines(String page, String heading) {
     try {
       Matcher block =
           Pattern.compile("(?s)\n## " + Pattern.quote(heading) + "\n.*?```sh\n(.*?)```")
               .matcher(Files.readString(home.resolve("../../../docs").resolve(page)));
       if (!block.find()) {
-        throw new IllegalStateException(page + " has nothing to type under " + heading);
+        throw new IllegalStateException(
+            page + " has no shell code block under the heading " + heading);
       }
       return block.group(1);
     } catch (IOException e) {
@@ -52,15 +56,18 @@ public record OperatorShell(Path home, Path directory, Map<String, String> envir
     }
   }
 
-  /** Types those lines. */
+  /**
+   * Runs the first shell code block under the given heading of a page in the manual, and returns
+   * its output.
+   */
   public String follow(String page, String heading) throws InterruptedException {
     return type(lines(page, heading));
   }
 
   /**
-   * Returns what the lines print.
+   * Runs the commands and returns their output.
    *
-   * @throws IllegalStateException one of them fails
+   * @throws IllegalStateException if a command fails or times out
    */
   public String type(String lines) throws InterruptedException {
     Path output = directory.resolve("console.log");
@@ -87,7 +94,7 @@ public record OperatorShell(Path home, Path directory, Map<String, String> envir
     }
   }
 
-  /** The flags of a coordinator whose certificate is in that directory. */
+  /** Returns the TLS flags for a coordinator whose certificate files are in the given directory. */
   public static List<String> tlsFlags(Path keys, String mode) {
     return List.of(
         "--tls.ca=" + keys.resolve("ca.crt"),

@@ -9,12 +9,12 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Notices that its process was frozen, and does at once what a service would do that knows nothing
- * of it: asks the lease it holds, and writes under its epoch whatever the lease says. A thread of
- * its own.
+ * Detects that its process was frozen, and then immediately acts like a service that is unaware of
+ * the pause: it checks the lease that it held, and writes under that epoch regardless of the
+ * result. Runs on its own thread.
  *
- * <p>The event {@code paused} tells what came of it: {@code assert} is {@code threw} or {@code
- * valid}, {@code write} is {@code accepted} or {@code refused}.
+ * <p>The {@code paused} event reports the outcome: {@code assert} is {@code threw} or {@code
+ * valid}, and {@code write} is {@code accepted} or {@code refused}.
  */
 final class PauseProbe implements Runnable {
   private static final long STEP_MILLIS = 2;
@@ -25,9 +25,9 @@ final class PauseProbe implements Runnable {
   private final EventPrinter events;
 
   /**
-   * Takes as a pause whatever is longer than {@code pauseMillis}.
+   * Creates a probe that reports stalls longer than {@code pauseMillis}.
    *
-   * @param held the lease that the service believes in, if any
+   * @param held supplies the lease that the service believes it holds, or null
    */
   PauseProbe(
       long pauseMillis,
@@ -57,7 +57,7 @@ final class PauseProbe implements Runnable {
     } catch (InterruptedException end) {
       Thread.currentThread().interrupt();
     } catch (IOException registerGone) {
-      events.problem("the register is gone: " + registerGone.getMessage());
+      events.problem("cannot reach the register: " + registerGone.getMessage());
     }
   }
 

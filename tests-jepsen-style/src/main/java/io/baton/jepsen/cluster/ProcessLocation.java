@@ -5,15 +5,15 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Where one process runs, and by which addresses it is found.
+ * Describes where a process runs and how it is reached.
  *
- * @param bindHost where it opens its ports
- * @param advertisedHost what the other processes take for it
- * @param harnessHost what the harness reaches it by, whatever lies between the others
- * @param apiPort of a coordinator, as the next two; 0 for an agent
- * @param prefix put before its command, such as {@code nsenter}; may be empty
- * @param environment added to its own
- * @param jvmOptions added to its own
+ * @param bindHost the address that the process listens on
+ * @param advertisedHost the name by which the other child processes reach it
+ * @param harnessHost the address by which the harness reaches it, bypassing any network faults
+ * @param apiPort the coordinator's API port. All three ports are 0 for an agent.
+ * @param prefix a command prefix such as {@code nsenter}; may be empty
+ * @param environment additional environment variables
+ * @param jvmOptions additional JVM options
  */
 public record ProcessLocation(
     String bindHost,
@@ -31,19 +31,19 @@ public record ProcessLocation(
     jvmOptions = List.copyOf(jvmOptions);
   }
 
-  /** A coordinator's, on the loopback interface, with nothing in between. */
+  /** Returns the location of a coordinator on the loopback interface, without a proxy. */
   static ProcessLocation loopback(List<Integer> ports) {
     String host = "127.0.0.1";
     return new ProcessLocation(
         host, host, host, ports.get(0), ports.get(1), ports.get(2), List.of(), Map.of(), List.of());
   }
 
-  /** An agent's, likewise. */
+  /** Returns the location of an agent on the loopback interface, without a proxy. */
   public static ProcessLocation loopback() {
     return loopback(List.of(0, 0, 0));
   }
 
-  /** The same with more of an environment. */
+  /** Returns a copy with additional environment variables. */
   public ProcessLocation withEnvironment(Map<String, String> more) {
     Map<String, String> all = new TreeMap<>(environment);
     all.putAll(more);

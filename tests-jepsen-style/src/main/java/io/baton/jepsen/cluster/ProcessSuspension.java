@@ -1,13 +1,14 @@
 package io.baton.jepsen.cluster;
 
 /**
- * Keeps one process from running; released at once where there is none. Thread-safe: whoever lets
- * go does so for this hold alone, and for the process it was made for, never for its successor.
+ * A handle that keeps one process frozen or throttled. Releasing it affects only this suspension
+ * and the process that it was created for, never a restarted process. If the process has exited,
+ * there is nothing to release. Thread-safe.
  */
 public interface ProcessSuspension {
-  /** Lets go of it; a second time does nothing. */
+  /** Releases the suspension. Further calls have no effect. */
   void release();
 
-  /** Does something while it stands still, unless it does not any more; says whether it did. */
+  /** Runs the action if the process is still frozen, and returns whether it ran. */
   boolean during(Runnable action);
 }

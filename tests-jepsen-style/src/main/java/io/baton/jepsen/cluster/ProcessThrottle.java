@@ -4,8 +4,8 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 
 /**
- * Stops and continues a process many times a second, so that it gets a small share of its time. A
- * shell does it: it takes no process for a signal or a short sleep. Not thread-safe.
+ * Throttles a process by stopping and resuming it many times per second. A bash loop sends the
+ * signals, because bash needs no subprocess to send a signal or to sleep briefly. Not thread-safe.
  */
 final class ProcessThrottle {
   private static final String SCRIPT =
@@ -24,7 +24,7 @@ final class ProcessThrottle {
     this.shell = shell;
   }
 
-  /** Begins with a process that this one started. */
+  /** Starts throttling a child of this process. */
   static ProcessThrottle start(long pid) {
     try {
       return new ProcessThrottle(
@@ -34,21 +34,21 @@ final class ProcessThrottle {
     }
   }
 
-  /** Leaves the process alone, which runs or not. */
+  /** Pauses the throttling. The target process is left either running or stopped. */
   void pause() {
     if (shell.isAlive()) {
       Signals.send("STOP", shell.pid());
     }
   }
 
-  /** Goes on. */
+  /** Resumes the throttling. */
   void resume() {
     if (shell.isAlive()) {
       Signals.send("CONT", shell.pid());
     }
   }
 
-  /** Ends; the process runs or not. */
+  /** Stops the throttling. The target process is left either running or stopped. */
   void end() {
     shell.destroyForcibly();
     try {

@@ -11,23 +11,23 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * What a process has used, by /proc.
+ * The resource usage of a process, read from /proc.
  *
- * @param cpuMillis of all its threads, since its start
- * @param residentMegabytes now
- * @param threads now
- * @param descriptors open now
+ * @param cpuMillis the CPU time of all threads since the process started
+ * @param residentMegabytes the current resident set size
+ * @param threads the current number of threads
+ * @param descriptors the current number of open file descriptors
  */
 public record ProcessUsage(long cpuMillis, long residentMegabytes, int threads, int descriptors) {
-  /** Of USER_HZ, which is 100 on every Linux that matters. */
+  /** Assumes that USER_HZ is 100, as it is on all common Linux platforms. */
   private static final long MILLIS_PER_JIFFY = 10;
 
   private static final int KINDS_NAMED = 5;
 
   /**
-   * Reads it.
+   * Reads the usage of a process.
    *
-   * @throws UncheckedIOException there is no such process any more
+   * @throws UncheckedIOException if the process no longer exists
    */
   public static ProcessUsage of(long pid) {
     try {
@@ -45,7 +45,7 @@ public record ProcessUsage(long cpuMillis, long residentMegabytes, int threads, 
     }
   }
 
-  /** Processor time of all children of this process that have ended. */
+  /** Returns the total CPU time of this process's children that have exited. */
   public static long endedChildrenMillis() {
     try {
       List<String> fields = stat(Path.of("/proc/self"));
@@ -55,15 +55,16 @@ public record ProcessUsage(long cpuMillis, long residentMegabytes, int threads, 
     }
   }
 
-  /** What /proc says of a process, from its state on. */
+  /** Returns the fields of the process's {@code stat} file, starting with the state field. */
   private static List<String> stat(Path proc) throws IOException {
     String stat = Files.readString(proc.resolve("stat"));
     return List.of(stat.substring(stat.lastIndexOf(')') + 2).split(" ", -1));
   }
 
   /**
-   * The most frequent kinds of its threads, as {@code 12 grpc-default-ex, 4 baton-rpc-}; numbers in
-   * names don't count, and the system keeps their first 15 characters only.
+   * Returns the process's most common thread names with their counts, such as {@code 12
+   * grpc-default-ex, 4 baton-rpc-}. Digits in names are ignored. The kernel truncates names to 15
+   * characters.
    */
   public static String threadKinds(long pid) {
     Map<String, Integer> kinds = new TreeMap<>();
@@ -73,7 +74,7 @@ public record ProcessUsage(long cpuMillis, long residentMegabytes, int threads, 
         kinds.merge(name, 1, Integer::sum);
       }
     } catch (IOException ended) {
-      return "its threads have ended";
+      return "its threads have exited";
     }
     return kinds.entrySet().stream()
         .sorted(Map.Entry.<String, Integer>comparingByValue().reversed())

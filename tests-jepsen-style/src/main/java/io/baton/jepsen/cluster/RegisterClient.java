@@ -10,7 +10,7 @@ import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 
-/** A connection to a {@link FencedRegister}, opened when it is needed; any thread. */
+/** A client of a {@link FencedRegister} that connects on demand. Thread-safe. */
 final class RegisterClient {
   private final String host;
   private final int port;
@@ -24,12 +24,18 @@ final class RegisterClient {
     this.writer = writer;
   }
 
-  /** Whether a write to the lease's slot was accepted; blocks for one round trip. */
+  /**
+   * Writes to the lease's slot and returns whether the write was accepted. Blocks for one round
+   * trip.
+   */
   boolean write(Lease lease) throws IOException {
     return write(lease, 0);
   }
 
-  /** The same for a write that its service was sure of at that time of its own clock. */
+  /**
+   * Writes to the lease's slot, and includes the local time at which the service found the lease
+   * valid.
+   */
   synchronized boolean write(Lease lease, long believedNanos) throws IOException {
     Connection current = connection;
     if (current == null) {
@@ -63,7 +69,7 @@ final class RegisterClient {
       out.println(line);
       String answer = in.readLine();
       if (answer == null) {
-        throw new EOFException("the register is gone");
+        throw new EOFException("the register closed the connection");
       }
       return answer.equals("accepted");
     }

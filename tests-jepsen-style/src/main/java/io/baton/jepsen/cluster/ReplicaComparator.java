@@ -10,34 +10,34 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** Compares what coordinators have applied: equal at one applied index, or something is wrong. */
+/** Compares the coordinators' states, which must be equal at the same applied index. */
 public final class ReplicaComparator {
   private static final Duration CALL = Duration.ofSeconds(5);
 
   private ReplicaComparator() {}
 
   /**
-   * Waits until these coordinators have all applied the same entry. Nobody may ask the cluster for
-   * anything meanwhile, and no session may live.
+   * Waits until the given coordinators have the same applied index. The cluster must be idle, with
+   * no requests and no open sessions.
    *
-   * @return what each of them says there, with its state's hash
-   * @throws IllegalStateException not in time
+   * @return each coordinator's status at that index, including its state hash
+   * @throws IllegalStateException if the timeout expires
    */
   public static List<GetStatusResponse> atOneEntry(
       LocalCluster cluster, Collection<Integer> nodes, Duration patience)
       throws InterruptedException {
     return Await.value(
-        "all of them to apply the same entry",
+        "all coordinators to reach the same applied index",
         patience,
         () -> statuses(cluster, nodes).filter(ReplicaComparator::isOneIndex));
   }
 
-  /** Whether their states are equal. */
+  /** Returns whether all state hashes are equal. */
   public static boolean areEqual(List<GetStatusResponse> atOneEntry) {
     return atOneEntry.stream().map(GetStatusResponse::getStateHash).distinct().count() == 1;
   }
 
-  /** Who has which state, in words. */
+  /** Lists each coordinator with its state hash. */
   public static String words(List<GetStatusResponse> atOneEntry) {
     return atOneEntry.stream()
         .map(s -> s.getAnsweredBy() + " " + s.getStateHash().substring(0, 16))
@@ -48,7 +48,9 @@ public final class ReplicaComparator {
     return statuses.stream().map(GetStatusResponse::getAppliedIndex).distinct().count() == 1;
   }
 
-  /** Empty where one of them does not answer, or is without a leader. */
+  /**
+   * Returns the coordinators' statuses, or empty if one of them does not respond or has no leader.
+   */
   private static Optional<List<GetStatusResponse>> statuses(
       LocalCluster cluster, Collection<Integer> nodes) {
     List<GetStatusResponse> statuses = new ArrayList<>();

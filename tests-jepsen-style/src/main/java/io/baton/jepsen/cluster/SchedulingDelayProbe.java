@@ -4,8 +4,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * A thread that wants to wake every 5 ms and notes how late it was: how busy the machine is, and so
- * what a measurement of time is worth. The largest lateness since {@link #begin} is kept.
+ * Measures scheduling delay with a thread that sleeps for 5 ms at a time and records how late it
+ * wakes up. The delay shows how busy the machine is, and therefore how reliable timing measurements
+ * are.
  */
 public final class SchedulingDelayProbe implements AutoCloseable {
   private static final long STEP_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
@@ -16,7 +17,7 @@ public final class SchedulingDelayProbe implements AutoCloseable {
 
   private SchedulingDelayProbe() {}
 
-  /** Starts to watch. */
+  /** Starts the probe. */
   public static SchedulingDelayProbe start() {
     SchedulingDelayProbe canary = new SchedulingDelayProbe();
     canary.due = System.nanoTime() + STEP_NANOS;
@@ -25,12 +26,15 @@ public final class SchedulingDelayProbe implements AutoCloseable {
     return canary;
   }
 
-  /** Forgets what was before. */
+  /** Resets the maximum delay. */
   public void begin() {
     worstNanos.set(0);
   }
 
-  /** The largest lateness since {@link #begin}, in milliseconds; counts one that still lasts. */
+  /**
+   * Returns the maximum delay since {@link #begin} in milliseconds, including a delay that is still
+   * in progress.
+   */
   public double worstMillis() {
     long lasting = System.nanoTime() - due;
     return Math.max(worstNanos.get(), lasting) / 1e6;

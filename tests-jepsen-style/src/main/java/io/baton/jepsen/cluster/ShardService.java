@@ -6,7 +6,7 @@ import io.baton.agent.ShardListener;
 import java.util.List;
 import java.util.Map;
 
-/** A service for trials that is shared out: it tells which slots it serves. */
+/** The listener of a sharded test service that only reports which slots it serves. */
 final class ShardService implements ShardListener {
   private final EventPrinter events;
 

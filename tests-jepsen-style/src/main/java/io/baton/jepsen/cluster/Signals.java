@@ -3,14 +3,11 @@ package io.baton.jepsen.cluster;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 
-/** Signals to processes that this one started. */
+/** Sends signals to child processes. */
 final class Signals {
   private Signals() {}
 
-  /**
-   * Returns when the signal was sent, some milliseconds after the call; whether there was such a
-   * process.
-   */
+  /** Sends a signal, which takes a few milliseconds, and returns whether the process existed. */
   static boolean send(String signal, long pid) {
     try {
       return new ProcessBuilder("kill", "-" + signal, Long.toString(pid))

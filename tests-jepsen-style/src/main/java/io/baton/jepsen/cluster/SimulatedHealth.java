@@ -9,8 +9,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * Whether a service for trials is fit: a check that fails when it is told to, and a loop that
- * stands still when it is told to. The loop has a thread of its own.
+ * Simulates the health of the test service with a check that fails on command and a monitored loop
+ * that stalls on command. The loop runs on its own thread.
  */
 final class SimulatedHealth {
   private static final String LOOP = "loop";
@@ -24,43 +24,43 @@ final class SimulatedHealth {
   private static final long ROUND_MILLIS = 200;
 
   private final EventPrinter events;
-  private volatile boolean ill;
-  private volatile boolean hung;
+  private volatile boolean failing;
+  private volatile boolean stalled;
   private final AtomicInteger failures = new AtomicInteger();
 
   SimulatedHealth(EventPrinter events) {
     this.events = events;
   }
 
-  /** Adds the check and the loop to the agent's group. */
+  /** Registers the check and the loop with the agent's group. */
   void watchedBy(AgentBuilder builder) {
     builder.check("fit", this::check, OFTEN).progress(LOOP, OLDEST);
   }
 
   private void check() {
-    if (!ill) {
+    if (!failing) {
       failures.set(0);
     } else {
       if (failures.incrementAndGet() == FALL) {
         events.print(AgentEvent.Kind.ILL, 0, Map.of());
       }
-      throw new IllegalStateException("told to be ill");
+      throw new IllegalStateException("simulated health check failure");
     }
   }
 
   void ill(boolean now) {
-    ill = now;
+    failing = now;
   }
 
   void hung(boolean now) {
-    hung = now;
+    stalled = now;
   }
 
-  /** The loop. */
+  /** Runs the monitored loop, which reports progress unless it is stalled. */
   void goRound(Agent agent) {
     try {
       while (true) {
-        if (!hung) {
+        if (!stalled) {
           agent.progress(LOOP);
         }
         TimeUnit.MILLISECONDS.sleep(ROUND_MILLIS);

@@ -10,9 +10,10 @@ import java.util.function.BooleanSupplier;
 import java.util.function.LongConsumer;
 
 /**
- * How far the data of a service for trials are: whoever is active is at the head of a stream that
- * grows by one each millisecond of the machine's time, whoever sleeps; others follow closely, and
- * now and then one stands still for seconds. A thread of its own.
+ * Simulates the replication position of the test service. The active member is at the head of a
+ * stream that advances by one for each millisecond of machine uptime, even while a member is
+ * suspended. Other members follow closely, and occasionally stall for a few seconds. Runs on its
+ * own thread.
  */
 final class SimulatedReplica implements Runnable {
   private static final Path UPTIME = Path.of("/proc/uptime");
@@ -50,7 +51,10 @@ final class SimulatedReplica implements Runnable {
     }
   }
 
-  /** Monotonic time would stand still for a member that is suspended, and leave it behind. */
+  /**
+   * Returns the machine's uptime. Monotonic time is unsuitable, because it stops while a member is
+   * suspended and would leave that member permanently behind.
+   */
   private static long bootMillis() throws IOException {
     String uptime = Files.readString(UPTIME);
     return (long) (Double.parseDouble(uptime.substring(0, uptime.indexOf(' '))) * 1_000);

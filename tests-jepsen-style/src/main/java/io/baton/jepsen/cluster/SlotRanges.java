@@ -5,11 +5,11 @@ import java.util.NavigableSet;
 import java.util.StringJoiner;
 import java.util.TreeSet;
 
-/** Sets of slots as one word, like {@code 0-3,7}. */
+/** Formats and parses sets of slots as ranges, such as {@code 0-3,7}. */
 public final class SlotRanges {
   private SlotRanges() {}
 
-  /** The word for a set; empty for the empty one. */
+  /** Formats a set of slots. An empty set yields an empty string. */
   public static String text(Collection<Integer> slots) {
     NavigableSet<Integer> left = new TreeSet<>(slots);
     StringJoiner ranges = new StringJoiner(",");
@@ -26,9 +26,9 @@ public final class SlotRanges {
   }
 
   /**
-   * The set that a word stands for.
+   * Parses a set of slots.
    *
-   * @throws NumberFormatException it is none of {@link #text}'s
+   * @throws NumberFormatException if the text does not have the format of {@link #text}
    */
   public static NavigableSet<Integer> parse(String text) {
     NavigableSet<Integer> slots = new TreeSet<>();

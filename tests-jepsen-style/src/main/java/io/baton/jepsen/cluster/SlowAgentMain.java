@@ -35,7 +35,7 @@ public final class SlowAgentMain implements AgentExtension {
     this.register = register;
   }
 
-  /** Runs until it is told to close. */
+  /** Runs until it receives {@code close} or standard input is closed. */
   public static void main(String[] args) throws IOException {
     AgentMain.run(args, SlowAgentMain::new);
   }
@@ -43,7 +43,7 @@ public final class SlowAgentMain implements AgentExtension {
   @Override
   public boolean run(Agent agent, String[] words) {
     switch (words[0]) {
-      case "fail" -> agent.fail(group, "ordered by the test");
+      case "fail" -> agent.fail(group, "requested by the test");
       case "slow-stop" ->
           nextStop.set(new Plan(Long.parseLong(words[1]), words[2].equals("exclusive")));
       case "slow-task" ->
@@ -87,7 +87,7 @@ public final class SlowAgentMain implements AgentExtension {
       try {
         register.write(lease, exclusive ? nanos : 0);
       } catch (IOException e) {
-        System.err.println("problem: the register: " + e.getMessage());
+        System.err.println("problem: cannot write to the register: " + e.getMessage());
       }
     }
   }

@@ -8,7 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 
-/** A file system in memory that is easily filled. Needs the right to mount. */
+/** A small in-memory file system that a test can fill up. Requires permission to mount. */
 public final class SmallDisk implements AutoCloseable {
   private static final int STEP_BYTES = 1 << 20;
 
@@ -20,7 +20,7 @@ public final class SmallDisk implements AutoCloseable {
     this.ballast = directory.resolve("ballast");
   }
 
-  /** Mounts one there; the directory is made. */
+  /** Creates the directory and mounts the file system on it. */
   public static SmallDisk mount(Path directory, int megabytes) {
     try {
       Files.createDirectories(directory);
@@ -38,7 +38,7 @@ public final class SmallDisk implements AutoCloseable {
     }
   }
 
-  /** Fills it until no more than that is free, as fast as it goes. */
+  /** Fills the file system as fast as possible, until at most {@code freeBytes} are free. */
   public void fillTo(long freeBytes) {
     try (FileChannel file =
         FileChannel.open(
@@ -58,7 +58,7 @@ public final class SmallDisk implements AutoCloseable {
     }
   }
 
-  /** Gives the space back. */
+  /** Frees the space that {@link #fillTo} used. */
   public void empty() {
     try {
       Files.deleteIfExists(ballast);
@@ -67,7 +67,7 @@ public final class SmallDisk implements AutoCloseable {
     }
   }
 
-  /** Bytes. */
+  /** Returns the free space in bytes. */
   public long free() {
     try {
       return Files.getFileStore(directory).getUsableSpace();
@@ -76,7 +76,7 @@ public final class SmallDisk implements AutoCloseable {
     }
   }
 
-  /** Nobody may use it any more. */
+  /** Unmounts the file system, which must no longer be in use. */
   @Override
   public void close() {
     run("umount", directory.toString());
@@ -86,7 +86,8 @@ public final class SmallDisk implements AutoCloseable {
     try {
       int status = new ProcessBuilder(command).inheritIO().start().waitFor();
       if (status != 0) {
-        throw new IllegalStateException(String.join(" ", command) + ": status " + status);
+        throw new IllegalStateException(
+            String.join(" ", command) + " failed with exit code " + status);
       }
     } catch (IOException e) {
       throw new UncheckedIOException(e);

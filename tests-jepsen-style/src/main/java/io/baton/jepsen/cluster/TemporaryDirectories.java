@@ -9,11 +9,11 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Directories that come and go with a cluster. */
+/** Utilities for the temporary directories of test clusters. */
 public final class TemporaryDirectories {
   private TemporaryDirectories() {}
 
-  /** A new one in the system's place for temporary files. */
+  /** Creates a directory in the system's temporary directory. */
   public static Path temporary(String prefix) {
     try {
       return Files.createTempDirectory(prefix).toRealPath();
@@ -22,7 +22,7 @@ public final class TemporaryDirectories {
     }
   }
 
-  /** Deletes a directory with all that is in it; does nothing if it is not there. */
+  /** Deletes a directory recursively. Does nothing if it does not exist. */
   public static void delete(Path directory) {
     if (!Files.exists(directory)) {
       return;
@@ -37,7 +37,10 @@ public final class TemporaryDirectories {
     }
   }
 
-  /** Copies the files that are directly in it and end so; makes the other directory. */
+  /**
+   * Copies the directory's files that have the given suffix, without descending into
+   * subdirectories. Creates the target directory if necessary.
+   */
   public static void copy(Path directory, String ending, Path to) {
     try (Stream<Path> files = Files.list(directory)) {
       Files.createDirectories(to);
@@ -49,7 +52,10 @@ public final class TemporaryDirectories {
     }
   }
 
-  /** How many bytes its files have together; those that vanish meanwhile don't count. */
+  /**
+   * Returns the total size of the directory's files in bytes. Files that are deleted during the
+   * scan are ignored.
+   */
   public static long size(Path directory) {
     long bytes = 0;
     for (Path path : paths(directory)) {

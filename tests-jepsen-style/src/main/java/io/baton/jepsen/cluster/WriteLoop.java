@@ -8,10 +8,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 /**
- * What an active service does all day: asks the newest lease of each slot, and writes if it may.
- * Each write carries the time from before the lease was asked: at that instant the service could
- * believe in it. Where a group wants its active to work on while no coordinator confirms it, writes
- * go on without such a time: nothing but the fence is promised then. A thread of its own.
+ * The main loop of the test service. It checks the newest lease of each slot, and writes to the
+ * register if the lease is valid. Runs on its own thread.
+ *
+ * <p>Each write carries a time taken just before the check, at which the service was entitled to
+ * consider itself active. If the group lets a member keep working without confirmation from a
+ * coordinator, writes continue without that time, because only fencing is guaranteed in that state.
  */
 final class WriteLoop implements Runnable {
   private final long everyMillis;
@@ -45,7 +47,7 @@ final class WriteLoop implements Runnable {
         register.write(lease);
       }
     } catch (IOException unreachable) {
-      System.err.println("problem: the register: " + unreachable.getMessage());
+      System.err.println("problem: cannot write to the register: " + unreachable.getMessage());
     }
   }
 
@@ -54,7 +56,7 @@ final class WriteLoop implements Runnable {
       lease.assertActive();
       return true;
     } catch (NotActiveException passive) {
-      // The usual answer to all but one.
+      // This is the normal case for every member except the active one.
       return false;
     }
   }

@@ -1,5 +1,6 @@
 /**
- * Real processes to test with: coordinators, agents and a fenced resource, started and ended here.
+ * Starts and controls the real processes that tests use: coordinators, agents and a fenced
+ * resource.
  */
 @NullMarked
 package io.baton.jepsen.cluster;

@@ -13,12 +13,13 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * What operators ordered and nobody has taken back: drains, pauses; and what waits for them: a
- * group for their acknowledgement, a slot for their decision. Whoever orders something takes it
- * back, too, but in the middle of faults an order may be heard later than that.
+ * Clears operator overrides that are still in effect (drains and pauses), and resolves anything
+ * that waits for an operator (a flapping group, or a slot that needs a manual failover). Each
+ * nemesis undoes its own overrides, but under faults the original command may be applied after the
+ * undo.
  */
 final class ActiveOverrides {
-  /** Rules by which a slot waits for an operator's failover. */
+  /** The rules under which a slot waits for an operator to request a failover. */
   private static final Set<String> OPERATORS = Set.of("MANUAL", "OBSERVE");
 
   private final LeaderAdminClient admin;
@@ -27,7 +28,10 @@ final class ActiveOverrides {
     this.admin = admin;
   }
 
-  /** Takes back one that stands, or decides what waits, and says which; empty: none does. */
+  /**
+   * Clears one override or resolves one pending decision. Returns its description, or empty if
+   * there is none.
+   */
   Optional<String> takenBack(GetStatusResponse status) {
     try {
       return find(status);
@@ -37,9 +41,9 @@ final class ActiveOverrides {
   }
 
   /**
-   * Decides whatever waits for an operator, and leaves alone what was ordered.
+   * Resolves what is waiting for an operator in each group, but leaves drains and pauses in place.
    *
-   * @throws LeaderAdminClient.FailedException no answer
+   * @throws LeaderAdminClient.FailedException if the cluster does not respond
    */
   void decide(GetStatusResponse status) {
     for (Group group : status.getGroupsList()) {
@@ -94,7 +98,7 @@ final class ActiveOverrides {
               (stub, id) ->
                   stub.acknowledge(
                       AcknowledgeRequest.newBuilder().setId(id).setGroup(name).build()));
-      return Optional.of(name + " waits for an acknowledgement");
+      return Optional.of(name + " is waiting for an acknowledgement");
     }
     for (HeldBack waiting : group.getHeldBackList()) {
       if (OPERATORS.contains(waiting.getRule())) {
@@ -105,22 +109,23 @@ final class ActiveOverrides {
   }
 
   /**
-   * Its last holder may come back in the same moment, or nobody be there yet: then it is refused.
+   * Requests a failover. The request is rejected if the previous holder has just returned or there
+   * is no candidate yet.
    */
   private String failover(String group, int slot) {
-    String waits = group + "/" + slot + " waits for an operator";
+    String waits = group + "/" + slot + " is waiting for an operator";
     FailoverRequest.Builder request = FailoverRequest.newBuilder().setGroup(group).setSlot(slot);
     try {
       var unused = admin.command((stub, id) -> stub.failover(request.setId(id).build()));
       return waits;
     } catch (LeaderAdminClient.FailedException refused) {
-      return waits + ", who is told: " + refused.getMessage();
+      return waits + ", whose failover request failed: " + refused.getMessage();
     }
   }
 
   /**
-   * Failback and rebalancing leave the lease of an aborted handover alone. A drain of its holder
-   * lifts that in every mode, and is itself taken back at the next look.
+   * Drains the holder of a lease whose handover was aborted. Failback and rebalancing skip such a
+   * lease, and a drain removes that restriction in every mode. The next check undoes the drain.
    */
   private void unpin(String group, Lease lease) {
     DrainRequest.Builder request =

@@ -10,18 +10,19 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 /**
- * The coordinators that belong to the cluster now, as membership changes leave them. By index into
- * the {@link LocalCluster}. Driven by one thread; anybody may look.
+ * Tracks which coordinators currently belong to the cluster, across membership changes.
+ * Coordinators are identified by their index in the {@link LocalCluster}. One thread controls the
+ * set. Any thread may read it.
  */
 public final class CoordinatorSet {
   private final LocalCluster cluster;
   private final OutageLog outages;
   private final UnexpectedExits deaths;
   private final List<Integer> present = new CopyOnWriteArrayList<>();
-  private final Set<Integer> condemned = ConcurrentHashMap.newKeySet();
+  private final Set<Integer> unrecoverable = ConcurrentHashMap.newKeySet();
   private final Set<Integer> leaving = ConcurrentHashMap.newKeySet();
 
-  /** All that are planned. */
+  /** Creates a set that contains all configured coordinators. */
   CoordinatorSet(LocalCluster cluster, OutageLog outages, UnexpectedExits deaths) {
     this.cluster = cluster;
     this.outages = outages;
@@ -31,76 +32,79 @@ public final class CoordinatorSet {
     }
   }
 
-  /** Of which these are some. */
+  /** Returns the underlying cluster, which may also contain removed and planned coordinators. */
   public LocalCluster cluster() {
     return cluster;
   }
 
-  /** Those that belong to the cluster. */
+  /** Returns the indexes of the coordinators that belong to the cluster. */
   public List<Integer> present() {
     return List.copyOf(present);
   }
 
-  /** For loads. */
+  /** Returns the current coordinators as targets for workloads. */
   public List<TargetCoordinator> targets() {
     return present.stream()
         .map(i -> new TargetCoordinator(cluster.id(i), cluster.channel(i)))
         .toList();
   }
 
-  /** Their API addresses, as agents know them. */
+  /** Returns the current coordinators' API addresses, for use by agents. */
   public List<String> endpoints() {
     return present.stream().map(cluster::apiAddress).toList();
   }
 
-  /** Who leads, if anybody says so. */
+  /** Returns the leader, or empty if no coordinator reports one. */
   public OptionalInt leader() {
     return cluster.leader();
   }
 
-  /** How many of them make a majority. */
+  /** Returns the size of a majority. */
   public int majority() {
     return present.size() / 2 + 1;
   }
 
-  /** One more belongs to the cluster. */
+  /** Records that a coordinator has joined the cluster. */
   public void added(int index) {
     present.add(index);
   }
 
-  /** That one does not any more. */
+  /** Records that a coordinator has left the cluster. */
   public void removed(int index) {
     present.remove(Integer.valueOf(index));
   }
 
   /**
-   * Another one is to take its place; returns the index of the new one, which is planned only.
+   * Configures a replacement for a coordinator, without starting it, and returns the new index.
    *
-   * @throws IllegalStateException one is on its way already
+   * @throws IllegalStateException if the coordinator is already being replaced
    */
   public int planReplacement(int index) {
     if (!leaving.add(index)) {
-      throw new IllegalStateException(cluster.id(index) + " is being replaced already");
+      throw new IllegalStateException(cluster.id(index) + " is already being replaced");
     }
     return cluster.plan();
   }
 
-  /** Whether those that are not beyond help make a majority without it. */
+  /**
+   * Returns whether the other coordinators, excluding unrecoverable ones, still form a majority.
+   */
   public boolean canBeLost(int index) {
-    return present.stream().filter(i -> i != index && !condemned.contains(i)).count() >= majority();
+    return present.stream().filter(i -> i != index && !unrecoverable.contains(i)).count()
+        >= majority();
   }
 
-  /** It is beyond help: nobody starts it again. */
+  /** Marks a coordinator as unrecoverable, so that it is never restarted. */
   public void condemned(int index) {
-    condemned.add(index);
+    unrecoverable.add(index);
   }
 
-  /** Until all is mended, it may end by itself: something is wrong with its disk. */
+  /** Allows a coordinator with a disk fault to exit on its own, until the cluster has recovered. */
   public void excuse(int index) {
     deaths.excuse(cluster.id(index));
   }
 
-  /** SIGKILL, if it runs. */
+  /** Kills the coordinator with SIGKILL if it is running. */
   public synchronized void kill9(int index) {
     if (cluster.isRunning(index)) {
       outages.killed(cluster.id(index));
@@ -108,7 +112,10 @@ public final class CoordinatorSet {
     }
   }
 
-  /** SIGTERM, if it runs, frozen or not; blocks until it has ended. */
+  /**
+   * Stops the coordinator with SIGTERM if it is running, even if it is frozen, and waits for it to
+   * exit.
+   */
   public void terminate(int index) {
     synchronized (this) {
       thaw(index);
@@ -121,9 +128,9 @@ public final class CoordinatorSet {
   }
 
   /**
-   * SIGSTOP until that is released.
+   * Freezes the coordinator with SIGSTOP until the returned suspension is released.
    *
-   * @throws IllegalStateException it is dead
+   * @throws IllegalStateException if the coordinator is not running
    */
   public synchronized ProcessSuspension freeze(int index) {
     ProcessSuspension hold = cluster.hold(index);
@@ -132,7 +139,7 @@ public final class CoordinatorSet {
     return new RecordedHold(hold, () -> cluster.isHeld(index), outages, id);
   }
 
-  /** SIGCONT, if it was frozen, whoever holds it. */
+  /** Resumes the coordinator with SIGCONT if it is frozen, releasing all freezes. */
   public synchronized void thaw(int index) {
     if (cluster.isRunning(index)) {
       cluster.releaseAll(index);
@@ -140,10 +147,13 @@ public final class CoordinatorSet {
     }
   }
 
-  /** Starts it if it is dead, and goes on with it if it is frozen. */
+  /**
+   * Resumes the coordinator if it is frozen, and restarts it if it has exited and is not marked
+   * unrecoverable.
+   */
   public synchronized void ensureRunning(int index) {
     thaw(index);
-    if (!cluster.isRunning(index) && !condemned.contains(index)) {
+    if (!cluster.isRunning(index) && !unrecoverable.contains(index)) {
       String id = cluster.id(index);
       cluster
           .status(index)

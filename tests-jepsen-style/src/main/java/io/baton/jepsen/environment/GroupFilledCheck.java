@@ -17,8 +17,8 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * Whether a group is as its spec wants it when all of its members are well: all that is to be
- * active is, by whom it should be. Pure.
+ * Checks that a group whose members are all healthy matches its spec: the right number of slots is
+ * served, and by the right members. Performs no I/O.
  */
 public final class GroupFilledCheck {
   private final GroupSpec spec;
@@ -31,7 +31,7 @@ public final class GroupFilledCheck {
     this.serving = serving(group);
   }
 
-  /** The leases that are at work, by slot. */
+  /** Returns the leases that have started and are not being revoked or released, by slot. */
   public static Map<Integer, Lease> serving(Group group) {
     Map<Integer, Lease> serving = new TreeMap<>();
     for (Lease lease : group.getLeasesList()) {
@@ -43,9 +43,9 @@ public final class GroupFilledCheck {
   }
 
   /**
-   * What is missing, in words; empty: nothing.
+   * Describes how the group differs from its spec, or returns empty if it matches.
    *
-   * @param members of the group, all of them well
+   * @param members the group's members, all of which must be healthy
    */
   public static Optional<String> missing(Group group, List<Member> members) {
     GroupFilledCheck filled = new GroupFilledCheck(group, members);
@@ -66,14 +66,19 @@ public final class GroupFilledCheck {
     Set<String> active = new HashSet<>();
     serving.values().forEach(lease -> active.add(lease.getMember()));
     if (active.size() != wanted || serving.size() != wanted) {
-      return "has " + active + " active in " + serving.keySet() + ", and should have " + wanted;
+      return "has active members "
+          + active
+          + " in slots "
+          + serving.keySet()
+          + ", but should have "
+          + wanted;
     }
     return preferred(active);
   }
 
   /**
-   * Where leases go back, nobody who waits is preferred to anybody who is active, unless an
-   * operator chose that one, or who waits could not be started.
+   * Checks failback: no passive member may be preferred to an active one, unless an operator chose
+   * the active member or the passive member failed to start.
    */
   private String preferred(Set<String> active) {
     if (spec.getFailover().getFailback() != Failback.FAILBACK_PREFERRED || !isAutomatic()) {
@@ -85,7 +90,7 @@ public final class GroupFilledCheck {
             && !waiting.getStartFailed()
             && holdsByItself(holder)
             && isPreferred(waiting, holder)) {
-          return "has " + holder.getId() + " active, and prefers " + waiting.getId();
+          return "has " + holder.getId() + " active, but prefers " + waiting.getId();
         }
       }
     }
@@ -119,12 +124,13 @@ public final class GroupFilledCheck {
   }
 
   /**
-   * Every slot is served, and nobody is a whole slot off its share by weight; where operators
-   * decide about failovers nothing is shared out anew.
+   * Checks a sharded group: every slot must be served, and each member must be less than one slot
+   * away from its weighted share. Balance is checked only if failover is automatic, because other
+   * groups do not rebalance.
    */
   private String shared() {
     if (serving.size() != spec.getSlots()) {
-      return "has " + serving.size() + " of " + spec.getSlots() + " slots served";
+      return "has only " + serving.size() + " of " + spec.getSlots() + " slots served";
     }
     if (!isAutomatic()) {
       return "";
@@ -136,7 +142,7 @@ public final class GroupFilledCheck {
       int has = held.getOrDefault(member.getId(), 0);
       double share = spec.getSlots() * weight(member) / weights;
       if (Math.abs(has - share) >= 1) {
-        return "has %d slots with %s, whose share is %.2f".formatted(has, member.getId(), share);
+        return "has %d slots on %s, whose share is %.2f".formatted(has, member.getId(), share);
       }
     }
     return "";

@@ -4,13 +4,13 @@ import io.baton.proto.v1.GroupSpec;
 import io.baton.proto.v1.Mode;
 import java.util.List;
 
-/** A group of a scene, and its members. */
+/** Describes a group of a {@link TestEnvironment} and its members. */
 public record GroupPlan(String name, GroupSpec spec, List<Seat> seats) {
   /**
-   * A member of it.
+   * Describes a member of the group.
    *
-   * @param machine what it says is its host; other teams have members there, too
-   * @param weight its share where slots are shared out
+   * @param machine the host that the member reports; members of other groups report the same host
+   * @param weight the member's weight, if the group is sharded
    */
   public record Seat(String member, String machine, String zone, int weight) {}
 
@@ -18,12 +18,12 @@ public record GroupPlan(String name, GroupSpec spec, List<Seat> seats) {
     seats = List.copyOf(seats);
   }
 
-  /** The mode of the group. */
+  /** Returns the group's mode. */
   public Mode mode() {
     return spec.getMode();
   }
 
-  /** Whether an operator decides about all of its failovers. */
+  /** Returns whether every failover needs an operator. */
   public boolean isDecidedByOperator() {
     return switch (spec.getFailover().getKind()) {
       case FAILOVER_KIND_MANUAL, FAILOVER_KIND_OBSERVE -> true;
@@ -31,17 +31,20 @@ public record GroupPlan(String name, GroupSpec spec, List<Seat> seats) {
     };
   }
 
-  /** Whether a failover may wait for an operator: all of them, or one too many. */
+  /**
+   * Returns whether a failover may have to wait for an operator, either always or once the flap
+   * budget is exhausted.
+   */
   public boolean mayWaitForOperator() {
     return isDecidedByOperator() || spec.getFailover().getFlapBudget() > 0;
   }
 
-  /** Whether members say how far their data are. */
+  /** Returns whether members report replication positions. */
   public boolean hasPositions() {
     return spec.getPreference().hasMaxLag();
   }
 
-  /** Whether its slots are shared out, several to a member. */
+  /** Returns whether the group is sharded. */
   public boolean isShared() {
     return mode() == Mode.MODE_SHARDED;
   }

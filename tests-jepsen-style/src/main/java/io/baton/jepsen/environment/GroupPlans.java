@@ -19,9 +19,9 @@ import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 
 /**
- * Draws the groups of a run: how each is run and by whom. Every other one has a TTL below the safe
- * TTL. Policies are such that a group finds back by itself, or with what operators say after a
- * storm, so that it can be judged.
+ * Generates the random groups of a run, with their specs and members. Every second group has a TTL
+ * below the safe TTL. The policies are chosen so that each group recovers after a storm, on its own
+ * or through an operator's commands, and can then be checked.
  */
 public final class GroupPlans {
   private static final long SHORT_TTL_MILLIS = 3_000;
@@ -36,15 +36,15 @@ public final class GroupPlans {
   private static final Set<Mode> ROLES = Set.of(Mode.MODE_ACTIVE_PASSIVE, Mode.MODE_N_ACTIVE);
   private static final List<String> ZONES = List.of("za", "zb");
 
-  /** Who decides about a group's failovers. */
+  /** Determines who decides on a group's failovers. */
   private enum Say {
-    /** The cluster, without end. */
+    /** The cluster decides, without a flap budget. */
     CLUSTER,
-    /** The cluster, until a small flap budget is used up. */
+    /** The cluster decides until a small flap budget is exhausted. */
     CLUSTER_FOR_A_WHILE,
-    /** An operator. */
+    /** An operator decides. */
     OPERATOR,
-    /** An operator, who is told what would have been done. */
+    /** An operator decides, and the history records what the cluster would have done. */
     OBSERVER
   }
 
@@ -59,12 +59,14 @@ public final class GroupPlans {
   }
 
   /**
-   * One group of each mode, and one more that is active-passive: of those where leases pass from
-   * one to another the cluster decides about the failovers of one, and of another for a while, an
-   * operator about those of the others; and one at least has a bound of lag. Or two groups, where
-   * there is one mode only: about the failovers of one the cluster decides.
+   * Generates one group per mode, plus a second group of the first mode.
    *
-   * @param members of each
+   * <p>With all modes, the four groups in which leases move between members each get a different
+   * kind of failover: automatic, automatic with a flap budget, manual, and observe. At least one
+   * group has a lag limit. With a single mode there are two groups, at least one of which fails
+   * over automatically.
+   *
+   * @param members the number of members per group
    */
   public static List<GroupPlan> draw(List<Mode> modes, int members, RandomGenerator random) {
     GroupPlans teams = new GroupPlans(members, random);
@@ -87,7 +89,10 @@ public final class GroupPlans {
     return teams.teams;
   }
 
-  /** Each once, or that of the cluster and any, in some order. */
+  /**
+   * Returns, in random order, every value if {@code each} is true, and otherwise {@code CLUSTER}
+   * and one random value.
+   */
   private List<Say> says(boolean each) {
     List<Say> all = List.of(Say.values());
     List<Say> says =
@@ -157,22 +162,22 @@ public final class GroupPlans {
         : CoordinatorLoss.COORDINATOR_LOSS_STOP;
   }
 
-  /** How long nothing is moved after a failover. */
+  /** Returns a random cool-down in milliseconds. */
   public static long coolDown(RandomGenerator random) {
     return 1_000 + 500L * random.nextInt(7);
   }
 
-  /** Whether a lease goes back to whom the group prefers. */
+  /** Returns a random failback policy. */
   public static Failback failback(RandomGenerator random) {
     return random.nextBoolean() ? Failback.FAILBACK_PREFERRED : Failback.FAILBACK_STAY;
   }
 
-  /** Another preference for a group: whom it prefers; the bound of lag stays. */
+  /** Returns a new random preference for the group, with the same lag limit. */
   public static Preference preference(GroupPlan team, RandomGenerator random) {
     return preference(team.seats(), team.hasPositions(), random);
   }
 
-  /** Whom a group prefers; where its slots are shared out, who gets how many. */
+  /** Returns a random preference with zones, priorities and weights. */
   private static Preference preference(
       List<GroupPlan.Seat> seats, boolean bounded, RandomGenerator random) {
     Preference.Builder preference = Preference.newBuilder();
@@ -195,12 +200,12 @@ public final class GroupPlans {
     return preference.build();
   }
 
-  /** As specs and {@code --mode} name it. */
+  /** Returns the mode's name as used in specs and in {@code --mode}. */
   public static String name(Mode mode) {
     return mode.name().substring("MODE_".length()).toLowerCase(Locale.ROOT).replace('_', '-');
   }
 
-  /** The groups in words. */
+  /** Describes the groups for the report. */
   public static String words(List<GroupPlan> teams) {
     return teams.stream().map(GroupPlans::words).collect(Collectors.joining("; "));
   }
@@ -208,39 +213,39 @@ public final class GroupPlans {
   private static String words(GroupPlan team) {
     GroupSpec spec = team.spec();
     FailoverPolicy failover = spec.getFailover();
-    StringBuilder words = new StringBuilder(team.name()).append(' ').append(name(team.mode()));
+    StringBuilder text = new StringBuilder(team.name()).append(' ').append(name(team.mode()));
     if (spec.getSlots() > 0) {
-      words.append(" of ").append(spec.getSlots());
+      text.append(" of ").append(spec.getSlots());
     }
-    words.append(", TTL ").append(spec.getTtlMillis()).append(" ms");
-    words.append(", cool-down ").append(failover.getCoolDownMillis()).append(" ms");
-    words.append(", demote deadline ").append(spec.getDemoteMillis()).append(" ms");
+    text.append(", TTL ").append(spec.getTtlMillis()).append(" ms");
+    text.append(", cool-down ").append(failover.getCoolDownMillis()).append(" ms");
+    text.append(", demote deadline ").append(spec.getDemoteMillis()).append(" ms");
     if (spec.getOnDemoteDeadline() == OnDemoteDeadline.ON_DEMOTE_DEADLINE_ABORT) {
-      words.append(" then abort");
+      text.append(" then abort");
     }
     switch (failover.getKind()) {
-      case FAILOVER_KIND_MANUAL -> words.append(", failover by hand");
-      case FAILOVER_KIND_OBSERVE -> words.append(", failover observed");
+      case FAILOVER_KIND_MANUAL -> text.append(", manual failover");
+      case FAILOVER_KIND_OBSERVE -> text.append(", failover in observe mode");
       default -> {}
     }
     if (failover.getFlapBudget() > 0) {
-      words.append(", flap budget ").append(failover.getFlapBudget());
+      text.append(", flap budget ").append(failover.getFlapBudget());
     }
     if (spec.getPreference().hasMaxLag()) {
-      words.append(", max lag ").append(spec.getPreference().getMaxLag());
+      text.append(", max lag ").append(spec.getPreference().getMaxLag());
     }
     if (failover.getLockDelayMillis() > 0) {
-      words.append(", lock delay ").append(failover.getLockDelayMillis()).append(" ms");
+      text.append(", lock delay ").append(failover.getLockDelayMillis()).append(" ms");
     }
     if (failover.getFailback() == Failback.FAILBACK_PREFERRED) {
-      words.append(", failback");
+      text.append(", failback");
     }
     if (failover.getOnCoordinatorLoss() == CoordinatorLoss.COORDINATOR_LOSS_HOLD_IF_FENCED) {
-      words.append(", hold-if-fenced");
+      text.append(", hold-if-fenced");
     }
     if (failover.getOnCoordinatorLoss() == CoordinatorLoss.COORDINATOR_LOSS_HOLD_IF_PEERS_AGREE) {
-      words.append(", hold-if-peers-agree");
+      text.append(", hold-if-peers-agree");
     }
-    return words.toString();
+    return text.toString();
   }
 }

@@ -15,8 +15,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The disks and clocks of hosts, and what can be wrong with them. By host name. Driven by one
- * thread; anybody may ask for times.
+ * Manages the disks and clocks of the test hosts, and the faults injected into them. Hosts are
+ * identified by name. One thread controls the faults. Any thread may convert times.
  */
 public final class HostFaults implements AutoCloseable {
   private static final int DISK_MEGABYTES = 200;
@@ -29,9 +29,9 @@ public final class HostFaults implements AutoCloseable {
   private String shimObstacle = "";
 
   /**
-   * None yet.
+   * Creates an instance with no hosts.
    *
-   * @param mounts whether this process may mount small disks
+   * @param mounts whether this process is allowed to mount small disks
    */
   public HostFaults(boolean mounts) {
     this.mounts = mounts;
@@ -47,7 +47,9 @@ public final class HostFaults implements AutoCloseable {
     }
   }
 
-  /** What a coordinator's process has to have in its environment; its directory is made. */
+  /**
+   * Creates a coordinator's data directory, and returns the environment variables for its process.
+   */
   Map<String, String> coordinator(String host, Path directory) {
     try {
       Files.createDirectories(directory);
@@ -60,7 +62,7 @@ public final class HostFaults implements AutoCloseable {
     return environment(host, directory);
   }
 
-  /** What an agent's process has to have in its environment. */
+  /** Returns the environment variables for an agent's process. */
   Map<String, String> agent(String host) {
     return environment(host, null);
   }
@@ -71,32 +73,35 @@ public final class HostFaults implements AutoCloseable {
         .orElse(Map.of());
   }
 
-  /** Whether coordinators have disks that can be filled. */
+  /** Returns whether coordinators have small disks that can be filled. */
   public boolean hasSmallDisks() {
     return mounts;
   }
 
-  /** A coordinator's disk, where it has a small one. */
+  /** Returns the coordinator's small disk, if it has one. */
   public Optional<SmallDisk> disk(String host) {
     return Optional.ofNullable(disks.get(host));
   }
 
-  /** What lies to that host's process; empty where {@link #shimObstacle} says why. */
+  /**
+   * Returns the control for the host's fault injection shim, or empty if the shim is unavailable
+   * (see {@link #shimObstacle}).
+   */
   public Optional<ShimControl> shim(String host) {
     return Optional.ofNullable(shims.get(host));
   }
 
-  /** Why nobody can be lied to; empty where it can be done. */
+  /** Returns why the shim is unavailable, or an empty string if it is available. */
   public String shimObstacle() {
     return shimObstacle;
   }
 
-  /** A time of that host's clock, as this process's clock. */
+  /** Converts a time on the host's clock to this process's clock. */
   long trueNanos(String host, long nanos) {
     return shim(host).map(s -> s.trueNanos(nanos)).orElse(nanos);
   }
 
-  /** That host is gone for good. */
+  /** Removes a host permanently, and unmounts its disk. */
   void remove(String host) {
     SmallDisk disk = disks.remove(host);
     if (disk != null) {
@@ -104,13 +109,13 @@ public final class HostFaults implements AutoCloseable {
     }
   }
 
-  /** All disks have space and work, and all clocks go right. */
+  /** Clears all disk and clock faults. */
   void mend() {
     disks.values().forEach(SmallDisk::empty);
     shims.values().forEach(ShimControl::reset);
   }
 
-  /** Their processes are gone. */
+  /** Unmounts the disks and deletes the shim. The hosts' processes must have exited. */
   @Override
   public void close() {
     disks.values().forEach(SmallDisk::close);

@@ -18,11 +18,11 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
- * Asks whichever coordinator leads, over the harness's own connections, until there is an answer or
- * patience ends. Thread-safe; every method blocks.
+ * Sends admin requests to the current leader over the harness's channels, retrying until it gets a
+ * response or times out. Every method blocks. Thread-safe.
  */
 public final class LeaderAdminClient {
-  /** It was refused, or nobody answered in time. */
+  /** Thrown if a request is rejected or times out. */
   public static final class FailedException extends RuntimeException {
     private static final long serialVersionUID = 1;
 
@@ -44,18 +44,18 @@ public final class LeaderAdminClient {
   }
 
   /**
-   * A read.
+   * Sends a read request.
    *
-   * @throws FailedException refused, or no answer
+   * @throws FailedException if the request is rejected or times out
    */
   public <T> T read(Function<AdminServiceBlockingStub, T> request) {
     return insist(request, true);
   }
 
   /**
-   * A command, repeated under its id until its outcome is known.
+   * Sends a command, and retries it with the same request id until the outcome is known.
    *
-   * @throws FailedException refused, or no answer
+   * @throws FailedException if the command is rejected or times out
    */
   public <T> T command(BiFunction<AdminServiceBlockingStub, RequestId, T> request) {
     HelloResponse hello = read(stub -> stub.hello(HelloRequest.getDefaultInstance()));
@@ -69,9 +69,9 @@ public final class LeaderAdminClient {
   }
 
   /**
-   * A command without an id: not repeated once it may have happened.
+   * Sends a command that has no request id. It is not retried once it may have taken effect.
    *
-   * @throws FailedException refused, or no answer, or unknown
+   * @throws FailedException if the command is rejected or times out, or its outcome is unknown
    */
   public <T> T once(Function<AdminServiceBlockingStub, T> request) {
     return insist(request, false);
@@ -94,7 +94,7 @@ public final class LeaderAdminClient {
       }
       pause();
     }
-    throw new FailedException("no answer within " + PATIENCE + "; " + last);
+    throw new FailedException("no response within " + PATIENCE + "; last attempt: " + last);
   }
 
   private static <T> CallResult<T> ask(

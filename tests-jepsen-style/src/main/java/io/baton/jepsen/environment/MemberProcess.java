@@ -15,18 +15,19 @@ import java.util.function.LongUnaryOperator;
 import java.util.function.Supplier;
 
 /**
- * One member of a group: an agent's process, started again whenever it has died, and what all of
- * them told. Driven by one thread; anybody may look.
+ * One member of a group. Manages the member's agent process across restarts, and keeps the events
+ * of all its processes. One thread controls the member. Any thread may read its state.
  */
 public final class MemberProcess {
   /**
-   * What does not change from one process to the next.
+   * The settings that stay the same across restarts.
    *
-   * @param seat the member's, in its group
-   * @param host where it runs; named like the member but for a twin's
-   * @param writeMillis how often it writes while it is sure of its lease; 0: never
-   * @param endpoints of coordinators, when a process is started
-   * @param trueNanos the host's clock's time, as this process's
+   * @param seat the member's entry in the group plan
+   * @param host the test host; it equals the member id, except for a twin
+   * @param writeMillis the interval between writes while the lease is valid, or 0 for no periodic
+   *     writes
+   * @param endpoints supplies the coordinators' addresses each time that a process starts
+   * @param trueNanos converts a time on the host's clock to this process's clock
    */
   public record Home(
       GroupPlan team,
@@ -79,22 +80,22 @@ public final class MemberProcess {
         SlowAgentMain.class);
   }
 
-  /** The member's id, which is its host's name, too, but for a twin. */
+  /** Returns the member's id. It is also the host name, except for a twin. */
   public String id() {
     return home.seat().member();
   }
 
-  /** Where it runs. */
+  /** Returns the name of the test host that runs the member. */
   public String host() {
     return home.host();
   }
 
-  /** Its group. */
+  /** Returns the name of the member's group. */
   public String group() {
     return home.team().name();
   }
 
-  /** Its group, as it was drawn. */
+  /** Returns the plan of the member's group. */
   public GroupPlan team() {
     return home.team();
   }
@@ -103,27 +104,27 @@ public final class MemberProcess {
     return home.seat();
   }
 
-  /** What it says is its host. */
+  /** Returns the host that the member reports to the cluster. */
   public String machine() {
     return home.seat().machine();
   }
 
-  /** Whether its process lives, frozen or not. */
+  /** Returns whether the process is alive, even if it is frozen. */
   public boolean isRunning() {
     return process.isRunning();
   }
 
-  /** The present process. */
+  /** Returns the current process. */
   public AgentProcess process() {
     return process;
   }
 
-  /** Whether it said that it is active, and not that it is not. */
+  /** Returns whether the member is active according to its own events. */
   public boolean isActive() {
     return process.active().isPresent();
   }
 
-  /** SIGKILL, if it runs. */
+  /** Kills the process with SIGKILL if it is running. */
   public void kill9() {
     if (isRunning()) {
       home.outages().killed(host());
@@ -132,9 +133,9 @@ public final class MemberProcess {
   }
 
   /**
-   * SIGSTOP until that is released.
+   * Freezes the process with SIGSTOP until the returned suspension is released.
    *
-   * @throws IllegalStateException it is dead
+   * @throws IllegalStateException if the process is not running
    */
   public ProcessSuspension freeze() {
     AgentProcess frozen = process;
@@ -143,18 +144,18 @@ public final class MemberProcess {
     return new RecordedHold(hold, frozen::isHeld, home.outages(), host());
   }
 
-  /** SIGCONT, if it was frozen, whoever holds it. */
+  /** Resumes the process with SIGCONT if it is frozen, releasing all freezes. */
   public void thaw() {
     process.releaseAll();
     home.outages().thawed(host());
   }
 
-  /** Closes the agent in good order; does not wait. */
+  /** Closes the agent gracefully, without waiting for it. */
   public void close() {
     tell("close");
   }
 
-  /** Gives up what it holds. */
+  /** Gives up the member's leases. */
   public void resign() {
     tell("resign");
   }
@@ -177,17 +178,17 @@ public final class MemberProcess {
     tell("slow-task " + millis);
   }
 
-  /** Its health check fails, until it is {@link #well}. */
+  /** Makes the health check fail until {@link #well} is called. */
   public void fallIll() {
     tell("ill");
   }
 
-  /** Its loop stands still, until it is {@link #well}. */
+  /** Stalls the monitored loop until {@link #well} is called. */
   public void hang() {
     tell("hang");
   }
 
-  /** Neither ill nor hung any more. */
+  /** Undoes {@link #fallIll} and {@link #hang}. */
   public void well() {
     tell("well");
   }
@@ -197,12 +198,12 @@ public final class MemberProcess {
       try {
         process.send(command);
       } catch (UncheckedIOException justDied) {
-        // Nobody is left to be told.
+        // The process has just exited, so the command no longer matters.
       }
     }
   }
 
-  /** Starts a new process if there is none. */
+  /** Resumes the process if it is frozen, and starts a new one if it has exited. */
   public void ensureRunning() {
     thaw();
     if (!process.isRunning()) {
@@ -222,7 +223,7 @@ public final class MemberProcess {
     }
   }
 
-  /** What every process told, the present one last. */
+  /** Returns the lifetimes of all of the member's processes, with the current one last. */
   public List<ProcessLifetime> lives() {
     List<ProcessLifetime> lives;
     synchronized (past) {
@@ -233,7 +234,7 @@ public final class MemberProcess {
     return lives;
   }
 
-  /** Kills it, if it lives, for good. */
+  /** Kills the process if it is running, when the member is no longer needed. */
   public void end() {
     thaw();
     process.close();

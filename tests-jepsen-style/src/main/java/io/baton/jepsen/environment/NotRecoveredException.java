@@ -2,17 +2,17 @@ package io.baton.jepsen.environment;
 
 import java.time.Duration;
 
-/** Something was missing for too long. */
+/** Thrown if the test environment does not recover within the timeout. */
 public final class NotRecoveredException extends IllegalStateException {
   private static final long serialVersionUID = 1;
   private final boolean member;
 
   NotRecoveredException(boolean member, String missing, Duration patience) {
-    super("after " + patience + ": " + missing);
+    super("not recovered after " + patience + ": " + missing);
     this.member = member;
   }
 
-  /** Whether it was a member, and not the service as a whole. */
+  /** Returns whether a single member failed to recover, rather than the service as a whole. */
   public boolean isMember() {
     return member;
   }

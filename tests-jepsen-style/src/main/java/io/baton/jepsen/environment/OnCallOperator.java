@@ -4,8 +4,8 @@ import io.baton.proto.v1.GetStatusRequest;
 import java.util.concurrent.TimeUnit;
 
 /**
- * An operator on duty: looks every second whether a group waits for one, and decides. A thread of
- * its own, until it is closed.
+ * Simulates an on-call operator who checks every second whether a group needs a decision, and makes
+ * it. Runs on its own thread until it is closed.
  */
 public final class OnCallOperator implements AutoCloseable {
   private static final long PAUSE_MILLIS = 1_000;
@@ -27,7 +27,7 @@ public final class OnCallOperator implements AutoCloseable {
         try {
           orders.decide(admin.read(stub -> stub.getStatus(GetStatusRequest.getDefaultInstance())));
         } catch (LeaderAdminClient.FailedException inTrouble) {
-          // The next look may find the cluster well again.
+          // The cluster may have recovered by the next check.
         }
       }
     } catch (InterruptedException end) {
@@ -35,7 +35,7 @@ public final class OnCallOperator implements AutoCloseable {
     }
   }
 
-  /** Blocks until it has ended. What it has ordered last may still be done. */
+  /** Stops the thread and waits for it. The last command that it sent may still take effect. */
   @Override
   public void close() {
     thread.interrupt();

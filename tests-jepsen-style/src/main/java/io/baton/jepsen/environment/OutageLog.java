@@ -5,13 +5,13 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** When which process did not run, by what was done to it. Thread-safe. */
+/** Records the periods in which each process was frozen or down. Thread-safe. */
 public final class OutageLog {
   /**
-   * A time without it.
+   * A period in which a process did not run.
    *
-   * @param frozen or dead
-   * @param untilNanos {@link Long#MAX_VALUE} while it lasts
+   * @param frozen true if the process was frozen, false if it was down
+   * @param untilNanos the end of the outage, or {@link Long#MAX_VALUE} if it is ongoing
    */
   public record Outage(String host, boolean frozen, long fromNanos, long untilNanos) {}
 
@@ -22,13 +22,13 @@ public final class OutageLog {
     ended(host, System.nanoTime());
   }
 
-  /** It ended by itself. */
+  /** Records that the host's process exited at the given time. */
   synchronized void ended(String host, long nanos) {
     runs(host);
     present.put(host, new Outage(host, false, nanos, Long.MAX_VALUE));
   }
 
-  /** Whether somebody made it end. */
+  /** Returns whether the host's process is already recorded as down. */
   synchronized boolean isDown(String host) {
     Outage outage = present.get(host);
     return outage != null && !outage.frozen();
@@ -38,7 +38,7 @@ public final class OutageLog {
     present.putIfAbsent(host, new Outage(host, true, System.nanoTime(), Long.MAX_VALUE));
   }
 
-  /** Nothing to one that was not frozen. */
+  /** Records the end of a freeze. Does nothing if the host was not frozen. */
   synchronized void thawed(String host) {
     Outage outage = present.get(host);
     if (outage != null && outage.frozen()) {
@@ -53,7 +53,7 @@ public final class OutageLog {
     }
   }
 
-  /** Of that host. */
+  /** Returns all outages of the host. */
   public synchronized List<Outage> of(String host) {
     List<Outage> all = new ArrayList<>(past);
     all.addAll(present.values());

@@ -4,9 +4,9 @@ import io.baton.jepsen.cluster.ProcessSuspension;
 import java.util.function.BooleanSupplier;
 
 /**
- * A hold whose end is written down.
+ * A suspension that records the end of the freeze in the {@link OutageLog}.
  *
- * @param held whether anybody still holds the process
+ * @param held returns whether another suspension still keeps the process frozen
  */
 record RecordedHold(ProcessSuspension hold, BooleanSupplier held, OutageLog outages, String host)
     implements ProcessSuspension {

@@ -13,16 +13,19 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * Whether a scene is as it should be: every coordinator serves, every member is there and ready,
- * every group has the actives that its mode wants. What has died meanwhile is started again, and
- * what operators ordered is taken back. One thread.
+ * Waits for a {@link TestEnvironment} to recover: every coordinator is serving, every member is
+ * present and ready, and every group has the active members that its mode requires. While it waits,
+ * it restarts processes that have exited and clears operator overrides. Not thread-safe.
  */
 final class RecoveryCheck {
-  /** A member that is stuck, or something that concerns the service as a whole. */
+  /**
+   * A reason why recovery is incomplete. It concerns either a single member or the service as a
+   * whole.
+   */
   private record Missing(boolean member, String what) {}
 
   private final TestEnvironment scene;
-  private Missing last = new Missing(false, "an answer");
+  private Missing last = new Missing(false, "no response yet");
 
   RecoveryCheck(TestEnvironment scene) {
     this.scene = scene;
@@ -30,7 +33,7 @@ final class RecoveryCheck {
 
   void await(Duration patience) throws InterruptedException {
     try {
-      Await.until("everything to be whole", patience, () -> missing().isEmpty());
+      Await.until("the cluster to recover", patience, () -> findProblem().isEmpty());
     } catch (IllegalStateException inVain) {
       NotRecoveredException told = new NotRecoveredException(last.member, last.what, patience);
       told.addSuppressed(inVain);
@@ -38,8 +41,8 @@ final class RecoveryCheck {
     }
   }
 
-  private Optional<Missing> missing() {
-    Optional<Missing> missing = coordinators().or(this::members).or(this::service);
+  private Optional<Missing> findProblem() {
+    Optional<Missing> missing = coordinators().or(this::checkMembers).or(this::service);
     missing.ifPresent(what -> last = what);
     return missing;
   }
@@ -49,21 +52,21 @@ final class RecoveryCheck {
       String id = scene.cluster().id(i);
       if (!scene.cluster().isRunning(i)) {
         scene.coordinators().ensureRunning(i);
-        return whole(id + " had ended");
+        return whole(id + " had exited");
       }
       Optional<GetStatusResponse> status = scene.cluster().localStatus(i);
       if (status.isEmpty() || status.get().getLeaderId().isEmpty()) {
-        return whole(id + " does not serve");
+        return whole(id + " is not serving");
       }
     }
     return Optional.empty();
   }
 
-  private Optional<Missing> members() {
+  private Optional<Missing> checkMembers() {
     for (MemberProcess member : scene.members()) {
       if (!member.isRunning()) {
         member.ensureRunning();
-        return member(member.id() + " had ended");
+        return memberProblem(member.id() + " had exited");
       }
     }
     return Optional.empty();
@@ -82,11 +85,11 @@ final class RecoveryCheck {
     }
     for (MemberProcess member : scene.members()) {
       if (!isReady(member, status)) {
-        return member(member.id() + " is not there and ready");
+        return memberProblem(member.id() + " is not present and ready");
       }
     }
     for (GroupPlan team : scene.teams()) {
-      Optional<Missing> missing = team(team, status);
+      Optional<Missing> missing = checkGroup(team, status);
       if (missing.isPresent()) {
         return missing;
       }
@@ -94,11 +97,11 @@ final class RecoveryCheck {
     return Optional.empty();
   }
 
-  private Optional<Missing> team(GroupPlan team, GetStatusResponse status) {
+  private Optional<Missing> checkGroup(GroupPlan team, GetStatusResponse status) {
     Optional<Group> group =
         status.getGroupsList().stream().filter(g -> g.getName().equals(team.name())).findFirst();
     if (group.isEmpty()) {
-      return whole(team.name() + " is not there");
+      return whole(team.name() + " does not exist");
     }
     List<io.baton.proto.v1.Member> members =
         status.getMembersList().stream()
@@ -110,7 +113,10 @@ final class RecoveryCheck {
         .or(() -> knowing(group.get()));
   }
 
-  /** Members know what they hold, and believe in nothing else. */
+  /**
+   * Checks that each member considers itself active in exactly the leases that the cluster has
+   * granted to it.
+   */
   private Optional<Missing> knowing(Group group) {
     for (MemberProcess member : scene.members()) {
       if (member.group().equals(group.getName())) {
@@ -121,7 +127,7 @@ final class RecoveryCheck {
             .filter(lease -> lease.getMember().equals(member.id()))
             .forEach(lease -> held.put(lease.getSlot(), lease.getEpoch()));
         if (!told.equals(held)) {
-          return whole(member.id() + " is active in " + told + ", and holds " + held);
+          return whole(member.id() + " considers itself active in " + told + ", but holds " + held);
         }
       }
     }
@@ -141,7 +147,7 @@ final class RecoveryCheck {
     return Optional.of(new Missing(false, what));
   }
 
-  private static Optional<Missing> member(String what) {
+  private static Optional<Missing> memberProblem(String what) {
     return Optional.of(new Missing(true, what));
   }
 }

@@ -24,13 +24,14 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Coordinators, members of a few groups, the network between them, their disks and clocks, and the
- * databases to which the active members write: real processes all. Driven by one thread.
+ * The system under test. It consists of coordinators and the members of several groups, all running
+ * as real processes, together with their network, disks and clocks, and the databases that active
+ * members write to. One thread controls it.
  */
 public final class TestEnvironment implements AutoCloseable {
   private static final int TROUBLE_PERCENT = 6;
 
-  /** The more at a time are active, the more seldom each writes. */
+  /** The write interval for each mode. Modes with more active slots write less often. */
   private static final Map<Mode, Long> WRITE_MILLIS =
       Map.of(
           Mode.MODE_ACTIVE_PASSIVE,
@@ -87,7 +88,7 @@ public final class TestEnvironment implements AutoCloseable {
     this.admin = new LeaderAdminClient(coordinators::targets);
   }
 
-  /** Starts everything; returns when it is whole, after some 20 s. */
+  /** Starts all processes and waits until the cluster is healthy, which takes about 20 s. */
   public static TestEnvironment open(
       Topology cast,
       TestNetwork fabric,
@@ -133,7 +134,7 @@ public final class TestEnvironment implements AutoCloseable {
     awaitWhole(cast.bound().multipliedBy(5));
   }
 
-  /** Makes a group, if there is none of that name. */
+  /** Creates a group. The name must not be in use. */
   public void createGroup(GroupPlan team) {
     var unused =
         admin.command(
@@ -176,8 +177,9 @@ public final class TestEnvironment implements AutoCloseable {
   }
 
   /**
-   * Every other member can prove its predecessor's death; all of them where nobody else may get the
-   * lease before.
+   * Returns the member's state directory, or an empty string for none. Every second member has one,
+   * and can therefore prove that its previous process is dead. Under {@code hold-if-peers-agree}
+   * all members have one, because no other member may get the lease before that proof.
    */
   private String stateDirectory(GroupPlan team, int number) {
     boolean proves =
@@ -213,41 +215,41 @@ public final class TestEnvironment implements AutoCloseable {
     return database.address();
   }
 
-  // ------------------------------------------------------------------ what is there
+  // ------------------------------------------------------------------ components
 
-  /** The network. */
+  /** Returns the network. */
   public TestNetwork fabric() {
     return fabric;
   }
 
-  /** Disks and clocks. */
+  /** Returns the hosts' disks and clocks. */
   public HostFaults hosts() {
     return hosts;
   }
 
-  /** The coordinators. */
+  /** Returns the coordinators that currently belong to the cluster. */
   public CoordinatorSet coordinators() {
     return coordinators;
   }
 
-  /** All processes that were ever coordinators. */
+  /** Returns the cluster of all coordinators, including removed ones. */
   public LocalCluster cluster() {
     return cluster;
   }
 
-  /** The groups. */
+  /** Returns the group plans. */
   public List<GroupPlan> teams() {
     return cast.teams();
   }
 
-  /** The members of all groups. */
+  /** Returns the members of all groups. */
   public List<MemberProcess> members() {
     return List.copyOf(members);
   }
 
   /**
-   * Starts another process under a member's id, on a host of its own, as a service does that is
-   * configured twice. To be ended by {@link MemberProcess#end}.
+   * Starts a twin: a second process with the same member id on a separate host, as if the service
+   * had been configured twice. Stop it with {@link MemberProcess#end}.
    */
   public MemberProcess startTwin(MemberProcess member) {
     MemberProcess twin =
@@ -256,37 +258,40 @@ public final class TestEnvironment implements AutoCloseable {
     return twin;
   }
 
-  /** All twins that ever were. */
+  /** Returns all twins that were ever started. */
   public List<MemberProcess> twins() {
     return List.copyOf(twins);
   }
 
-  /** The databases, by group. */
+  /** Returns the databases, by group. */
   public Map<String, FencedRegister> databases() {
     return Map.copyOf(databases);
   }
 
-  /** When which process did not run. */
+  /** Returns the log of process outages. */
   public OutageLog outages() {
     return outages;
   }
 
-  /** Which processes ended by themselves. */
+  /** Returns the record of processes that exited on their own. */
   public UnexpectedExits deaths() {
     return deaths;
   }
 
-  /** What the fences let through and what not. */
+  /** Returns the checker that records which writes the fences accepted and rejected. */
   public FenceChecker fencing() {
     return fencing;
   }
 
-  /** What happens is written down there. */
+  /** Returns the run's history file. */
   public HistoryFile history() {
     return history;
   }
 
-  /** A coordinator that belongs to the cluster no more: its process, host and disk go. */
+  /**
+   * Discards a coordinator that was removed from the cluster, along with its process, host and
+   * disk.
+   */
   public void discard(int index) {
     coordinators.removed(index);
     coordinators.kill9(index);
@@ -294,19 +299,21 @@ public final class TestEnvironment implements AutoCloseable {
     hosts.remove(cluster.id(index));
   }
 
-  /** Asks the cluster as an operator would. */
+  /** Returns the client for operator requests. */
   public LeaderAdminClient admin() {
     return admin;
   }
 
-  /** From now on an operator decides what waits for one, until it is closed. */
+  /** Starts a simulated operator who makes pending decisions until it is closed. */
   public OnCallOperator beginDuty() {
     return new OnCallOperator(admin);
   }
 
   // ------------------------------------------------------------------ after a storm
 
-  /** Takes back every fault, and starts what is dead; does not wait. */
+  /**
+   * Clears all faults and restarts all processes that have exited, without waiting for recovery.
+   */
   public void mend() {
     fabric.heal();
     hosts.mend();
@@ -319,9 +326,10 @@ public final class TestEnvironment implements AutoCloseable {
   }
 
   /**
-   * Blocks until everything is as it should be.
+   * Waits until the cluster and all groups have recovered.
    *
-   * @throws NotRecoveredException it is not in time; says what is missing
+   * @throws NotRecoveredException if the timeout expires; the message describes what has not
+   *     recovered
    */
   public void awaitWhole(Duration patience) throws InterruptedException {
     new RecoveryCheck(this).await(patience);
@@ -329,21 +337,23 @@ public final class TestEnvironment implements AutoCloseable {
   }
 
   /**
-   * Ends all members in good order, and compares what coordinators have applied.
+   * Shuts down all members gracefully, and compares the coordinators' states.
    *
-   * @return what differs, in words; empty where nothing does
-   * @throws IllegalStateException they never stood at the same entry
+   * @return a description of the difference, or an empty list if the states are equal
+   * @throws IllegalStateException if the coordinators do not reach the same applied index in time
    */
   public List<String> compareReplicas(Duration patience) throws InterruptedException {
     members.forEach(MemberProcess::close);
     Await.until(
-        "members to end", patience, () -> members.stream().noneMatch(MemberProcess::isRunning));
+        "the members to exit",
+        patience,
+        () -> members.stream().noneMatch(MemberProcess::isRunning));
     List<GetStatusResponse> same =
         ReplicaComparator.atOneEntry(cluster, coordinators.present(), patience);
     return ReplicaComparator.areEqual(same) ? List.of() : List.of(ReplicaComparator.words(same));
   }
 
-  /** Leaves everything behind that the processes wrote. */
+  /** Keeps the processes' files when the environment is closed. */
   public void keepFiles() {
     cluster.keepFiles();
   }

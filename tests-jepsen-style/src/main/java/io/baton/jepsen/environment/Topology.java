@@ -4,12 +4,12 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * Who is in a {@link TestEnvironment}.
+ * Describes the processes of a {@link TestEnvironment}.
  *
- * @param coordinators how many at a time
- * @param teams the groups, with their members
- * @param membersWrite whether the active ones write all the time
- * @param bound how long it may take until everything is whole
+ * @param coordinators the number of coordinators in the cluster at any time
+ * @param teams the groups and their members
+ * @param membersWrite whether active members write continuously
+ * @param bound the maximum time allowed for recovery
  */
 public record Topology(
     int coordinators, List<GroupPlan> teams, boolean membersWrite, Duration bound) {

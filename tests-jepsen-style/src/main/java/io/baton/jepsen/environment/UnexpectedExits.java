@@ -13,26 +13,27 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Processes that ended by themselves. Some may: a coordinator whose disk fails or whose files were
- * damaged, an agent that was told to close, or whose service did not let go of its role (rule 15).
- * Any other such end is a bug, however soon the process is started again. Thread-safe.
+ * Records processes that exited without being killed by the test. Some exits are expected: a
+ * coordinator may exit if its disk fails or its files are corrupt, and an agent may exit if it was
+ * closed or if its service did not stop by the deadline (protocol rule 15). Any other exit is a
+ * bug, even if the process is restarted at once. Thread-safe.
  */
 public final class UnexpectedExits {
   private static final int IN_GOOD_ORDER = 0;
 
-  /** What the agent halts with. */
+  /** The exit code with which the agent halts its process. */
   private static final int HALTED = 75;
 
   private final Set<String> excused = ConcurrentHashMap.newKeySet();
   private final ConcurrentLinkedQueue<String> unexplained = new ConcurrentLinkedQueue<>();
   private final AtomicLong explained = new AtomicLong();
 
-  /** That coordinator has a reason to end, until everything is mended. */
+  /** Allows the coordinator to exit until the cluster has recovered. */
   public void excuse(String coordinator) {
     excused.add(coordinator);
   }
 
-  /** Nobody has a reason any more. */
+  /** Withdraws all permissions to exit. */
   void mended() {
     excused.clear();
   }
@@ -50,7 +51,7 @@ public final class UnexpectedExits {
       explained.incrementAndGet();
     } else {
       unexplained.add(
-          "%s ended by itself with status %d; %s ends with: %s"
+          "%s exited unexpectedly with code %d; the last line of %s is: %s"
               .formatted(who, status, log.getFileName(), lastLine(log)));
     }
   }
@@ -64,12 +65,12 @@ public final class UnexpectedExits {
     }
   }
 
-  /** How many ended for a reason. */
+  /** Returns the number of expected exits. */
   public long explained() {
     return explained.get();
   }
 
-  /** Those without a reason since the last call, in words. */
+  /** Describes the unexpected exits since the last call. */
   public List<String> drain() {
     List<String> all = new ArrayList<>();
     for (String next = unexplained.poll(); next != null; next = unexplained.poll()) {

@@ -9,14 +9,14 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * A file with one JSON object a line: {@code type} says what it tells, {@code at} when, in
- * nanoseconds since the run began. Thread-safe.
+ * Writes the history of a run as JSON Lines. In each object, {@code type} is the kind of record,
+ * and {@code at} is its time in nanoseconds since the start of the run. Thread-safe.
  */
 public final class HistoryFile implements AutoCloseable {
   private final long beginNanos = System.nanoTime();
   private final Writer out;
 
-  /** Makes the file. */
+  /** Creates the file. */
   public HistoryFile(Path file) {
     try {
       out = Files.newBufferedWriter(file);
@@ -25,21 +25,21 @@ public final class HistoryFile implements AutoCloseable {
     }
   }
 
-  /** {@link System#nanoTime} as nanoseconds since the run began. */
+  /** Converts a {@link System#nanoTime} value to nanoseconds since the start of the run. */
   public long since(long nanos) {
     return nanos - beginNanos;
   }
 
-  /** The present, in nanoseconds since the run began. */
+  /** Returns the current time in nanoseconds since the start of the run. */
   public long now() {
     return since(System.nanoTime());
   }
 
   /**
-   * Writes a line.
+   * Writes a record.
    *
-   * @param nanos by {@link System#nanoTime} of this process
-   * @param fields strings and whole numbers, in the order in which they are to be read
+   * @param nanos the record's time, as a {@link System#nanoTime} value of this process
+   * @param fields the string and integer fields, which are written in iteration order
    */
   public void add(String type, long nanos, Map<String, Object> fields) {
     Map<String, Object> all = new LinkedHashMap<>();
@@ -57,7 +57,7 @@ public final class HistoryFile implements AutoCloseable {
     }
   }
 
-  /** Writes out what is still in memory. */
+  /** Flushes buffered records to the file. */
   public void flush() {
     try {
       synchronized (out) {

@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Writes maps, lists, strings and whole numbers as JSON that may stand in an HTML script element:
- * pure ASCII, without {@code <}, {@code >} and {@code &}. Pure.
+ * Serializes maps, lists, strings and integers as JSON that is safe to embed in an HTML script
+ * element. The output is ASCII, with {@code <}, {@code >} and {@code &} escaped.
  */
 public final class JsonWriter {
   private final StringBuilder out = new StringBuilder();
@@ -14,9 +14,9 @@ public final class JsonWriter {
   private JsonWriter() {}
 
   /**
-   * The text of a value.
+   * Returns the JSON text for a value.
    *
-   * @throws IllegalArgumentException there is something else in it
+   * @throws IllegalArgumentException if the value contains an unsupported type
    */
   public static String of(Object value) {
     JsonWriter json = new JsonWriter();
@@ -34,7 +34,7 @@ public final class JsonWriter {
     } else if (value instanceof Map<?, ?> map) {
       map(map);
     } else {
-      throw new IllegalArgumentException("not to be written as JSON: " + value.getClass());
+      throw new IllegalArgumentException("unsupported type for JSON: " + value.getClass());
     }
   }
 

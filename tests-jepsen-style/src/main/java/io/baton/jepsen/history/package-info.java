@@ -1,4 +1,4 @@
-/** What happened in a run, as it is written down for whoever wants to look again. */
+/** Writes the history of a run to a file for later analysis. */
 @NullMarked
 package io.baton.jepsen.history;
 

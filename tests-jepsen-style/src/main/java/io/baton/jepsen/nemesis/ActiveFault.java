@@ -1,34 +1,40 @@
 package io.baton.jepsen.nemesis;
 
 /**
- * A fault that has begun.
+ * A fault that has been injected.
  *
- * @param detail whom it hit and how hard, in words
- * @param end ends it, when its extent says; may block for seconds, and for minutes where that is
- *     {@link Extent#UNTIL_SETTLED}
+ * @param detail describes the fault's target and severity
+ * @param end ends the fault, at the time that the extent determines. It may block for seconds, or
+ *     for minutes with {@link Extent#UNTIL_SETTLED}.
  */
 public record ActiveFault(String detail, Extent extent, Runnable end) {
-  /** How long a fault is in force. */
+  /** Determines how long a fault lasts. */
   public enum Extent {
-    /** It is over already. */
+    /** The fault is instantaneous, and is already over. */
     MOMENT,
-    /** Until it is ended, in the storm. */
+    /** The fault lasts until the storm ends it. */
     UNTIL_ENDED,
-    /** It ends by itself, when all is well at the latest: its end waits for that. */
+    /**
+     * The fault finishes on its own, at the latest when the cluster is healthy again. Ending it
+     * waits for that.
+     */
     UNTIL_SETTLED
   }
 
-  /** One that lasts until it is ended. */
+  /** Returns a fault that lasts until it is ended. */
   static ActiveFault until(String detail, Runnable end) {
     return new ActiveFault(detail, Extent.UNTIL_ENDED, end);
   }
 
-  /** One that is over already. */
+  /** Returns an instantaneous fault. */
   static ActiveFault moment(String detail) {
     return new ActiveFault(detail, Extent.MOMENT, () -> {});
   }
 
-  /** One that began something which ends by itself once all is well. */
+  /**
+   * Returns a fault that runs in the background and finishes on its own once the cluster is
+   * healthy.
+   */
   static ActiveFault settling(String detail, Runnable settle) {
     return new ActiveFault(detail, Extent.UNTIL_SETTLED, settle);
   }

@@ -3,15 +3,15 @@ package io.baton.jepsen.nemesis;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Part of a fault that goes on by itself, in a thread of its own, until it is told to end. */
+/** Runs part of a fault on its own thread, until it finishes or is stopped. */
 final class BackgroundTask implements AutoCloseable {
-  /** Asked by the work, now and then. */
+  /** A stop signal that the work polls periodically. */
   interface Stop {
-    /** Whether it has to end. */
+    /** Returns whether the work should stop. */
     boolean wanted();
   }
 
-  /** What goes on. */
+  /** The work to run in the background. */
   interface Work {
     void run(Stop stop) throws InterruptedException;
   }
@@ -45,7 +45,10 @@ final class BackgroundTask implements AutoCloseable {
     return Map.of("by", who, "says", String.valueOf(hindered.getMessage()));
   }
 
-  /** Blocks until the work has ended; it is told that it has to. Throws what it failed with. */
+  /**
+   * Signals the work to stop and waits for it. Rethrows the exception that the work failed with, if
+   * any.
+   */
   @Override
   public void close() {
     stopped = true;

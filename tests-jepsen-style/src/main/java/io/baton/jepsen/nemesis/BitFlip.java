@@ -7,9 +7,9 @@ import java.util.Optional;
 import java.util.random.RandomGenerator;
 
 /**
- * One bit on a coordinator's disk turns round while it is stopped. It has to refuse to start, or
- * whatever it says has to be right all the same; a new one takes its place. A majority is left
- * alone.
+ * Kills a coordinator, flips one bit on its disk, and restarts it. The coordinator must either
+ * refuse to start or keep responding correctly. It is then replaced by a new coordinator. A
+ * majority of the coordinators always stays intact.
  */
 final class BitFlip implements Nemesis {
   private static final Duration PATIENCE = Duration.ofSeconds(30);
@@ -24,7 +24,9 @@ final class BitFlip implements Nemesis {
     int victim = VictimPicker.running(scene, random);
     if (!scene.coordinators().canBeLost(victim)) {
       throw new IllegalStateException(
-          scene.cluster().id(victim) + " can't be lost: the others would be no majority");
+          "cannot corrupt "
+              + scene.cluster().id(victim)
+              + ": the other coordinators would not form a majority");
     }
     CoordinatorReplacement replacement = new CoordinatorReplacement(scene, victim);
     scene.coordinators().kill9(victim);
@@ -32,9 +34,7 @@ final class BitFlip implements Nemesis {
     rot.ifPresent(BitRot::set);
     boolean mustBeSeen = rot.isPresent() && rot.get().mustBeSeen();
     String words =
-        scene.cluster().id(victim)
-            + " "
-            + rot.map(BitRot::words).orElse("with nothing on its disk");
+        scene.cluster().id(victim) + " " + rot.map(BitRot::words).orElse("with an empty disk");
     scene.coordinators().excuse(victim);
     scene.coordinators().ensureRunning(victim);
     scene.coordinators().condemned(victim);
@@ -43,7 +43,7 @@ final class BitFlip implements Nemesis {
             name(),
             stop -> {
               Await.until(
-                  words + " to be refused",
+                  words + " to be detected",
                   PATIENCE,
                   () ->
                       !scene.cluster().isRunning(victim) || (!mustBeSeen && serves(scene, victim)));

@@ -16,11 +16,11 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * One bit of what a stopped coordinator has on its disk: of a log segment, open or closed, or of a
- * snapshot, but for RocksDB's OPTIONS, which nobody reads.
+ * A bit to flip on the disk of a stopped coordinator. It is in an open or closed log segment, or in
+ * a snapshot. RocksDB's OPTIONS files are excluded, because they are never read.
  *
- * @param mustBeSeen whether its turning has to be noticed at the next start: not of a snapshot
- *     older than the newest
+ * @param mustBeSeen whether the next start must detect the corruption; false for snapshots other
+ *     than the newest
  */
 record BitRot(Path file, int position, int bit, boolean mustBeSeen) {
   private static final Pattern SNAPSHOT =
@@ -28,10 +28,10 @@ record BitRot(Path file, int position, int bit, boolean mustBeSeen) {
 
   private static final long NONE = -1;
 
-  /** Bytes of a file that mean something. */
+  /** A range of a file that contains meaningful data. */
   private record Range(Path file, int from, int to, boolean mustBeSeen) {}
 
-  /** Draws a file, then a bit of it; empty where there is nothing yet. */
+  /** Picks a random file and a random bit in it. Returns empty if there is no data yet. */
   static Optional<BitRot> in(Path dataDirectory, RandomGenerator random) {
     List<Range> ranges = new ArrayList<>();
     OpenSegment.in(dataDirectory)
@@ -55,23 +55,26 @@ record BitRot(Path file, int position, int bit, boolean mustBeSeen) {
     return Optional.of(new BitRot(drawn.file, position, random.nextInt(8), drawn.mustBeSeen));
   }
 
-  /** Where the snapshot ends that this is a part of; {@link #NONE}: of none. */
+  /**
+   * Returns the last log index of the snapshot that the file belongs to, or {@link #NONE} if it is
+   * not part of a snapshot.
+   */
   private static long snapshotIndex(Path file) {
     Matcher part = SNAPSHOT.matcher(file.toString());
     return part.matches() ? Long.parseLong(part.group(1)) : NONE;
   }
 
-  /** Turns it, durably. */
+  /** Flips the bit and syncs the file. */
   void set() {
     try (FileChannel channel =
         FileChannel.open(file, StandardOpenOption.READ, StandardOpenOption.WRITE)) {
       ByteBuffer one = ByteBuffer.allocate(1);
       if (channel.read(one, position) != 1) {
-        throw new IOException(file + " has no byte " + position);
+        throw new IOException(file + " has no byte at offset " + position);
       }
       one.put(0, (byte) (one.get(0) ^ (1 << bit)));
       if (channel.write(one.rewind(), position) != 1) {
-        throw new IOException("nothing could be written to " + file);
+        throw new IOException("could not write to " + file);
       }
       channel.force(true);
     } catch (IOException e) {
@@ -79,7 +82,7 @@ record BitRot(Path file, int position, int bit, boolean mustBeSeen) {
     }
   }
 
-  /** Which bit of what. */
+  /** Describes the file and the bit. */
   String words() {
     return file.getFileName() + " byte " + position + " bit " + bit;
   }

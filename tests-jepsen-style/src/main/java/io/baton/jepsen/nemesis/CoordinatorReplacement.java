@@ -15,9 +15,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 
 /**
- * Puts a new coordinator in the place of an old one, as docs/operations/deployment.md tells it:
- * start the new one, add it, wait until it has caught up, remove the old one. Each step is tried
- * until it has worked.
+ * Replaces a coordinator by following the documented procedure: start the new coordinator, add it,
+ * wait for it to catch up, and remove the old one. Each step is retried until it succeeds.
  */
 final class CoordinatorReplacement {
   private static final Duration PATIENCE = Duration.ofMinutes(4);
@@ -29,9 +28,9 @@ final class CoordinatorReplacement {
   private final int fresh;
 
   /**
-   * Plans it; nothing is started yet.
+   * Plans the replacement without starting anything.
    *
-   * @throws IllegalStateException it is being replaced already
+   * @throws IllegalStateException if the coordinator is already being replaced
    */
   CoordinatorReplacement(TestEnvironment scene, int old) {
     this.scene = scene;
@@ -39,7 +38,7 @@ final class CoordinatorReplacement {
     this.fresh = scene.coordinators().planReplacement(old);
   }
 
-  /** Such as {@code n2 by n5}. */
+  /** Returns a description such as {@code n2 by n5}. */
   String words() {
     return id(old) + " by " + id(fresh);
   }
@@ -49,11 +48,12 @@ final class CoordinatorReplacement {
   }
 
   /**
-   * Blocks until it is done.
+   * Performs the replacement, and blocks until it is complete.
    *
-   * @param stormOver from then on who is dead is started, as whoever runs the cluster would: a
-   *     coordinator may die late of what the storm did to it
-   * @throws IllegalStateException not within four minutes
+   * @param stormOver signals the end of the storm. From then on, coordinators that have exited are
+   *     restarted, as an operator would do, because a fault can make a coordinator exit with some
+   *     delay.
+   * @throws IllegalStateException if a step does not succeed within four minutes
    */
   void run(BackgroundTask.Stop stormOver) throws InterruptedException {
     Runnable meanwhile = () -> revive(stormOver);
@@ -71,12 +71,14 @@ final class CoordinatorReplacement {
     }
   }
 
-  /** Says whether it has worked. */
+  /** One step of the replacement, which returns whether it has succeeded. */
   interface Step {
     boolean done();
   }
 
-  /** Tries a step until it has worked, and does the other thing after each attempt in vain. */
+  /**
+   * Retries a step until it succeeds, and runs {@code betweenAttempts} after each failed attempt.
+   */
   static void insist(String what, Step step, Runnable meanwhile) throws InterruptedException {
     long deadline = System.nanoTime() + PATIENCE.toNanos();
     String last = "";
@@ -91,7 +93,7 @@ final class CoordinatorReplacement {
       meanwhile.run();
       TimeUnit.MILLISECONDS.sleep(PAUSE_MILLIS);
     }
-    throw new IllegalStateException(what + " did not work within " + PATIENCE + ": " + last);
+    throw new IllegalStateException(what + " did not succeed within " + PATIENCE + ": " + last);
   }
 
   private boolean start() {
@@ -111,8 +113,9 @@ final class CoordinatorReplacement {
   }
 
   /**
-   * Whether the new one is in. Who leads is, and then the list can't be read: nobody asks a
-   * coordinator that is not known to be in.
+   * Returns whether the new coordinator has joined the cluster. If it is the leader, it has joined.
+   * In that case the coordinator list cannot be read, because the harness sends requests only to
+   * coordinators that it knows have joined.
    */
   static boolean belongs(int fresh, OptionalInt leader, BooleanSupplier listed) {
     return leader.equals(OptionalInt.of(fresh)) || listed.getAsBoolean();

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
 
-/** Disks run full, and forget or alter what was written to them while nobody looked. */
+/** Nemeses that fill a coordinator's disk, or corrupt it while the coordinator is stopped. */
 final class DiskFaults {
   private static final int RECORD_BYTES = 100;
   private static final long BELOW_WATERMARK = 40L << 20;
@@ -22,11 +22,11 @@ final class DiskFaults {
         new BitFlip());
   }
 
-  /** Needs disks that can be filled. */
+  /** Fills a coordinator's disk. Requires small disks. */
   private record FullDisk(String name, long freeBytes) implements Nemesis {
     @Override
     public String obstacle(HostFaults hosts) {
-      return hosts.hasSmallDisks() ? "" : "may not mount small disks";
+      return hosts.hasSmallDisks() ? "" : "no permission to mount small disks";
     }
 
     @Override

@@ -8,7 +8,7 @@ import io.baton.proto.v1.GetGroupRequest;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 
-/** Deletes a group, and makes it again as soon as its name is free. */
+/** Deletes a group, and creates it again as soon as its name is free. */
 final class GroupRecreation {
   private static final Duration PATIENCE = Duration.ofMinutes(3);
   private static final long PAUSE_MILLIS = 100;
@@ -21,7 +21,7 @@ final class GroupRecreation {
     this.team = team;
   }
 
-  /** Blocks until the group is there again, or for three minutes. */
+  /** Blocks until the group exists again, for up to three minutes. */
   void run() throws InterruptedException {
     note(this::delete);
     long deadline = System.nanoTime() + PATIENCE.toNanos();

@@ -5,7 +5,9 @@ import io.baton.jepsen.environment.TestEnvironment;
 import java.util.List;
 import java.util.random.RandomGenerator;
 
-/** Services that are not fit, though their processes live and their sessions renew. */
+/**
+ * Nemeses that make a service unhealthy while its process keeps running and renewing its session.
+ */
 final class HealthFaults {
   private HealthFaults() {}
 
@@ -15,14 +17,14 @@ final class HealthFaults {
         new SimpleNemesis("hung-member", HealthFaults::hang));
   }
 
-  /** Its check fails. */
+  /** Makes a member's health check fail. */
   private static ActiveFault fallIll(TestEnvironment scene, RandomGenerator random) {
     MemberProcess member = victim(scene, random);
     member.fallIll();
     return ActiveFault.until(member.id(), member::well);
   }
 
-  /** Its loop stands still while the process answers. */
+  /** Stalls a member's monitored loop while its process stays responsive. */
   private static ActiveFault hang(TestEnvironment scene, RandomGenerator random) {
     MemberProcess member = victim(scene, random);
     member.hang();
@@ -32,7 +34,7 @@ final class HealthFaults {
   private static MemberProcess victim(TestEnvironment scene, RandomGenerator random) {
     MemberProcess member = VictimPicker.activeOrOther(scene, random);
     if (!member.isRunning()) {
-      throw new IllegalStateException(member.id() + " is dead already");
+      throw new IllegalStateException(member.id() + " is not running");
     }
     return member;
   }

@@ -3,7 +3,7 @@ package io.baton.jepsen.nemesis;
 import io.baton.jepsen.environment.TestEnvironment;
 import java.util.random.RandomGenerator;
 
-/** A coordinator is replaced by a new one, with whatever else goes on. */
+/** A nemesis that replaces a coordinator with a new one while other faults are active. */
 final class MembershipFaults implements Nemesis {
   @Override
   public String name() {

@@ -3,14 +3,17 @@ package io.baton.jepsen.nemesis;
 import java.util.ArrayList;
 import java.util.List;
 
-/** All kinds of faults. */
+/** Lists all nemeses. */
 public final class Nemeses {
-  /** Under this one two members may be active at a time, and only fences hold. */
+  /**
+   * The name of the nemesis that exceeds the clock drift bound. With it, two members may be active
+   * at once, and only fencing is guaranteed.
+   */
   public static final String BEYOND_THE_BOUND = "clock-wild";
 
   private Nemeses() {}
 
-  /** Those under which every promise has to hold; each with a name of its own. */
+  /** Returns the nemeses under which all guarantees must hold. Each has a unique name. */
   public static List<Nemesis> usual() {
     List<Nemesis> usual = new ArrayList<>();
     usual.addAll(ProcessFaults.all());
@@ -25,7 +28,7 @@ public final class Nemeses {
     return usual;
   }
 
-  /** These, and the one that goes beyond what is promised. */
+  /** Returns the {@link #usual} nemeses, and the one that exceeds the clock drift bound. */
   public static List<Nemesis> all() {
     List<Nemesis> all = usual();
     all.add(ShimFaults.wildClocks());

@@ -7,9 +7,9 @@ import java.util.EnumSet;
 import java.util.Set;
 import java.util.random.RandomGenerator;
 
-/** A kind of fault. */
+/** Injects one kind of fault into a {@link TestEnvironment}. */
 public interface Nemesis {
-  /** Every mode of a group. */
+  /** All group modes. */
   Set<Mode> EVERY_MODE =
       Set.copyOf(
           EnumSet.of(
@@ -18,19 +18,19 @@ public interface Nemesis {
               Mode.MODE_SHARDED,
               Mode.MODE_ALL_ACTIVE));
 
-  /** By which it is chosen and counted, such as {@code kill-leader}. */
+  /** Returns the name by which the nemesis is selected and counted, such as {@code kill-leader}. */
   String name();
 
-  /** What it lacks here, in words; empty where it can strike. */
+  /** Returns why the nemesis cannot run on this machine, or an empty string if it can. */
   default String obstacle(HostFaults hosts) {
     return "";
   }
 
-  /** The modes of groups that it can strike. */
+  /** Returns the group modes that the nemesis applies to. */
   default Set<Mode> modes() {
     return EVERY_MODE;
   }
 
-  /** Begins a fault, drawn by lot; may block for a second. */
+  /** Injects a fault with a random target and severity. May block for about a second. */
   ActiveFault strike(TestEnvironment scene, RandomGenerator random) throws InterruptedException;
 }

@@ -9,11 +9,14 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.random.RandomGenerator;
 
-/** The network is cut in every shape, slow, lossy, or resets connections. */
+/**
+ * Nemeses that partition the network in various ways, slow it down, drop packets or reset
+ * connections.
+ */
 final class NetworkFaults {
   private static final int MOST_LOSS_PERCENT = 30;
 
-  /** Within that time, every connection is used. */
+  /** How long resets last. Every connection is used at least once within this time. */
   private static final long RESETS_MILLIS = 1_200;
 
   private NetworkFaults() {}
@@ -60,7 +63,7 @@ final class NetworkFaults {
     return ActiveFault.until(host + " from all", repair::repair);
   }
 
-  /** It goes on hearing the agents. */
+  /** Isolates a coordinator from the other coordinators. Agents can still reach it. */
   private static ActiveFault isolateFromPeers(TestEnvironment scene, int victim) {
     String host = scene.cluster().id(victim);
     FaultRepair repair = scene.fabric().partition(List.of(host), others(coordinators(scene), host));
@@ -79,16 +82,16 @@ final class NetworkFaults {
   private static ActiveFault oneWay(TestEnvironment scene, int victim, boolean in) {
     String host = scene.cluster().id(victim);
     FaultRepair repair = cut(scene, host, others(coordinators(scene), host), in);
-    return ActiveFault.until(host + (in ? " hears nobody" : " is heard by nobody"), repair::repair);
+    return ActiveFault.until(host + (in ? " cannot receive" : " cannot send"), repair::repair);
   }
 
-  /** Two halves that both reach one in the middle. */
+  /** Splits the coordinators into two halves that can both reach one coordinator in the middle. */
   private static ActiveFault bridge(TestEnvironment scene, RandomGenerator random) {
     List<String> all = VictimPicker.names(scene, VictimPicker.shuffled(scene, random));
     int half = all.size() / 2;
     FaultRepair repair =
         scene.fabric().partition(all.subList(0, half), all.subList(half + 1, all.size()));
-    return ActiveFault.until("all meet " + all.get(half) + " only", repair::repair);
+    return ActiveFault.until("connected only through " + all.get(half), repair::repair);
   }
 
   private static ActiveFault oneLink(TestEnvironment scene, RandomGenerator random) {
@@ -113,10 +116,10 @@ final class NetworkFaults {
     String member = VictimPicker.active(scene, random).id();
     boolean up = random.nextBoolean();
     FaultRepair repair = cut(scene, member, coordinators(scene), !up);
-    return ActiveFault.until(member + (up ? " is not heard" : " hears nobody"), repair::repair);
+    return ActiveFault.until(member + (up ? " cannot send" : " cannot receive"), repair::repair);
   }
 
-  /** What one host is sent, or what it sends. */
+  /** Blocks the host's inbound or outbound traffic to the other hosts. */
   private static FaultRepair cut(
       TestEnvironment scene, String host, List<String> others, boolean in) {
     return FaultRepair.all(

@@ -11,8 +11,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The segment of a stopped coordinator's Raft log to which it was appending: a header of 8 bytes,
- * records (a varint length, so many bytes, a checksum of 4), then zeros.
+ * The open segment of a stopped coordinator's Raft log. It consists of an 8-byte header, the
+ * records, and zero padding. Each record is a varint length, the payload, and a 4-byte checksum.
  */
 final class OpenSegment {
   private static final int HEADER_BYTES = 8;
@@ -26,7 +26,7 @@ final class OpenSegment {
     this.bytes = Files.readAllBytes(file);
   }
 
-  /** Finds it; empty where there is none with a record in it. */
+  /** Finds the open segment. Returns empty if there is none, or if it has no records. */
   static Optional<OpenSegment> in(Path dataDirectory) {
     try (Stream<Path> files = Files.walk(dataDirectory)) {
       Optional<Path> newest =
@@ -47,22 +47,22 @@ final class OpenSegment {
     return Long.parseLong(String.valueOf(file.getFileName()).replaceAll("[^0-9]", ""));
   }
 
-  /** The file's name. */
+  /** Returns the file's name. */
   String name() {
     return String.valueOf(file.getFileName());
   }
 
-  /** Where it is. */
+  /** Returns the file's path. */
   Path file() {
     return file;
   }
 
-  /** Where the first record begins. */
+  /** Returns the offset of the first record. */
   int begin() {
     return HEADER_BYTES;
   }
 
-  /** Where the last whole record ends. */
+  /** Returns the offset at which the last complete record ends. */
   int end() {
     int position = HEADER_BYTES;
     while (position < bytes.length && bytes[position] != 0) {
@@ -87,7 +87,7 @@ final class OpenSegment {
     return -1;
   }
 
-  /** Adds the beginning of a record whose end never reached the disk, as a power cut leaves it. */
+  /** Appends an incomplete record, such as a power failure can leave behind. */
   void tear(int wholeBytes, int writtenBytes) {
     ByteBuffer part = ByteBuffer.allocate(writtenBytes + 1);
     part.put((byte) wholeBytes);
@@ -101,7 +101,7 @@ final class OpenSegment {
     try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
       int written = channel.write(what, position);
       if (written == 0) {
-        throw new IOException("nothing could be written to " + file);
+        throw new IOException("could not write to " + file);
       }
       channel.force(true);
     } catch (IOException e) {

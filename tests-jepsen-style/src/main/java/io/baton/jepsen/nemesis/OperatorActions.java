@@ -8,7 +8,7 @@ import io.baton.proto.v1.UpdateGroupRequest;
 import java.util.List;
 import java.util.random.RandomGenerator;
 
-/** What people and services do in the middle of all that. */
+/** Nemeses that perform ordinary operator and service actions while other faults are active. */
 final class OperatorActions {
   private OperatorActions() {}
 
@@ -37,7 +37,7 @@ final class OperatorActions {
                     .build()));
   }
 
-  /** Its members find their way back by themselves. */
+  /** Deletes and recreates a group. Its members must rejoin on their own. */
   private static ActiveFault recreateGroup(TestEnvironment scene, RandomGenerator random) {
     GroupPlan team = VictimPicker.team(scene, random);
     GroupRecreation recreation = new GroupRecreation(scene, team);
@@ -63,7 +63,7 @@ final class OperatorActions {
     return ActiveFault.until(member.id(), member::ensureRunning);
   }
 
-  /** SIGTERM makes a leader hand on what it has. */
+  /** Stops the leader with SIGTERM, which makes it transfer leadership. */
   private static ActiveFault transfer(TestEnvironment scene, RandomGenerator random) {
     int leader = VictimPicker.leader(scene, random);
     scene.coordinators().terminate(leader);

@@ -23,10 +23,11 @@ import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 
 /**
- * What operators order in the middle of all that: who is active, who may be, and by which rules.
+ * Nemeses that send operator commands while other faults are active. The commands move leases,
+ * drain members, pause failover and change policies.
  */
 final class PolicyActions {
-  /** Where operators move leases by hand. */
+  /** The modes in which an operator can move a lease to a named member. */
   private static final Set<Mode> BY_HAND = Set.of(Mode.MODE_ACTIVE_PASSIVE, Mode.MODE_N_ACTIVE);
 
   private static final Actor ACTOR =
@@ -53,13 +54,16 @@ final class PolicyActions {
     return 500L + random.nextInt(LONGEST_MILLIS);
   }
 
-  /** One of the slots that it serves. */
+  /** Returns a random slot that the member serves, or 0 if it serves none. */
   private static int slot(MemberProcess member, RandomGenerator random) {
     List<Integer> slots = List.copyOf(member.process().serving().keySet());
     return slots.isEmpty() ? 0 : VictimPicker.one(slots, random);
   }
 
-  /** To the best, or to one by name that may have to become a candidate first. */
+  /**
+   * Requests a switchover to the best candidate, or to a named member that may first have to become
+   * a candidate.
+   */
   private static ActiveFault switchover(TestEnvironment scene, RandomGenerator random) {
     MemberProcess from = VictimPicker.active(scene, BY_HAND, random);
     GroupPlan.Seat to = VictimPicker.one(from.team().seats(), random);
@@ -92,8 +96,8 @@ final class PolicyActions {
   }
 
   /**
-   * Where a slot waits for it, or where nothing does; to the best, or to one by name that may be
-   * unhealthy or behind.
+   * Requests a failover, whether or not the slot is waiting for one. The target is the best
+   * candidate, or a named member that may be unhealthy or lagging.
    */
   private static ActiveFault failover(TestEnvironment scene, RandomGenerator random) {
     GroupPlan team = teamThatWaits(scene, GroupPlan::isDecidedByOperator, random);
@@ -111,7 +115,7 @@ final class PolicyActions {
         (stub, id) -> stub.failover(request.setId(id).build()));
   }
 
-  /** Of a group that has used up its flap budget, or of another. */
+  /** Acknowledges a group's failovers, whether or not its flap budget is exhausted. */
   private static ActiveFault acknowledge(TestEnvironment scene, RandomGenerator random) {
     GroupPlan team = teamThatWaits(scene, t -> t.spec().getFailover().getFlapBudget() > 0, random);
     AcknowledgeRequest.Builder request =
@@ -120,7 +124,9 @@ final class PolicyActions {
         scene, team.name(), (stub, id) -> stub.acknowledge(request.setId(id).build()));
   }
 
-  /** In half of all cases one that may wait for such an order, where there is one. */
+  /**
+   * Picks a group. Half of the time, it picks one that matches {@code mayWait}, if there is one.
+   */
   private static GroupPlan teamThatWaits(
       TestEnvironment scene, Predicate<GroupPlan> mayWait, RandomGenerator random) {
     List<GroupPlan> waiting = scene.teams().stream().filter(mayWait).toList();
@@ -141,7 +147,7 @@ final class PolicyActions {
         random);
   }
 
-  /** A member of each group runs there. */
+  /** Drains a host, which affects one member of each group. */
   private static ActiveFault drainHost(TestEnvironment scene, RandomGenerator random) {
     String host = VictimPicker.activeOrOther(scene, random).machine();
     return drain(
@@ -162,7 +168,10 @@ final class PolicyActions {
     return pause(scene, VictimPicker.team(scene, random).name(), random);
   }
 
-  /** In half of all cases it would end by itself. */
+  /**
+   * Pauses a group, or the whole cluster if the name is empty. Half of the pauses have an expiry
+   * time.
+   */
   private static ActiveFault pause(TestEnvironment scene, String group, RandomGenerator random) {
     PauseRequest request =
         PauseRequest.newBuilder()
@@ -179,7 +188,7 @@ final class PolicyActions {
             stub.pause(request.toBuilder().setId(id).clearMillis().setResume(true).build()));
   }
 
-  /** By compare-and-set, as tools do it. */
+  /** Changes a group's policy with a compare-and-set, as a tool would. */
   private static ActiveFault editPolicy(TestEnvironment scene, RandomGenerator random) {
     GroupPlan team = VictimPicker.team(scene, random);
     int lot = random.nextInt(4);

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 
-/** Processes die, freeze and starve. */
+/** Nemeses that kill, freeze and throttle processes. */
 final class ProcessFaults {
   private ProcessFaults() {}
 
@@ -54,13 +54,13 @@ final class ProcessFaults {
     return ActiveFault.until(victim.id(), hold::release);
   }
 
-  /** Two processes take themselves for the same member. */
+  /** Starts a second process with the same member id. */
   private static ActiveFault twin(TestEnvironment scene, MemberProcess original) {
     MemberProcess twin = scene.startTwin(original);
     return ActiveFault.until(original.id() + " on " + twin.host(), twin::end);
   }
 
-  /** A member and a coordinator get a tenth of the time they ask for. */
+  /** Throttles a member and a coordinator, so that each runs only a tenth of the time. */
   private static ActiveFault starve(TestEnvironment scene, RandomGenerator random) {
     MemberProcess member = VictimPicker.active(scene, random);
     int coordinator = VictimPicker.leaderOrOther(scene, random);

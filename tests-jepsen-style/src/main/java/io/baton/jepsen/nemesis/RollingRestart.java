@@ -5,7 +5,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.random.RandomGenerator;
 
-/** Every coordinator is stopped in good order and started again, one after the other. */
+/** A nemesis that gracefully restarts all coordinators, one at a time. */
 final class RollingRestart implements Nemesis {
   private static final Duration PATIENCE = Duration.ofSeconds(8);
 
@@ -32,7 +32,7 @@ final class RollingRestart implements Nemesis {
         scene.coordinators().ensureRunning(next);
         scene.cluster().awaitServing(next, PATIENCE);
       } catch (IllegalStateException hindered) {
-        // Another fault is in the way; what it left is started after the storm.
+        // Another fault interfered. Coordinators that are still down are restarted after the storm.
         scene
             .history()
             .add("note", System.nanoTime(), BackgroundTask.note("rolling-restart", hindered));

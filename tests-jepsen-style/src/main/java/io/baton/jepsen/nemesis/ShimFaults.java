@@ -13,9 +13,12 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.random.RandomGenerator;
 
-/** What a process is told about time and about its disk is not true. */
+/** Nemeses that use the shim library to inject clock and disk faults into a process. */
 final class ShimFaults {
-  /** Each clock within 0.4 % of true time: any two within the drift bound of 1 %. */
+  /**
+   * Keeps each clock within 0.4 % of real time, so that any two clocks stay within the drift bound
+   * of 1 %.
+   */
   private static final double SMALL_DRIFT = 0.004;
 
   private static final long LONGEST_JUMP_SECONDS = TimeUnit.DAYS.toSeconds(2);
@@ -34,12 +37,15 @@ final class ShimFaults {
         new Lie("failing-writes", ShimFaults::failWrites));
   }
 
-  /** Beyond what promise 1 allows: only fences hold. */
+  /**
+   * Returns a nemesis that exceeds the drift bound on which guarantee 1 (at most one active member)
+   * depends. Only fencing is guaranteed with it.
+   */
   static Nemesis wildClocks() {
     return new Lie(Nemeses.BEYOND_THE_BOUND, ShimFaults::wild);
   }
 
-  /** Needs the library that lies. */
+  /** A nemesis that requires the shim library. */
   private record Lie(String name, SimpleNemesis.Action way) implements Nemesis {
     @Override
     public String obstacle(HostFaults hosts) {
@@ -57,7 +63,7 @@ final class ShimFaults {
     return scene
         .hosts()
         .shim(host)
-        .orElseThrow(() -> new IllegalStateException(host + " can't be lied to"));
+        .orElseThrow(() -> new IllegalStateException(host + " has no fault injection shim"));
   }
 
   private static String anyHost(TestEnvironment scene, RandomGenerator random) {
@@ -74,7 +80,7 @@ final class ShimFaults {
         host + " " + seconds + " s", () -> shim(scene, host).wallOffset(Duration.ZERO));
   }
 
-  /** Every host gets a rate of its own, for as long as it lasts. */
+  /** Gives every host's clock a different random rate for the duration of the fault. */
   private static ActiveFault drift(TestEnvironment scene, RandomGenerator random) {
     for (String host : hosts(scene)) {
       shim(scene, host).rate(1 + SMALL_DRIFT * (2 * random.nextDouble() - 1));
@@ -82,7 +88,10 @@ final class ShimFaults {
     return ActiveFault.until("all hosts", () -> hosts(scene).forEach(h -> shim(scene, h).rate(1)));
   }
 
-  /** A slow clock alone does no harm: most renewals come in time all the same. */
+  /**
+   * Slows down an active member's clock and partitions it from the coordinators. A slow clock alone
+   * is harmless, because most renewals still arrive in time.
+   */
   private static ActiveFault wild(TestEnvironment scene, RandomGenerator random) {
     String host = VictimPicker.active(scene, random).id();
     double rate = 0.3 + 0.3 * random.nextDouble();
@@ -90,7 +99,7 @@ final class ShimFaults {
     List<String> all = VictimPicker.names(scene, scene.coordinators().present());
     FaultRepair repair = scene.fabric().partition(List.of(host), all);
     return ActiveFault.until(
-        "%s at %.2f, cut off".formatted(host, rate),
+        "%s at clock rate %.2f, partitioned".formatted(host, rate),
         () -> {
           repair.repair();
           shim(scene, host).rate(1);
@@ -103,11 +112,14 @@ final class ShimFaults {
     return hosts;
   }
 
-  /** Its machine sleeps: the process stands still, and of its clocks only boot time goes on. */
+  /**
+   * Simulates a suspended machine: the process is frozen, and boot time advances while monotonic
+   * time does not.
+   */
   private static ActiveFault suspend(TestEnvironment scene, RandomGenerator random) {
     MemberProcess member = VictimPicker.active(scene, random);
     if (member.process().isHeld()) {
-      throw new IllegalStateException(member.id() + " is frozen already");
+      throw new IllegalStateException(member.id() + " is already frozen");
     }
     ProcessSuspension hold = member.freeze();
     long begun = System.nanoTime();
@@ -123,7 +135,7 @@ final class ShimFaults {
     return ActiveFault.until(member.id(), sleep::close);
   }
 
-  /** A little less, for the time that signals take. */
+  /** Returns the time since {@code nanos}, minus a small allowance for signal delivery. */
   private static Duration since(long nanos) {
     return Duration.ofNanos(System.nanoTime() - nanos - TimeUnit.MILLISECONDS.toNanos(5));
   }

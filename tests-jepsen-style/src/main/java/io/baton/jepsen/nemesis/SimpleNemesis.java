@@ -5,14 +5,14 @@ import io.baton.proto.v1.Mode;
 import java.util.Set;
 import java.util.random.RandomGenerator;
 
-/** A nemesis that needs nothing but a few lines. */
+/** A nemesis that is defined by a name and a function. */
 record SimpleNemesis(String name, Set<Mode> modes, Action action) implements Nemesis {
-  /** One for every mode. */
+  /** Creates a nemesis that applies to all group modes. */
   SimpleNemesis(String name, Action action) {
     this(name, EVERY_MODE, action);
   }
 
-  /** What it does. */
+  /** Injects the fault. */
   interface Action {
     ActiveFault strike(TestEnvironment scene, RandomGenerator random) throws InterruptedException;
   }

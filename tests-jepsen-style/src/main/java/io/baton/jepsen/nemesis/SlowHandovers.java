@@ -77,7 +77,10 @@ final class SlowHandovers {
     }
   }
 
-  /** The stop finishes, or the group's {@code on-demote-deadline} policy applies. */
+  /**
+   * Drains the holder and waits. Either the stop finishes, or the group's {@code
+   * on-demote-deadline} policy applies.
+   */
   private static ActiveFault await(TestEnvironment scene, RandomGenerator random) {
     SlowHolder holder = SlowHolder.draw(scene, random);
     return holder.drain(scene, holder.millis);

@@ -8,11 +8,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
 
 /**
- * What an operator orders, and takes back after a while. In a thread of its own: in the middle of
- * other faults an answer may take long.
+ * Sends an operator command as a fault, and optionally undoes it later. It runs on a background
+ * thread, because a response can take a long time while other faults are active.
  */
 final class TemporaryCommand {
-  /** A request of an operator. */
+  /** An operator's request to the admin API. */
   interface Command extends BiFunction<AdminServiceBlockingStub, RequestId, Object> {}
 
   private static final long PAUSE_MILLIS = 50;
@@ -25,14 +25,17 @@ final class TemporaryCommand {
     this.detail = detail;
   }
 
-  /** One that stands until it is done. */
+  /** Sends a command that is not undone. The fault lasts until the request completes. */
   static ActiveFault inBackground(TestEnvironment scene, String detail, Command command) {
     TemporaryCommand order = new TemporaryCommand(scene, detail);
     BackgroundTask work = BackgroundTask.start("operator", stop -> order.give(command));
     return ActiveFault.settling(detail, work::close);
   }
 
-  /** One that is taken back after so long, or when all else is mended. */
+  /**
+   * Sends a command, and undoes it after {@code millis} or when the storm is over, whichever comes
+   * first.
+   */
   static ActiveFault takenBack(
       TestEnvironment scene, String detail, long millis, Command command, Command... takeBack) {
     TemporaryCommand order = new TemporaryCommand(scene, detail);
@@ -52,7 +55,7 @@ final class TemporaryCommand {
     return ActiveFault.settling("%s for %d ms".formatted(detail, millis), work::close);
   }
 
-  /** Does something else than to send one command. */
+  /** Runs an action that consists of more than a single command. */
   static ActiveFault done(TestEnvironment scene, String detail, Runnable deed) {
     TemporaryCommand order = new TemporaryCommand(scene, detail);
     BackgroundTask work = BackgroundTask.start("operator", stop -> order.attempt(deed));

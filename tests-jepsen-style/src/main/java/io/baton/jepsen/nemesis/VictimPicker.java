@@ -12,68 +12,68 @@ import java.util.Random;
 import java.util.Set;
 import java.util.random.RandomGenerator;
 
-/** Draws victims. */
+/** Picks random targets for faults. */
 final class VictimPicker {
   private VictimPicker() {}
 
-  /** Any coordinator. */
+  /** Returns a random coordinator. */
   static int coordinator(TestEnvironment scene, RandomGenerator random) {
     return one(scene.coordinators().present(), random);
   }
 
-  /** The leader; any where nobody leads. */
+  /** Returns the leader, or a random coordinator if there is no leader. */
   static int leader(TestEnvironment scene, RandomGenerator random) {
     CoordinatorSet all = scene.coordinators();
     int leader = all.leader().orElse(-1);
     return all.present().contains(leader) ? leader : coordinator(scene, random);
   }
 
-  /** One that does not lead. */
+  /** Returns a random follower. */
   static int follower(TestEnvironment scene, RandomGenerator random) {
     int leader = leader(scene, random);
     return one(scene.coordinators().present().stream().filter(i -> i != leader).toList(), random);
   }
 
-  /** The leader in half of all cases. */
+  /** Returns the leader half of the time, and a random coordinator otherwise. */
   static int leaderOrOther(TestEnvironment scene, RandomGenerator random) {
     return random.nextBoolean() ? leader(scene, random) : coordinator(scene, random);
   }
 
   /**
-   * The leader in half of all cases, and one that runs.
+   * Picks a coordinator like {@link #leaderOrOther}, and requires it to be running.
    *
-   * @throws IllegalStateException it does not: something else has struck it
+   * @throws IllegalStateException if another fault has already stopped the coordinator
    */
   static int running(TestEnvironment scene, RandomGenerator random) {
     int victim = leaderOrOther(scene, random);
     if (!scene.cluster().isRunning(victim)) {
-      throw new IllegalStateException(scene.cluster().id(victim) + " is dead already");
+      throw new IllegalStateException(scene.cluster().id(victim) + " is not running");
     }
     return victim;
   }
 
-  /** Any member that runs, or any. */
+  /** Returns a random running member, or any member if none is running. */
   static MemberProcess member(TestEnvironment scene, RandomGenerator random) {
     List<MemberProcess> running =
         scene.members().stream().filter(MemberProcess::isRunning).toList();
     return one(running.isEmpty() ? scene.members() : running, random);
   }
 
-  /** An active member; any where there is none. */
+  /** Returns a random active member, or another member if none is active. */
   static MemberProcess active(TestEnvironment scene, RandomGenerator random) {
     List<MemberProcess> active = scene.members().stream().filter(MemberProcess::isActive).toList();
     return active.isEmpty() ? member(scene, random) : one(active, random);
   }
 
-  /** An active member in half of all cases. */
+  /** Returns an active member half of the time, and a random member otherwise. */
   static MemberProcess activeOrOther(TestEnvironment scene, RandomGenerator random) {
     return random.nextBoolean() ? active(scene, random) : member(scene, random);
   }
 
   /**
-   * An active member of a group of one of these modes.
+   * Returns a random active member of a group that has one of the given modes.
    *
-   * @throws IllegalStateException there is none
+   * @throws IllegalStateException if there is no such member
    */
   static MemberProcess active(TestEnvironment scene, Set<Mode> modes, RandomGenerator random) {
     List<MemberProcess> active =
@@ -81,24 +81,24 @@ final class VictimPicker {
             .filter(member -> modes.contains(member.team().mode()) && member.isActive())
             .toList();
     if (active.isEmpty()) {
-      throw new IllegalStateException("nobody is active");
+      throw new IllegalStateException("no member is active");
     }
     return one(active, random);
   }
 
-  /** Any group. */
+  /** Returns a random group. */
   static GroupPlan team(TestEnvironment scene, RandomGenerator random) {
     return one(scene.teams(), random);
   }
 
-  /** All coordinators in some order. */
+  /** Returns all coordinators in random order. */
   static List<Integer> shuffled(TestEnvironment scene, RandomGenerator random) {
     List<Integer> all = new ArrayList<>(scene.coordinators().present());
     Collections.shuffle(all, new Random(random.nextLong()));
     return all;
   }
 
-  /** Host names of coordinators. */
+  /** Returns the host names of the given coordinators. */
   static List<String> names(TestEnvironment scene, List<Integer> coordinators) {
     return coordinators.stream().map(scene.cluster()::id).toList();
   }

@@ -1,4 +1,4 @@
-/** Kinds of faults, each a small class with a name. */
+/** The nemeses, each of which injects one kind of fault. */
 @NullMarked
 package io.baton.jepsen.nemesis;
 

@@ -3,13 +3,13 @@ package io.baton.jepsen.net;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 
-/** Takes back one fault, and no other; a second time it does nothing. Any thread. */
+/** Undoes one fault without affecting others. Further calls have no effect. Thread-safe. */
 @FunctionalInterface
 public interface FaultRepair {
-  /** Returns when the fault is over. */
+  /** Undoes the fault, and returns when it is no longer in effect. */
   void repair();
 
-  /** Does that once. */
+  /** Returns a repair that runs the action at most once. */
   static FaultRepair once(Runnable action) {
     AtomicBoolean done = new AtomicBoolean();
     return () -> {
@@ -19,7 +19,7 @@ public interface FaultRepair {
     };
   }
 
-  /** All of these, one after the other. */
+  /** Returns a repair that runs the given repairs in order. */
   static FaultRepair all(List<FaultRepair> repairs) {
     List<FaultRepair> each = List.copyOf(repairs);
     return () -> each.forEach(FaultRepair::repair);

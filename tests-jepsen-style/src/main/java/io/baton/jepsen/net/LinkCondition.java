@@ -3,9 +3,12 @@ package io.baton.jepsen.net;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 
-/** What one direction of a {@link ProxyLink} suffers. Set by any thread, read by the event loop. */
+/**
+ * The current faults of one direction of a {@link ProxyLink}. Any thread may set them, and the
+ * event loop reads them.
+ */
 final class LinkCondition {
-  /** What TCP waits before it sends a lost segment again, at the least. */
+  /** TCP's minimum retransmission timeout. */
   private static final long RETRANSMISSION_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
 
   private static final int MOST_RETRANSMISSIONS = 3;
@@ -24,7 +27,10 @@ final class LinkCondition {
     lossPercent = percent;
   }
 
-  /** How long the next piece takes: the delay, and the retransmissions of what was lost of it. */
+  /**
+   * Returns the delay for the next chunk: the configured delay, plus the time for any simulated
+   * retransmissions.
+   */
   long waitNanos() {
     long wait = delayNanos;
     long again = RETRANSMISSION_NANOS;

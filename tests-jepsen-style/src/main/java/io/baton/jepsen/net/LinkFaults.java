@@ -1,18 +1,19 @@
 package io.baton.jepsen.net;
 
 /**
- * What a {@link ProxyLink} suffers.
+ * The faults of a {@link ProxyLink}.
  *
- * @param cutThere whether it swallows what goes towards its target
- * @param cutBack whether it swallows what comes from there
- * @param delayMillis for which it holds back every piece, each way
- * @param lossPercent the share of the pieces that is lost and sent again, each way
+ * @param cutThere whether traffic to the target is blocked
+ * @param cutBack whether traffic from the target is blocked
+ * @param delayMillis the delay of each chunk, in both directions
+ * @param lossPercent the percentage of chunks that are delayed as if lost and retransmitted, in
+ *     both directions
  */
 public record LinkFaults(boolean cutThere, boolean cutBack, long delayMillis, int lossPercent) {
-  /** A link that is well. */
+  /** A link without faults. */
   public static final LinkFaults NONE = new LinkFaults(false, false, 0, 0);
 
-  /** Both at once. */
+  /** Returns the combination of these faults and the given ones. */
   LinkFaults and(LinkFaults other) {
     return new LinkFaults(
         cutThere || other.cutThere,

@@ -15,11 +15,13 @@ import java.util.Map;
 import java.util.Objects;
 
 /**
- * A network of Linux network namespaces, one a host, joined by a bridge in the namespace of this
- * process; iptables drops what is cut or lost, a token bucket slows a host's sending.
+ * A test network with one Linux network namespace per host, connected by a bridge in this process's
+ * namespace. Partitions and packet loss use iptables, and a token bucket filter slows down a host's
+ * outbound traffic.
  *
- * <p>This process must be alone in its network and mount namespaces, and root in them ({@code
- * unshare --net --mount}, as {@code scripts/torture} does): then everything made here goes with it.
+ * <p>This process must run as root in its own network and mount namespaces ({@code unshare --net
+ * --mount}, as in {@code scripts/torture}). Everything that this class creates then disappears when
+ * the process exits.
  */
 public final class NamespaceNetwork implements TestNetwork {
   private static final String BRIDGE = "10.77.0.1";
@@ -33,9 +35,9 @@ public final class NamespaceNetwork implements TestNetwork {
   private long healed;
 
   /**
-   * Without a host yet.
+   * Creates a network with no hosts.
    *
-   * @param directory for the file of names
+   * @param directory the directory for the hosts file
    */
   public NamespaceNetwork(Path directory) {
     this.names = directory.toAbsolutePath().resolve("hosts");
@@ -45,7 +47,10 @@ public final class NamespaceNetwork implements TestNetwork {
     run("ip", "link", "set", "br0", "up");
   }
 
-  /** Whether this process may make them and has the tools; else why not. */
+  /**
+   * Returns why namespaces cannot be used, such as a missing permission or tool, or an empty string
+   * if they can.
+   */
   public static String obstacle() {
     for (List<String> probe :
         List.of(
@@ -195,7 +200,10 @@ public final class NamespaceNetwork implements TestNetwork {
     return rules(host, rules);
   }
 
-  /** Sockets of others can't be ended from here; they are told that their peer is not there. */
+  /**
+   * Rejects incoming TCP packets with a reset, because this process cannot close the sockets of
+   * other processes.
+   */
   @Override
   public synchronized FaultRepair reset(String host) {
     return rules(
@@ -222,13 +230,19 @@ public final class NamespaceNetwork implements TestNetwork {
         .toList();
   }
 
-  /** Equal rules are as many as were added: each repair takes one of them. */
+  /**
+   * Adds iptables rules. Identical rules can be added several times, and each repair deletes one
+   * copy.
+   */
   private FaultRepair rules(String host, List<List<String>> rules) {
     rules.forEach(rule -> iptables(host, "-A", rule));
     return until(host, () -> rules.forEach(rule -> iptables(host, "-D", rule)));
   }
 
-  /** Unless everything was healed since, or the host is gone. */
+  /**
+   * Returns a repair that does nothing if the network has been healed or the host has been removed
+   * in the meantime.
+   */
   private FaultRepair until(String host, Runnable repair) {
     long mine = healed;
     return FaultRepair.once(
@@ -278,11 +292,11 @@ public final class NamespaceNetwork implements TestNetwork {
       throw new UncheckedIOException(e);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      throw new IllegalStateException("interrupted at " + String.join(" ", command), e);
+      throw new IllegalStateException("interrupted while running " + String.join(" ", command), e);
     }
   }
 
-  /** Nothing to do: it goes with this process. */
+  /** Does nothing, because the namespaces disappear when this process exits. */
   @Override
   public void close() {}
 }

@@ -12,10 +12,11 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One direction of one connection through a {@link ProxyLink}: what is read at one end waits for
- * its time, and is written at the other. Lives on the links' one event loop.
+ * One direction of a connection through a {@link ProxyLink}. Data that is read from one channel is
+ * queued until it is due, and then written to the other channel. Runs on the links' shared event
+ * loop.
  */
-@SuppressWarnings("FutureReturnValueIgnored") // What a channel comes to is told to its listeners.
+@SuppressWarnings("FutureReturnValueIgnored") // Channel listeners handle the outcomes.
 final class Pipe extends ChannelInboundHandlerAdapter {
   private static final int WAITING_BYTES = 256 * 1024;
 
@@ -36,7 +37,7 @@ final class Pipe extends ChannelInboundHandlerAdapter {
     this.lastDueNanos = System.nanoTime();
   }
 
-  /** What is read from now on goes there. */
+  /** Sets the channel that data is forwarded to. */
   void connect(Channel target) {
     to = target;
     flow();
@@ -45,7 +46,7 @@ final class Pipe extends ChannelInboundHandlerAdapter {
   @Override
   public void channelRead(ChannelHandlerContext context, Object message) {
     ByteBuf bytes = (ByteBuf) message;
-    // Bytes keep their order, whatever each would have to wait.
+    // A chunk is never due before the previous one, so that the byte order is preserved.
     lastDueNanos = later(lastDueNanos, System.nanoTime() + condition.waitNanos());
     waiting.add(new Piece(bytes, lastDueNanos));
     waitingBytes += bytes.readableBytes();
@@ -68,7 +69,7 @@ final class Pipe extends ChannelInboundHandlerAdapter {
     context.close();
   }
 
-  /** Writes what is due and may pass. */
+  /** Writes all chunks that are due, unless this direction is cut. */
   void flow() {
     Channel target = to;
     if (target == null || condition.isCut()) {
@@ -103,7 +104,7 @@ final class Pipe extends ChannelInboundHandlerAdapter {
     }
   }
 
-  /** Forgets what has not got across. */
+  /** Discards all queued data. */
   void drop() {
     waiting.forEach(piece -> ReferenceCountUtil.release(piece.bytes()));
     waiting.clear();

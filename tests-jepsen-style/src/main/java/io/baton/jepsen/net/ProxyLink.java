@@ -23,16 +23,16 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A TCP proxy on the loopback interface, in front of one port: what one process takes for another.
+ * A TCP proxy for one target port, which injects network faults between two processes.
  *
- * <p>A direction that is cut is a black hole: connections stay open, and no byte that was sent
- * after {@link #suffer} returned gets across before it is mended; then everything does, late, as
- * after TCP's own retransmissions. While any direction is cut, new connections are taken and lead
- * nowhere. A lossy one holds pieces back as retransmissions would.
+ * <p>A direction that is cut acts as a black hole. Connections stay open, but no byte that is sent
+ * after {@link #suffer} returns is delivered until the cut is repaired. All queued data is then
+ * delivered late, as it would be after TCP retransmissions. While either direction is cut, new
+ * connections are accepted but not forwarded. A lossy link delays chunks as retransmissions would.
  *
  * <p>Thread-safe. All links of a process share one event loop.
  */
-@SuppressWarnings("FutureReturnValueIgnored") // What a channel comes to is told to its listeners.
+@SuppressWarnings("FutureReturnValueIgnored") // Channel listeners handle the outcomes.
 public final class ProxyLink implements AutoCloseable {
   private static final int CONNECT_MILLIS = 2_000;
   private static final EventLoopGroup LOOP =
@@ -50,13 +50,16 @@ public final class ProxyLink implements AutoCloseable {
     this.server = listen(listen);
   }
 
-  /** A link from that port of the loopback interface (0: a free one) to another. */
+  /**
+   * Opens a link between two ports of the loopback interface. If {@code port} is 0, a free port is
+   * chosen.
+   */
   public static ProxyLink open(int port, int target) throws IOException {
     InetAddress loopback = InetAddress.getLoopbackAddress();
     return open(new InetSocketAddress(loopback, port), new InetSocketAddress(loopback, target));
   }
 
-  /** A link from one address to another. */
+  /** Opens a link from one address to another. */
   public static ProxyLink open(InetSocketAddress listen, InetSocketAddress target)
       throws IOException {
     return new ProxyLink(listen, target);
@@ -73,7 +76,7 @@ public final class ProxyLink implements AutoCloseable {
             .bind(address)
             .awaitUninterruptibly();
     if (!bound.isSuccess()) {
-      throw new IOException("can't listen at " + address, bound.cause());
+      throw new IOException("cannot listen on " + address, bound.cause());
     }
     return bound.channel();
   }
@@ -98,27 +101,24 @@ public final class ProxyLink implements AutoCloseable {
     };
   }
 
-  /** Where it listens. */
+  /** Returns the port that the link listens on. */
   public int port() {
     return ((InetSocketAddress) server.localAddress()).getPort();
   }
 
-  /**
-   * Suffers that from now on, in place of what it suffered so far; what waited gets across first
-   * where it may.
-   */
+  /** Replaces the link's faults. Queued data is delivered first if the new faults allow it. */
   public void suffer(LinkFaults trouble) {
     there.set(trouble.cutThere(), trouble.delayMillis(), trouble.lossPercent());
     back.set(trouble.cutBack(), trouble.delayMillis(), trouble.lossPercent());
     onLoop(() -> connections.forEach(Connection::flow));
   }
 
-  /** Ends every connection with a reset. */
+  /** Resets all connections. */
   public void reset() {
     onLoop(() -> List.copyOf(connections).forEach(Connection::reset));
   }
 
-  /** Returns when the loop has finished what it was at, and this. */
+  /** Runs the action on the event loop, after any pending work, and waits for it. */
   private static void onLoop(Runnable action) {
     LOOP.submit(action).syncUninterruptibly();
   }
@@ -129,7 +129,10 @@ public final class ProxyLink implements AutoCloseable {
     reset();
   }
 
-  /** Two channels and the pipes between them; on the event loop. */
+  /**
+   * A proxied connection, which consists of two channels and the pipes between them. Runs on the
+   * event loop.
+   */
   private final class Connection {
     private final SocketChannel near;
     private final Pipe up;
@@ -142,7 +145,7 @@ public final class ProxyLink implements AutoCloseable {
       near.pipeline().addLast(up);
     }
 
-    /** A handshake takes both directions. */
+    /** Connects to the target unless the link is cut. A TCP handshake needs both directions. */
     void connect() {
       if (far != null || there.isCut() || back.isCut()) {
         return;

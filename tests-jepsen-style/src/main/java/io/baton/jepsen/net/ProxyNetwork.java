@@ -16,10 +16,10 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Function;
 
 /**
- * A network of {@link ProxyLink}s on the loopback interface, for any user. Every process has a file
- * of host names of its own, in which each coordinator is the address of a link that leads there: so
- * all use the same names and ports, and each pair has its own link. Linux only: elsewhere most of
- * 127.0.0.0/8 is nobody's address.
+ * A test network of {@link ProxyLink}s on the loopback interface, which needs no privileges. Each
+ * process has its own hosts file, in which every coordinator's name resolves to a link to that
+ * coordinator. All processes therefore use the same names and ports, and each pair of hosts has its
+ * own link. Linux only, because other systems do not route most of 127.0.0.0/8.
  */
 public final class ProxyNetwork implements TestNetwork {
   private static final long SLOW_MILLIS = 150;
@@ -34,7 +34,10 @@ public final class ProxyNetwork implements TestNetwork {
     }
   }
 
-  /** What is wrong, for as long as it is. Not a record: two that do the same are two. */
+  /**
+   * An active fault. This is not a record, because two faults with the same effect must remain
+   * distinct.
+   */
   private static final class Disturbance {
     private final Function<Pair, LinkFaults> effect;
 
@@ -53,9 +56,9 @@ public final class ProxyNetwork implements TestNetwork {
   private int numbers;
 
   /**
-   * Without a host yet.
+   * Creates a network with no hosts.
    *
-   * @param directory for the files of names
+   * @param directory the directory for the hosts files
    */
   public ProxyNetwork(Path directory) {
     this.directory = directory.toAbsolutePath();
@@ -109,7 +112,10 @@ public final class ProxyNetwork implements TestNetwork {
     return ports.subList(0, 1);
   }
 
-  /** Coordinators ask each other by the API before there is a Raft group. */
+  /**
+   * Returns the API and Raft ports. Coordinators contact each other through the API before the Raft
+   * group exists.
+   */
   private List<Integer> peerPorts() {
     return List.of(ports.get(0), ports.get(2));
   }
@@ -133,7 +139,7 @@ public final class ProxyNetwork implements TestNetwork {
     return "127." + network + "." + number(from) + "." + number(to);
   }
 
-  /** Where a coordinator really listens. */
+  /** Returns the address that the coordinator itself listens on. */
   private String own(String coordinator) {
     return "127." + network + ".0." + number(coordinator);
   }
@@ -142,7 +148,7 @@ public final class ProxyNetwork implements TestNetwork {
     return Objects.requireNonNull(coordinators.getOrDefault(host, agents.get(host)), host);
   }
 
-  /** What each process reads whenever it looks up a name. */
+  /** Rewrites the hosts files, which each process reads whenever it resolves a name. */
   private void writeNames() {
     coordinators.keySet().forEach(this::writeNames);
     agents.keySet().forEach(this::writeNames);
@@ -221,7 +227,7 @@ public final class ProxyNetwork implements TestNetwork {
     links.keySet().forEach(this::trouble);
   }
 
-  /** Lets the links of a pair suffer what all faults together do to it. */
+  /** Applies the combined effect of all active faults to the links of a pair. */
   private void trouble(Pair pair) {
     LinkFaults all = LinkFaults.NONE;
     for (Disturbance fault : faults) {

@@ -5,47 +5,50 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A network of hosts, each for one process, and what can be wrong with it. Coordinators reach each
- * other, agents reach coordinators. The harness reaches all of them at any time.
+ * A network of test hosts that supports fault injection. Each host runs one process. Coordinators
+ * can reach each other, and agents can reach coordinators. The harness can always reach every host.
  *
- * <p>Faults add up, each until its repair or {@link #heal}; one of a host that is gone is none.
- * Thread-safe; every method returns when what it says is so.
+ * <p>Faults are cumulative, and each lasts until it is repaired or {@link #heal} is called. A fault
+ * on a removed host has no effect. Every method returns once its change is in effect. Thread-safe.
  */
 public interface TestNetwork extends AutoCloseable {
-  /** What it is made of, in a few words. */
+  /** Returns a short description of the implementation. */
   String kind();
 
-  /** A host for the coordinator of that name; the same each time. */
+  /** Returns the location of the named coordinator, creating its host on the first call. */
   ProcessLocation coordinator(String host);
 
-  /** A host for the agent of that name; the same each time. */
+  /** Returns the location of the named agent, creating its host on the first call. */
   ProcessLocation agent(String host);
 
-  /** That host is gone for good. */
+  /** Removes a host permanently. */
   void remove(String host);
 
-  /** Where the harness listens, as the hosts know it. */
+  /** Returns the address at which the hosts reach the harness. */
   String harnessHost();
 
-  /** Nothing that {@code from} sends reaches {@code to}. */
+  /** Blocks all traffic from {@code from} to {@code to}. */
   FaultRepair cut(String from, String to);
 
-  /** Everything to and from that host takes long. */
+  /** Slows down the host's traffic. */
   FaultRepair slow(String host);
 
-  /** That share of what that host sends and gets is lost, and sent again. */
+  /**
+   * Drops the given percentage of the host's inbound and outbound packets, which are then
+   * retransmitted.
+   */
   FaultRepair lose(String host, int percent);
 
   /**
-   * Every connection of that host ends with a reset: at once, or until the repair as soon as
-   * something comes by it.
+   * Resets all of the host's connections. Depending on the implementation, this happens
+   * immediately, or whenever a connection receives data before the repair.
    */
   FaultRepair reset(String host);
 
-  /** No host is cut off, slow or lossy any more. */
+  /** Clears all faults. */
   void heal();
 
-  /** Nothing either way between any of these and any of those. */
+  /** Blocks all traffic between the two sets of hosts, in both directions. */
   default FaultRepair partition(List<String> these, List<String> those) {
     List<FaultRepair> repairs = new ArrayList<>();
     for (String one : these) {
@@ -57,7 +60,7 @@ public interface TestNetwork extends AutoCloseable {
     return FaultRepair.all(repairs);
   }
 
-  /** Ends the network; the processes in it are gone by then. */
+  /** Closes the network. Its processes must have exited. */
   @Override
   void close();
 }

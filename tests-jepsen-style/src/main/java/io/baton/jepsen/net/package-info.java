@@ -1,4 +1,7 @@
-/** Faults of the network between processes, made by proxies on the loopback interface. */
+/**
+ * Injects network faults between processes, with network namespaces or with proxies on the loopback
+ * interface.
+ */
 @NullMarked
 package io.baton.jepsen.net;
 

@@ -1,10 +1,10 @@
 package io.baton.jepsen.report;
 
 /**
- * A stretch of time in a {@link Lane}; nanoseconds since the run began.
+ * A time interval in a {@link Lane}. Times are nanoseconds since the start of the run.
  *
- * @param label short, such as {@code epoch 1234}; shown where there is room, may be empty
- * @param tooltip more, for who points at it; may be empty
+ * @param label a short text such as {@code epoch 1234}, which is shown if it fits; may be empty
+ * @param tooltip the text to show on hover; may be empty
  */
 public record Bar(long fromNanos, long untilNanos, BarKind kind, String label, String tooltip) {
   public Bar {

@@ -1,26 +1,27 @@
 package io.baton.jepsen.report;
 
 /**
- * What somebody was during a {@link Bar}. Where bars of one lane overlap, the later of these lies
- * on top. The first three are thin, without a label; the others are as high as the lane.
+ * The state that a {@link Bar} represents. If bars in a lane overlap, the kind that is declared
+ * later is drawn on top. The first three kinds are drawn thin and without a label. The others fill
+ * the lane's height.
  */
 public enum BarKind {
-  /** A process that is up. */
+  /** The process is running. */
   RUNNING,
-  /** A member that would take a lease. */
+  /** The member is ready for a lease. */
   WAITING,
-  /** Requests are answered. */
+  /** Requests are being served. */
   AVAILABLE,
-  /** A coordinator that leads. */
+  /** The coordinator is the leader. */
   LEADER,
-  /** A member with a lease. */
+  /** The member holds a lease. */
   ACTIVE,
-  /** Between two roles, such as while a callback runs. */
+  /** The member is changing its role, for example while a callback runs. */
   CHANGING,
-  /** Requests are not answered. */
+  /** Requests are not being served. */
   UNAVAILABLE,
-  /** A process that is stopped, and does not know it. */
+  /** The process is frozen. */
   FROZEN,
-  /** A process that is gone. */
+  /** The process has exited. */
   DOWN
 }

@@ -1,31 +1,30 @@
 package io.baton.jepsen.report;
 
 /**
- * One promise, and whether it held.
+ * The result of one checker.
  *
- * @param what was looked at, in words
- * @param count how often, in units that {@code what} names; a check that looked at nothing proves
- *     nothing
- * @param details for people; may be empty
+ * @param what describes the items that were checked
+ * @param count the number of items that were checked; a check of no items proves nothing
+ * @param details additional text for the report; may be empty
  */
 public record CheckSummary(String name, String what, long count, Verdict verdict, String details) {
   /**
-   * What a checker says that was asked to look; it has failed, too, where it looked too seldom:
-   * then its silence proves nothing.
+   * Returns the result of a checker that ran. The check also fails if it covered too few items,
+   * because the absence of violations then proves nothing.
    *
-   * @param least how often it must have looked; at least once
-   * @param violations how many it found
+   * @param least the minimum number of items; values below 1 count as 1
+   * @param violations the number of violations found
    */
   public static CheckSummary judged(
       String name, String what, long count, long least, int violations) {
     boolean enough = count >= Math.max(1, least);
     String details =
-        violations > 0 ? violations + " violations" : enough ? "" : "too few to prove anything";
+        violations > 0 ? violations + " violations" : enough ? "" : "too few items were checked";
     Verdict verdict = violations == 0 && enough ? Verdict.PASSED : Verdict.FAILED;
     return new CheckSummary(name, what, count, verdict, details);
   }
 
-  /** One that was not asked to look. */
+  /** Returns the result of a checker that did not run. */
   public static CheckSummary skipped(String name, String what) {
     return new CheckSummary(name, what, 0, Verdict.SKIPPED, "");
   }

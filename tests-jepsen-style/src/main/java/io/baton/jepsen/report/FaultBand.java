@@ -1,10 +1,10 @@
 package io.baton.jepsen.report;
 
 /**
- * A fault, while it lasted; nanoseconds since the run began.
+ * The time interval of a fault, in nanoseconds since the start of the run.
  *
- * @param fault its kind, by which faults are counted and coloured, such as {@code isolate}
- * @param detail whom it hit and how much, such as {@code n2}; may be empty
+ * @param fault the kind of fault, such as {@code isolate}, by which faults are counted and coloured
+ * @param detail the fault's target and severity, such as {@code n2}; may be empty
  */
 public record FaultBand(String fault, String detail, long fromNanos, long untilNanos) {
   public FaultBand {

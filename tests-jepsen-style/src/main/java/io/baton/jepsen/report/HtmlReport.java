@@ -8,9 +8,9 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /**
- * Renders a {@link Timeline} as one page that needs nothing beside it, no network either. The page
- * is a template among the resources; all text of the run goes into it as JSON, which its script
- * shows as text, never as HTML. Stateless.
+ * Renders a {@link Timeline} as a self-contained HTML page that needs no other files and no
+ * network. The template is a class path resource. All text from the run is embedded as JSON, which
+ * the page's script displays as text and never as HTML. Stateless.
  */
 public final class HtmlReport {
   private static final List<String> SCRIPTS =
@@ -18,10 +18,10 @@ public final class HtmlReport {
 
   private HtmlReport() {}
 
-  /** The page; to be written as UTF-8. */
+  /** Returns the page, which must be written as UTF-8. */
   public static String render(Timeline timeline) {
     String scripts = SCRIPTS.stream().map(HtmlReport::resource).collect(Collectors.joining("\n"));
-    // The data come last, so that nothing in them is taken for a place to fill.
+    // Insert the data last, so that nothing in it is mistaken for a placeholder.
     return resource("report.html")
         .replace("{{style}}", resource("report.css"))
         .replace("{{script}}", scripts)
@@ -31,7 +31,7 @@ public final class HtmlReport {
   private static String resource(String name) {
     try (InputStream in = HtmlReport.class.getResourceAsStream(name)) {
       if (in == null) {
-        throw new IllegalStateException("no resource " + name);
+        throw new IllegalStateException("missing resource " + name);
       }
       return new String(in.readAllBytes(), StandardCharsets.UTF_8);
     } catch (IOException e) {

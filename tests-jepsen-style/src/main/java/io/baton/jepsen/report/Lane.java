@@ -3,11 +3,11 @@ package io.baton.jepsen.report;
 import java.util.List;
 
 /**
- * A row of the picture.
+ * A row of the timeline chart.
  *
- * @param group heading above this lane and its neighbours of the same group, such as {@code agents
- *     of g-1}
- * @param bars in any order; they may overlap
+ * @param group the heading that is shown above adjacent lanes of the same group, such as {@code
+ *     agents of g-1}
+ * @param bars the bars, in any order; they may overlap
  */
 public record Lane(String name, String group, List<Bar> bars) {
   public Lane {

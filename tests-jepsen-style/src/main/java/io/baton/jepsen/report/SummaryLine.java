@@ -1,4 +1,4 @@
 package io.baton.jepsen.report;
 
-/** A line of the summary, such as {@code seed}, {@code 4711}. */
+/** A name and a value in the report's summary, such as {@code seed} and {@code 4711}. */
 public record SummaryLine(String name, String value) {}

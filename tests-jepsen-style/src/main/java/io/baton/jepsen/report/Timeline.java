@@ -3,10 +3,10 @@ package io.baton.jepsen.report;
 import java.util.List;
 
 /**
- * A run under faults, over time. Immutable.
+ * The data of a fault injection run that the report displays. Immutable.
  *
- * @param summary in the order in which it is to be read
- * @param lanes from top to bottom; those of one group stand together
+ * @param summary the summary lines, in display order
+ * @param lanes the lanes from top to bottom; lanes of one group must be adjacent
  */
 public record Timeline(
     String title,
@@ -26,8 +26,9 @@ public record Timeline(
   }
 
   /**
-   * Failed if a check failed or there is a mark; skipped if nothing failed and nothing passed
-   * either, since a run that judged nothing must not look well.
+   * Returns the overall verdict. It is FAILED if a check failed or there is a violation mark. It is
+   * SKIPPED if no check passed or failed, so that a run that checked nothing does not appear
+   * successful.
    */
   public Verdict verdict() {
     if (!marks.isEmpty() || said(Verdict.FAILED)) {
@@ -43,7 +44,7 @@ public record Timeline(
   static void requireOrder(long fromNanos, long untilNanos) {
     if (untilNanos < fromNanos) {
       throw new IllegalArgumentException(
-          "ends before it begins: from " + fromNanos + " ns until " + untilNanos + " ns");
+          "interval ends before it starts: from " + fromNanos + " ns until " + untilNanos + " ns");
     }
   }
 }

@@ -6,7 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** A {@link Timeline} as the page's script reads it. Pure. */
+/** Converts a {@link Timeline} to the JSON that the report's script reads. */
 final class TimelineJson {
   private TimelineJson() {}
 
@@ -40,7 +40,7 @@ final class TimelineJson {
         "bars", lane.bars().stream().map(TimelineJson::bar).toList());
   }
 
-  /** A list, since there are many of them: from, until, kind, label, tooltip. */
+  /** Encodes a bar as a list to save space: from, until, kind, label, tooltip. */
   private static Object bar(Bar bar) {
     return List.of(
         bar.fromNanos(), bar.untilNanos(), bar.kind().name(), bar.label(), bar.tooltip());
@@ -62,7 +62,7 @@ final class TimelineJson {
         "until", mark.untilNanos());
   }
 
-  /** Names and values by turns; keeps their order. */
+  /** Builds an ordered map from alternating names and values. */
   private static Map<String, Object> object(Object... namesAndValues) {
     Map<String, Object> object = new LinkedHashMap<>();
     for (int i = 0; i < namesAndValues.length; i += 2) {

@@ -1,11 +1,11 @@
 package io.baton.jepsen.report;
 
-/** What a judge said. */
+/** The outcome of a check. */
 public enum Verdict {
-  /** It looked, and all was well. */
+  /** The check ran and found no violation. */
   PASSED,
-  /** A promise was broken. */
+  /** The check found a violation, or covered too few items. */
   FAILED,
-  /** It did not look, or could not tell. */
+  /** The check did not run, or was inconclusive. */
   SKIPPED
 }

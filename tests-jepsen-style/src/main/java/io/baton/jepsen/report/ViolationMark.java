@@ -1,11 +1,11 @@
 package io.baton.jepsen.report;
 
 /**
- * A violation, where it happened; nanoseconds since the run began.
+ * Marks a violation on the timeline. Times are nanoseconds since the start of the run.
  *
- * @param checker whose finding it is: a {@link CheckSummary}'s name
- * @param text what is wrong, in words
- * @param untilNanos as {@code atNanos} where it is about an instant
+ * @param checker the name of the {@link CheckSummary} whose checker found the violation
+ * @param text a description of the violation
+ * @param untilNanos the end of the violation; equal to {@code atNanos} if it has no duration
  */
 public record ViolationMark(String checker, String text, long atNanos, long untilNanos) {
   public ViolationMark {

@@ -1,4 +1,4 @@
-/** What a run under faults looked like: a model of it, and one page of HTML to read it on. */
+/** The model of a fault injection run's report, and its rendering as a single HTML page. */
 @NullMarked
 package io.baton.jepsen.report;
 

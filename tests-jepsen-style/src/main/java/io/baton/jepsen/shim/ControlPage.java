@@ -11,8 +11,9 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 
 /**
- * The words of memory that {@code shim.c} shares with this process, little-endian, by their offset
- * in bytes; {@code struct control} there. Any thread; each access is volatile.
+ * The memory page that this process shares with {@code shim.c}, where it is {@code struct control}.
+ * It holds little-endian 64-bit words, and the constants are their byte offsets. Every access is
+ * volatile, so any thread may use it.
  */
 final class ControlPage {
   static final int SEQUENCE = 8;
@@ -51,7 +52,7 @@ final class ControlPage {
     this.page = page;
   }
 
-  /** A new file, all 0. */
+  /** Creates a new control file that is filled with zeros. */
   static ControlPage create(Path file) {
     try (FileChannel channel =
         FileChannel.open(
@@ -61,11 +62,11 @@ final class ControlPage {
             StandardOpenOption.WRITE)) {
       return new ControlPage(channel.map(FileChannel.MapMode.READ_WRITE, 0, BYTES));
     } catch (IOException e) {
-      throw new UncheckedIOException("no control file at " + file, e);
+      throw new UncheckedIOException("cannot create the control file " + file, e);
     }
   }
 
-  /** From now on a process may load it: writes {@code BATSHIM1}. */
+  /** Writes the magic value {@code BATSHIM1}, after which a process may load the page. */
   void declareSound() {
     set(MAGIC, 0x314d494853544142L);
   }

@@ -1,8 +1,8 @@
 package io.baton.jepsen.shim;
 
-/** How a call to a disk fails. */
+/** The error with which an injected disk failure is reported. */
 public enum DiskError {
-  /** The disk is broken. */
+  /** An I/O error. */
   EIO(5),
   /** The disk is full. */
   ENOSPC(28);

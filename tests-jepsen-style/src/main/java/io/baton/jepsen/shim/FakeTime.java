@@ -4,13 +4,13 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * What a process's monotonic clock says at each moment in truth: pieces of constant rate, one after
- * the other. Pure; not thread-safe.
+ * Maps real time to a process's manipulated monotonic clock, as a sequence of segments that each
+ * have a constant rate. Not thread-safe.
  */
 final class FakeTime {
   /**
-   * From {@code real} on the clock says {@code fake} and what has passed since, times the rate.
-   * Computed as {@code shim.c} does it, to the last nanosecond.
+   * A segment in which the clock reads {@code fake} at time {@code real}, and advances at the given
+   * rate. The computation matches {@code shim.c} to the nanosecond.
    */
   record TimeSegment(long real, long fake, double rate) {
     long fakeAt(long now) {
@@ -30,20 +30,23 @@ final class FakeTime {
     return pieces.get(pieces.size() - 1);
   }
 
-  /** Changes the rate, and lets the clock step by so many nanoseconds besides. */
+  /** Starts a new segment with the given rate, and steps the clock by {@code stepNanos}. */
   TimeSegment change(long now, double rate, long stepNanos) {
     pieces.add(new TimeSegment(now, last().fakeAt(now) + stepNanos, rate));
     return last();
   }
 
-  /** When the clock said that; where it did so twice, the later time. */
+  /**
+   * Returns the real time at which the clock had the given value. If it had that value twice,
+   * returns the later time.
+   */
   long realAt(long fake) {
     int i = pieces.size() - 1;
     while (i > 0 && pieces.get(i).fake() > fake) {
       i--;
     }
     long real = pieces.get(i).realAt(fake);
-    // In the gap that a step left: the moment of the step.
+    // If a step skipped the value, return the time of the step.
     return i + 1 < pieces.size() ? Math.min(real, pieces.get(i + 1).real()) : real;
   }
 }

@@ -10,30 +10,36 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The library that lies to a process, built for this machine. Immutable; any number of processes
- * may use it, each with a {@link ShimControl} of its own.
+ * The {@code LD_PRELOAD} library that injects clock and disk faults into a process, compiled for
+ * this machine. Any number of processes can use it, each with its own {@link ShimControl}.
+ * Immutable.
  *
- * @param library the shared object
+ * @param library the path of the shared object
  */
 public record Shim(Path library) {
   private static final Path SOURCE = Path.of("src", "main", "native", "shim.c");
 
   /**
-   * Compiles the library. Blocks while the compiler runs, for about a second.
+   * Compiles the library, which takes about a second.
    *
-   * @param directory where the library is put
-   * @throws ShimUnavailableException this isn't Linux on 64 bits, or there is no C compiler or no
-   *     source, or the directory's name doesn't suit LD_PRELOAD
+   * @param directory the output directory
+   * @throws ShimUnavailableException if the system is not 64-bit Linux, the C compiler or the
+   *     source is missing, or the directory's path cannot be used in LD_PRELOAD
    */
   public static Shim build(Path directory) throws ShimUnavailableException {
     requireSystem();
     Path source =
         source()
             .orElseThrow(
-                () -> new ShimUnavailableException(SOURCE + " is not above these classes"));
+                () ->
+                    new ShimUnavailableException(
+                        "cannot find "
+                            + SOURCE
+                            + " in any parent directory of the compiled classes"));
     Path library = directory.toAbsolutePath().resolve("libbaton-shim.so");
     if (library.toString().matches(".*[ :].*")) {
-      throw new ShimUnavailableException("LD_PRELOAD takes no space or colon in " + library);
+      throw new ShimUnavailableException(
+          "LD_PRELOAD does not allow spaces or colons in a path: " + library);
     }
     Path log = directory.resolve("libbaton-shim.log");
     for (String compiler : List.of("gcc", "cc", "clang")) {
@@ -43,18 +49,19 @@ public record Shim(Path library) {
       }
       if (status.isPresent()) {
         throw new ShimUnavailableException(
-            compiler + " does not compile " + source + "; it says why in " + log);
+            compiler + " failed to compile " + source + "; see " + log);
       }
     }
-    throw new ShimUnavailableException("no C compiler here (gcc)");
+    throw new ShimUnavailableException("no C compiler found (tried gcc, cc and clang)");
   }
 
   /**
-   * A handle on one process to be, and its control file.
+   * Creates the control file and the handle for a process that has not been started yet.
    *
-   * @param control the file, not there yet; it must outlive the process
-   * @param disk whose files may fail, with all below it; null: no disk ever fails
-   * @throws java.io.UncheckedIOException the file can't be made
+   * @param control the path of the control file, which must not exist yet and must outlive the
+   *     process
+   * @param disk the directory tree to which disk faults apply, or null for no disk faults
+   * @throws java.io.UncheckedIOException if the file cannot be created
    */
   public ShimControl control(Path control, @Nullable Path disk) {
     return new ShimControl(library, control.toAbsolutePath(), disk);
@@ -65,7 +72,7 @@ public record Shim(Path library) {
     String machine = System.getProperty("os.arch").toLowerCase(Locale.ROOT);
     if (!system.equals("Linux") || !List.of("amd64", "aarch64").contains(machine)) {
       throw new ShimUnavailableException(
-          "needs Linux on amd64 or aarch64, and this is " + system + " on " + machine);
+          "requires Linux on amd64 or aarch64, but this is " + system + " on " + machine);
     }
   }
 
@@ -74,7 +81,7 @@ public record Shim(Path library) {
         compiler, "-O2", "-shared", "-fPIC", "-o", library.toString(), source.toString(), "-ldl");
   }
 
-  /** The exit status; empty if there is no such program. */
+  /** Runs the command and returns its exit code, or empty if the program does not exist. */
   private static Optional<Integer> run(Path log, List<String> command) {
     try {
       Process process =
@@ -91,7 +98,10 @@ public record Shim(Path library) {
     }
   }
 
-  /** The classes are run from the checkout that they were built in, as classes or as a jar. */
+  /**
+   * Searches the parent directories of the compiled classes or jar for the source. This assumes
+   * that they run from the checkout in which they were built.
+   */
   private static Optional<Path> source() {
     try {
       Path place = Path.of(Shim.class.getProtectionDomain().getCodeSource().getLocation().toURI());

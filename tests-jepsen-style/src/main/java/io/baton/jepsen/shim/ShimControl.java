@@ -9,15 +9,15 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What one process is told about time and disk; works from the next call that it makes. Its clocks
- * go on from one life of the process to the next, as a machine's do. Any thread.
+ * Controls the clock and disk faults of one process. A change takes effect with the process's next
+ * call, and waits that are in progress adapt to a clock change within 200 ms. The clocks keep
+ * running across restarts of the process, like those of a machine. Thread-safe.
  *
- * <p>Time in truth is this process's own {@link System#nanoTime}, so this one must not be lied to,
- * and the other must be in the same time namespace. Waits follow a change of clocks after 200 ms at
- * most.
+ * <p>Real time is this JVM's {@link System#nanoTime}. This JVM must therefore not run with the
+ * shim, and the target process must be in the same time namespace.
  */
 public final class ShimControl {
-  /** Instead of a number of errors: each call fails until told otherwise. */
+  /** An error count that makes every call fail until the count is changed. */
   public static final long ALWAYS = -1;
 
   private static final double SLOWEST = 0.3;
@@ -40,7 +40,7 @@ public final class ShimControl {
     page.declareSound();
   }
 
-  /** To be added to the environment of the process; its children are lied to as well. */
+  /** Returns the environment variables to add to the process. Its children inherit the faults. */
   public Map<String, String> environment() {
     return environment;
   }
@@ -48,68 +48,71 @@ public final class ShimControl {
   // ------------------------------------------------------------------ clocks
 
   /**
-   * Lets the monotonic clocks run at that rate from now on, without a step: {@link
-   * System#nanoTime}, boot time, {@code /proc/uptime} and all waits. The wall clock keeps its rate.
+   * Sets the rate of the monotonic clocks without stepping them. This affects {@link
+   * System#nanoTime}, boot time, {@code /proc/uptime} and all waits, but not the wall clock.
    *
-   * @throws IllegalArgumentException it is not within 0.3 and 3
+   * @throws IllegalArgumentException if the rate is not between 0.3 and 3
    */
   public synchronized void rate(double rate) {
     if (!(rate >= SLOWEST && rate <= FASTEST)) {
-      throw new IllegalArgumentException("a rate of 0.3 to 3, not " + rate);
+      throw new IllegalArgumentException(
+          "the clock rate must be between 0.3 and 3, but is " + rate);
     }
     changeClocks(rate, 0, 0);
   }
 
-  /** The rate in force. */
+  /** Returns the current clock rate. */
   public synchronized double rate() {
     return time.last().rate();
   }
 
   /**
-   * Lets monotonic time and boot time step ahead alike: a leap that no suspension explains.
+   * Steps monotonic time and boot time forward by the same amount, which does not look like a
+   * suspension.
    *
-   * @throws IllegalArgumentException it is negative
+   * @throws IllegalArgumentException if the length is negative
    */
   public synchronized void leap(Duration length) {
     changeClocks(rate(), notNegative(length), 0);
   }
 
   /**
-   * Lets boot time and {@code /proc/uptime} step ahead of monotonic time, as if the machine had
-   * been suspended for so long just now. In truth no time has passed: see {@link #slept}.
+   * Steps boot time and {@code /proc/uptime} ahead of monotonic time, as if the machine had just
+   * been suspended for that long. No real time passes. Use {@link #slept} for a process that was
+   * really stopped.
    *
-   * @throws IllegalArgumentException it is negative
+   * @throws IllegalArgumentException if the length is negative
    */
   public synchronized void suspended(Duration length) {
     changeClocks(rate(), 0, notNegative(length));
   }
 
   /**
-   * Takes a length back from monotonic time and leaves it in boot time: a stopped process finds,
-   * once it goes on, that the machine was suspended meanwhile. To be called between its SIGSTOP and
-   * its SIGCONT, with less than the time since SIGSTOP as the process counts it; otherwise its
-   * monotonic clock goes back.
+   * Steps monotonic time back and leaves boot time unchanged, so that a stopped process concludes
+   * on resuming that the machine was suspended. Call this between SIGSTOP and SIGCONT. The length
+   * must be less than the time since SIGSTOP on the process's clock, or the process sees its
+   * monotonic clock go backwards.
    *
-   * @throws IllegalArgumentException it is negative
+   * @throws IllegalArgumentException if the length is negative
    */
   public synchronized void slept(Duration length) {
     changeClocks(rate(), -notNegative(length), length.toNanos());
   }
 
-  /** How far the wall clock is ahead of the true one; negative: behind. Steps at once. */
+  /** Steps the wall clock to the given offset from real time. A negative offset puts it behind. */
   public synchronized void wallOffset(Duration ahead) {
     long nanos = ahead.toNanos();
     write(() -> page.set(ControlPage.WALL_AHEAD, nanos));
   }
 
-  /** What {@link System#nanoTime} says in the process now. */
+  /** Returns the current {@link System#nanoTime} value of the target process. */
   public synchronized long processNanos() {
     return time.last().fakeAt(System.nanoTime());
   }
 
   /**
-   * When the process's {@link System#nanoTime} said that, by the true one: to compare what
-   * different processes have noted. In a gap that a step left it is the moment of the step.
+   * Converts a {@link System#nanoTime} value of the target process to real time, so that times from
+   * different processes can be compared. If a step skipped the value, returns the time of the step.
    */
   public synchronized long trueNanos(long processNanos) {
     return time.realAt(processNanos);
@@ -126,7 +129,10 @@ public final class ShimControl {
         });
   }
 
-  /** Readers wait while the sequence is odd, and the time of a change is read while they do. */
+  /**
+   * Applies a change under the sequence lock. Readers wait while the sequence is odd, and the time
+   * of the change is read within that window.
+   */
   private void write(Runnable change) {
     page.set(ControlPage.SEQUENCE, page.get(ControlPage.SEQUENCE) + 1);
     try {
@@ -139,19 +145,19 @@ public final class ShimControl {
   // ------------------------------------------------------------------ disk
 
   /**
-   * Lets each fsync, fdatasync and sync_file_range wait so long, of true time, before it is done.
-   * Those that wait already go by the newest delay: a shorter one ends them.
+   * Delays each fsync, fdatasync and sync_file_range call by the given real time. The new delay
+   * also applies to calls that are already waiting, so a shorter delay can release them.
    *
-   * @throws IllegalArgumentException it is negative
+   * @throws IllegalArgumentException if the delay is negative
    */
   public void fsyncDelay(Duration delay) {
     page.set(ControlPage.FSYNC_DELAY, notNegative(delay));
   }
 
   /**
-   * Lets the next fsyncs fail with EIO, undone.
+   * Makes the next fsync calls fail with EIO without syncing.
    *
-   * @param count how many, {@link #ALWAYS}, or 0 for none any more
+   * @param count the number of calls to fail, {@link #ALWAYS}, or 0 to stop failing
    */
   public void failFsyncs(long count) {
     page.set(ControlPage.FSYNC_ERRNO, DiskError.EIO.errno());
@@ -159,42 +165,45 @@ public final class ShimControl {
   }
 
   /**
-   * Lets the next calls that would write, truncate or allocate fail, undone.
+   * Makes the next write, truncate and allocate calls fail without any effect.
    *
-   * @param count how many, {@link #ALWAYS}, or 0 for none any more
+   * @param count the number of calls to fail, {@link #ALWAYS}, or 0 to stop failing
    */
   public void failWrites(DiskError error, long count) {
     page.set(ControlPage.WRITE_ERRNO, error.errno());
     page.set(ControlPage.WRITE_ERRORS, count);
   }
 
-  /** Lets no call write more than so many bytes, which POSIX allows; 0: any number. */
+  /**
+   * Limits the number of bytes that each call writes, as POSIX allows. A value of 0 removes the
+   * limit.
+   */
   public void shortWrites(int mostBytes) {
     page.set(ControlPage.WRITE_MOST, mostBytes);
   }
 
   /**
-   * What the process is told to be free on its disk; nothing is filled.
+   * Sets the free disk space that is reported to the process. The disk is not actually filled.
    *
-   * @throws IllegalArgumentException it is negative
+   * @throws IllegalArgumentException if the value is negative
    */
   public void freeSpace(long bytes) {
     if (bytes < 0) {
-      throw new IllegalArgumentException(bytes + " free bytes");
+      throw new IllegalArgumentException("free space must not be negative: " + bytes + " bytes");
     }
     page.set(ControlPage.FREE_BYTES, bytes);
   }
 
-  /** Tells the process the truth about its disk's free bytes again. */
+  /** Reports the real free disk space to the process again. */
   public void trueFreeSpace() {
     page.set(ControlPage.FREE_BYTES, THE_TRUTH);
   }
 
-  // ------------------------------------------------------------------ all of it
+  // ------------------------------------------------------------------ reset and counters
 
   /**
-   * Ends all faults. Clocks run at the true rate from now on, but what the monotonic ones have
-   * gained or lost stays: they never go back. The wall clock is set right.
+   * Clears all faults, and corrects the wall clock. The monotonic clocks return to the real rate
+   * but keep their accumulated offset, because they must never go backwards.
    */
   public synchronized void reset() {
     rate(1);
@@ -206,7 +215,7 @@ public final class ShimControl {
     trueFreeSpace();
   }
 
-  /** What was really done to the process. */
+  /** Returns the counters of the faults that were actually injected. */
   public ShimCounters counters() {
     return new ShimCounters(
         page.get(ControlPage.PID),
@@ -222,17 +231,17 @@ public final class ShimControl {
 
   private static long notNegative(Duration length) {
     if (length.isNegative()) {
-      throw new IllegalArgumentException("a negative length of time: " + length);
+      throw new IllegalArgumentException("duration must not be negative: " + length);
     }
     return length.toNanos();
   }
 
-  /** The library sees files by their real names. */
+  /** Resolves symbolic links, because the library compares real paths. */
   private static Path real(Path directory) {
     try {
       return directory.toRealPath();
     } catch (IOException e) {
-      throw new UncheckedIOException("no directory " + directory, e);
+      throw new UncheckedIOException("cannot resolve the directory " + directory, e);
     }
   }
 }

@@ -1,18 +1,19 @@
 package io.baton.jepsen.shim;
 
 /**
- * What was really done to the process since its control file exists, over all its lives: a fault
- * that hit nothing proves nothing.
+ * Counts the faults that were actually injected since the control file was created, across restarts
+ * of the process. Tests check these counters, because a fault that affected no call proves nothing.
  *
- * @param pid of the process that loaded the library last; 0 before any did
- * @param fsyncs that were asked for below the disk's directory, with whatever end
- * @param fsyncsDelayed that had to wait first
- * @param fsyncsFailed that were not done, and got an error
- * @param writesFailed that were not done, and got an error
- * @param writesCut that wrote less than they were given
- * @param spaceAnswers how often it was told a wrong number of free bytes
- * @param waits that had an end by a clock of this library, at whatever rate
- * @param uptimeReads how often it read {@code /proc/uptime}
+ * @param pid the process that most recently loaded the library, or 0 if none has
+ * @param fsyncs the number of fsync calls on files in the disk's directory, regardless of their
+ *     result
+ * @param fsyncsDelayed the number of fsync calls that were delayed
+ * @param fsyncsFailed the number of fsync calls that were made to fail
+ * @param writesFailed the number of writes that were made to fail
+ * @param writesCut the number of writes that were shortened
+ * @param spaceAnswers the number of times that fake free space was reported
+ * @param waits the number of timed waits on a clock that the library controls, at any rate
+ * @param uptimeReads the number of reads of {@code /proc/uptime}
  */
 public record ShimCounters(
     long pid,

@@ -1,6 +1,9 @@
 package io.baton.jepsen.shim;
 
-/** There can be no {@link Shim} here; the message says why, for a report. */
+/**
+ * Thrown if the {@link Shim} cannot be built on this machine. The message gives the reason for the
+ * report.
+ */
 public final class ShimUnavailableException extends Exception {
   ShimUnavailableException(String reason) {
     super(reason);

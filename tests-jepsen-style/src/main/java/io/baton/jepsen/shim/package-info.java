@@ -1,7 +1,6 @@
 /**
- * Lies to one process about time and disk, while it runs: clocks that run too fast, disks that
- * fail. The lies are told by a library that is loaded into the process, {@code
- * src/main/native/shim.c}.
+ * Injects clock and disk faults into a running process, through a library that is preloaded into
+ * it. The library's source is {@code src/main/native/shim.c}.
  */
 @NullMarked
 package io.baton.jepsen.shim;

@@ -7,9 +7,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** What every checker has found. One thread. */
+/** Collects the violations that the checkers find. Not thread-safe. */
 final class CheckerFindings {
-  /** Something that must not be; nanoseconds since the run began. */
+  /** A violation, with its time in nanoseconds since the start of the run. */
   record Breach(String checker, String text, long at) {}
 
   private static final int MOST_OF_A_KIND = 50;
@@ -27,7 +27,7 @@ final class CheckerFindings {
     wrong.forEach(text -> add(checker, text, System.nanoTime()));
   }
 
-  /** Adds what a list has grown by since it was last given here. */
+  /** Adds the entries that were appended to the named list since the previous call. */
   void addNew(String checker, String list, List<String> all) {
     int before = told.getOrDefault(list, 0);
     add(checker, all.subList(before, all.size()));
@@ -42,7 +42,7 @@ final class CheckerFindings {
     }
   }
 
-  /** How many a checker has found. */
+  /** Returns the number of violations that the checker has found. */
   int count(String checker) {
     return counts.getOrDefault(checker, 0);
   }

@@ -6,9 +6,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Every fault that was done. One thread. */
+/** Records every injected fault. Not thread-safe. */
 final class FaultLog {
-  /** A fault, in nanoseconds since the run began. */
+  /** A fault, with its times in nanoseconds since the start of the run. */
   record LoggedFault(String name, String detail, long from, long until) {}
 
   private static final int OFTEN = 3;
@@ -16,22 +16,27 @@ final class FaultLog {
   private final HistoryFile history;
   private final List<LoggedFault> faults = new ArrayList<>();
   private final Map<String, Integer> counts = new TreeMap<>();
-  private final Map<String, Integer> hindered = new TreeMap<>();
+  private final Map<String, Integer> failedAttempts = new TreeMap<>();
 
   FaultLog(HistoryFile history) {
     this.history = history;
   }
 
-  /** It could not strike whom it had drawn. */
+  /** Records that a nemesis could not inject its fault into the target that it picked. */
   void hindered(String name) {
-    hindered.merge(name, 1, Integer::sum);
+    failedAttempts.merge(name, 1, Integer::sum);
   }
 
-  /** Kinds that were drawn several times and could never strike, in words. */
+  /** Describes each nemesis that was selected several times but never injected a fault. */
   List<String> inVain() {
-    return hindered.entrySet().stream()
+    return failedAttempts.entrySet().stream()
         .filter(kind -> kind.getValue() >= OFTEN && !counts.containsKey(kind.getKey()))
-        .map(kind -> kind.getKey() + " was drawn " + kind.getValue() + " times and never struck")
+        .map(
+            kind ->
+                kind.getKey()
+                    + " was selected "
+                    + kind.getValue()
+                    + " times but never injected a fault")
         .toList();
   }
 
@@ -49,12 +54,12 @@ final class FaultLog {
     return List.copyOf(faults);
   }
 
-  /** How many of all kinds. */
+  /** Returns the total number of faults. */
   long count() {
     return counts.values().stream().mapToLong(n -> n).sum();
   }
 
-  /** How many of each kind. */
+  /** Returns the number of faults for each nemesis. */
   Map<String, Integer> counts() {
     return new TreeMap<>(counts);
   }

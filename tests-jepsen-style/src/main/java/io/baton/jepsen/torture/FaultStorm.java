@@ -12,29 +12,29 @@ import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A few faults, one after the other and at the same time: when each begins and how long it lasts is
- * drawn before the first one does. One thread.
+ * A storm: a short period with several faults, which may overlap. The start and duration of every
+ * fault are chosen at random before the storm begins. Not thread-safe.
  */
 final class FaultStorm {
   private static final int FEWEST_FAULTS = 2;
   private static final int MOST_FAULTS = 6;
   private static final long MILLI = TimeUnit.MILLISECONDS.toNanos(1);
 
-  /** A fault of the plan: milliseconds from the beginning of the storm. */
+  /** A planned fault, with its times in milliseconds since the start of the storm. */
   private record Planned(Nemesis nemesis, long fromMillis, long untilMillis, long seed) {}
 
-  /** A fault that has begun. */
+  /** A fault that has been injected. */
   private record Begun(Planned planned, ActiveFault stroke, long nanos) {}
 
   private final List<Planned> plan = new ArrayList<>();
   private final List<Begun> begun = new ArrayList<>();
   private final List<Begun> settling = new ArrayList<>();
-  private final List<String> words = new ArrayList<>();
+  private final List<String> descriptions = new ArrayList<>();
   private final TestEnvironment scene;
   private final FaultLog log;
   private long beginNanos;
 
-  /** Draws a storm of these kinds. */
+  /** Plans a random storm with the given nemeses. */
   FaultStorm(
       TestEnvironment scene,
       FaultLog log,
@@ -53,7 +53,10 @@ final class FaultStorm {
     plan.sort(Comparator.comparingLong(Planned::fromMillis));
   }
 
-  /** Blocks until the last fault is over. */
+  /**
+   * Runs the storm, and blocks until its last fault has ended. Background faults may still be
+   * running (see {@link #settle}).
+   */
   void rage() throws InterruptedException {
     beginNanos = System.nanoTime();
     for (Planned next : plan) {
@@ -64,14 +67,14 @@ final class FaultStorm {
     endUntil(Long.MAX_VALUE);
   }
 
-  /** When everything is mended: blocks until nothing of it is left to do. */
+  /** Waits for the background faults to finish. Call this after the environment has been healed. */
   void settle() {
     settling.forEach(this::end);
   }
 
-  /** What it was made of. */
+  /** Describes the faults that were injected. */
   String words() {
-    return String.join(", ", words);
+    return String.join(", ", descriptions);
   }
 
   private void begin(Planned next) throws InterruptedException {
@@ -79,7 +82,7 @@ final class FaultStorm {
     try {
       ActiveFault stroke = next.nemesis.strike(scene, new SplittableRandom(next.seed));
       Begun fault = new Begun(next, stroke, nanos);
-      words.add(next.nemesis.name() + " (" + stroke.detail() + ")");
+      descriptions.add(next.nemesis.name() + " (" + stroke.detail() + ")");
       log.begun(next.nemesis.name(), stroke.detail(), nanos);
       switch (stroke.extent()) {
         case MOMENT -> end(fault);
@@ -87,7 +90,7 @@ final class FaultStorm {
         case UNTIL_SETTLED -> settling.add(fault);
       }
     } catch (IllegalStateException | UncheckedIOException hindered) {
-      // Its victim is a victim of something else already.
+      // Another fault is already affecting the target.
       log.hindered(next.nemesis.name());
       scene
           .history()
@@ -98,7 +101,7 @@ final class FaultStorm {
     }
   }
 
-  /** Ends what ends before that time, each at its own. */
+  /** Ends each fault that is due to end by the given time, at its planned time. */
   private void endUntil(long millis) throws InterruptedException {
     begun.sort(Comparator.comparingLong(fault -> fault.planned.untilMillis));
     while (!begun.isEmpty() && begun.get(0).planned.untilMillis <= millis) {

@@ -5,8 +5,8 @@ import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 
 /**
- * What a signal to this process means: the run is told to end, has some seconds to take its
- * processes, networks and files with it, and there is no verdict.
+ * A shutdown hook that interrupts the run when this process receives a signal. The run then has a
+ * few seconds to clean up its processes, networks and files, and produces no verdict.
  */
 final class InterruptHandler {
   private static final long PATIENCE_SECONDS = 20;
@@ -21,7 +21,7 @@ final class InterruptHandler {
     this.folder = folder;
   }
 
-  /** From now on, of the calling thread, until it is closed. */
+  /** Installs the hook for the calling thread, until the handler is closed. */
   static InterruptHandler reportedTo(PrintStream out, Path folder) {
     InterruptHandler interruption = new InterruptHandler(out, folder);
     Runtime.getRuntime().addShutdownHook(interruption.hook);
@@ -29,7 +29,7 @@ final class InterruptHandler {
   }
 
   private void interrupt() {
-    out.println("interrupted: there is no verdict; what happened so far is in " + folder);
+    out.println("interrupted without a verdict; the results so far are in " + folder);
     run.interrupt();
     try {
       run.join(TimeUnit.SECONDS.toMillis(PATIENCE_SECONDS));
@@ -38,12 +38,12 @@ final class InterruptHandler {
     }
   }
 
-  /** Signals mean again what they did. */
+  /** Removes the hook. */
   void close() {
     try {
       Runtime.getRuntime().removeShutdownHook(hook);
     } catch (IllegalStateException already) {
-      // It is what ends this run.
+      // The JVM is already shutting down, and the hook is what stopped this run.
     }
   }
 }

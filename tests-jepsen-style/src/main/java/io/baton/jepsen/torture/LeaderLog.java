@@ -15,11 +15,14 @@ import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Asks every coordinator again and again who leads, and keeps what the newest term says. A thread
- * of its own; any thread may look.
+ * Polls every coordinator for the current leader, and records the leader of each term. Polling runs
+ * on its own thread. Any thread may read the log.
  */
 final class LeaderLog implements AutoCloseable {
-  /** When a term's leader was first heard of, in nanoseconds since the run began. */
+  /**
+   * A term and its leader, with the time at which it was first observed, in nanoseconds since the
+   * start of the run.
+   */
   record Reign(long term, String leader, long from) {}
 
   private static final int PATIENCE_MILLIS = 400;
@@ -37,7 +40,7 @@ final class LeaderLog implements AutoCloseable {
     thread.start();
   }
 
-  /** By term. */
+  /** Returns the observed terms in ascending order. */
   synchronized List<Reign> reigns() {
     return new ArrayList<>(reigns.values());
   }

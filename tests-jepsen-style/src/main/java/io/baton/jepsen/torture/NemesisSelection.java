@@ -10,16 +10,16 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * The kinds of faults of a run. Storms are drawn from these: the same seed draws the same storms
- * only where the same can strike.
+ * The nemeses from which a run's storms are generated. A seed reproduces the same storms only if
+ * the same nemeses are available.
  *
- * @param skipped those that are wanted and can't strike here, and why
+ * @param skipped the requested nemeses that are unavailable, each with the reason
  */
 record NemesisSelection(List<Nemesis> nemeses, List<String> skipped) {
   /**
-   * Of these names those that can strike on such hosts, in groups of such modes.
+   * Selects the named nemeses that can run on the given hosts and apply to the given modes.
    *
-   * @param names empty: all that leave clocks within the bound
+   * @param names the requested nemeses, or empty for all that keep clocks within the drift bound
    */
   static NemesisSelection of(Set<String> names, HostFaults hosts, List<Mode> modes) {
     List<Nemesis> able = new ArrayList<>();
@@ -39,7 +39,7 @@ record NemesisSelection(List<Nemesis> nemeses, List<String> skipped) {
 
   private static String obstacle(Nemesis nemesis, HostFaults hosts, List<Mode> modes) {
     return Collections.disjoint(nemesis.modes(), modes)
-        ? "nothing for it to do in groups of this mode"
+        ? "does not apply to groups of this mode"
         : nemesis.obstacle(hosts);
   }
 }

@@ -12,16 +12,16 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Whether a process takes more and more of anything. Looked at while all is calm: each has bounds,
- * and one that lives long must not grow. One thread.
+ * Checks the processes for resource leaks between storms. Each resource has a fixed limit, and the
+ * usage of a long-lived process must not keep growing. Not thread-safe.
  */
 final class ResourceLeakChecker {
   /**
-   * Of one kind of process.
+   * The limits for one kind of process.
    *
-   * @param threads for longer than a burst; the largest burst of a coordinator that was seen had
-   *     288
-   * @param burst at any time
+   * @param threads the limit on the sustained thread count
+   * @param burst the limit on the thread count at any time; the largest burst observed in a
+   *     coordinator was 288 threads
    */
   private record Limits(int threads, int burst, int descriptors, long megabytes) {}
 
@@ -29,14 +29,20 @@ final class ResourceLeakChecker {
   private static final Limits MEMBER = new Limits(80, 80, 200, 350);
   private static final long DISK_MEGABYTES = 120;
 
-  /** Of all coordinators; one that is killed while it loads a library may leave that once. */
+  /**
+   * The limit for all coordinators together. A coordinator that is killed while it loads a native
+   * library may leave one copy behind.
+   */
   private static final long TEMPORARY_MEGABYTES = 60;
 
   private static final int MORE_THREADS = 40;
   private static final int MORE_DESCRIPTORS = 100;
   private static final long YOUTH_NANOS = TimeUnit.MINUTES.toNanos(3);
 
-  /** The most that a process took in its first minutes: threads and connections come by and by. */
+  /**
+   * The peak usage of a process in its first minutes, during which it gradually creates threads and
+   * connections.
+   */
   private record Youth(long bornNanos, int threads, int descriptors) {
     Youth with(ProcessUsage usage) {
       return new Youth(
@@ -57,18 +63,18 @@ final class ResourceLeakChecker {
     this.scene = scene;
   }
 
-  /** How often a process was looked at. */
+  /** Returns the number of usage samples that were taken. */
   long looks() {
     return looks;
   }
 
-  /** The most that any coordinator took, in words. */
+  /** Describes the peak usage of any coordinator. */
   String most() {
     return "%d threads, %d descriptors, %d MB resident, %d MB on disk"
         .formatted(most.threads(), most.descriptors(), most.residentMegabytes(), mostDisk);
   }
 
-  /** What is too much now, in words. */
+  /** Samples all processes, and describes each limit that is exceeded. */
   List<String> look() {
     List<String> wrong = new ArrayList<>();
     for (int i : scene.coordinators().present()) {
@@ -83,7 +89,7 @@ final class ResourceLeakChecker {
               Math.max(most.descriptors(), usage.descriptors()));
       mostDisk = Math.max(mostDisk, disk);
       if (disk > DISK_MEGABYTES) {
-        wrong.add(id + " has " + disk + " MB on its disk");
+        wrong.add(id + " uses " + disk + " MB of disk space");
       }
     }
     long temporary = TemporaryDirectories.size(scene.cluster().temporaryDirectory()) >> 20;
@@ -109,9 +115,9 @@ final class ResourceLeakChecker {
     if (time - youth.bornNanos < YOUTH_NANOS) {
       youths.put(pid, youth.with(now));
     } else if (now.threads() > youth.threads + MORE_THREADS) {
-      wrong.add(threads(who, now, pid) + ", and had " + youth.threads);
+      wrong.add(threads(who, now, pid) + ", up from " + youth.threads);
     } else if (now.descriptors() > youth.descriptors + MORE_DESCRIPTORS) {
-      wrong.add(who + " has " + now.descriptors() + " descriptors, and had " + youth.descriptors);
+      wrong.add(who + " has " + now.descriptors() + " descriptors, up from " + youth.descriptors);
     }
     if (tooMany(now.threads(), bounds, pid, time)) {
       wrong.add(threads(who, now, pid));
@@ -120,7 +126,7 @@ final class ResourceLeakChecker {
       wrong.add(who + " has " + now.descriptors() + " descriptors");
     }
     if (now.residentMegabytes() > bounds.megabytes) {
-      wrong.add(who + " takes " + now.residentMegabytes() + " MB of memory");
+      wrong.add(who + " uses " + now.residentMegabytes() + " MB of memory");
     }
     return now;
   }

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/** A run in words and figures. Pure. */
+/** Builds the check results and summary lines of a run's report. Performs no I/O. */
 final class ResultSummary {
   private static final String NOT_MEASURED = "not measured without --workload exclusion";
 
@@ -20,7 +20,7 @@ final class ResultSummary {
     this.outcome = outcome;
   }
 
-  /** What every checker looked at, and what it says. */
+  /** Returns the result of every checker. */
   List<CheckSummary> checks() {
     boolean exclusion = outcome.options().has(Workload.EXCLUSION);
     boolean linear = outcome.options().has(Workload.LINEARIZABILITY);
@@ -30,20 +30,25 @@ final class ResultSummary {
     return List.of(
         exclusion && weak
             ? CheckSummary.skipped(
-                TortureRun.EXCLUSION, "clocks were beyond the bound: only the fence is judged")
+                TortureRun.EXCLUSION, "clocks exceeded the drift bound, so only fencing is checked")
             : check(
                 exclusion,
                 TortureRun.EXCLUSION,
-                "times that a member was sure of its lease, by its own clock",
+                "times that a member found its lease valid on its own clock",
                 outcome.beliefs().count(),
                 storms),
         check(
             exclusion, TortureRun.FENCE, "leases under which a database was written", tenures(), 1),
-        check(true, TortureRun.CALLBACKS, "leases whose callbacks came in order", activations(), 1),
+        check(
+            true,
+            TortureRun.CALLBACKS,
+            "leases whose callback order was checked",
+            activations(),
+            1),
         check(
             linear,
             TortureRun.LINEARIZABILITY,
-            "operations of clients judged",
+            "client operations checked",
             outcome.loads().judged(),
             storms),
         check(
@@ -52,7 +57,7 @@ final class ResultSummary {
             "reads pinned to one coordinator",
             outcome.loads().reads(),
             storms),
-        check(watch, TortureRun.EPOCHS, "grants in history", outcome.deliveries().grants(), 1),
+        check(watch, TortureRun.EPOCHS, "grants in the history", outcome.deliveries().grants(), 1),
         check(
             watch,
             TortureRun.WATCH,
@@ -62,26 +67,26 @@ final class ResultSummary {
         check(
             watch,
             TortureRun.POLICY,
-            "grants and revocations that history tells",
+            "grants and revocations in the history",
             outcome.policy().judged(),
             1),
         check(
             watch,
             TortureRun.STOPS,
-            "stops that history records as clean",
+            "stops that the history records as clean",
             outcome.stops().clean(),
             0),
         check(
             watch && linear,
             TortureRun.LOST,
-            "acknowledged changes looked up in history",
+            "acknowledged changes looked up in the history",
             outcome.deliveries().acknowledged(),
             storms),
-        check(true, TortureRun.PROGRESS, "times that everything had to become whole", storms, 1),
+        check(true, TortureRun.PROGRESS, "times that the cluster had to recover", storms, 1),
         check(
             true,
             TortureRun.AGENTS,
-            "times that a member had to be back",
+            "times that a member had to recover",
             (long) storms * outcome.scene().members().size(),
             1),
         check(
@@ -90,16 +95,22 @@ final class ResultSummary {
             "coordinators whose state was compared at the end",
             outcome.whole() ? outcome.scene().coordinators().present().size() : 0,
             1),
-        check(true, TortureRun.RESOURCES, "looks at a process", outcome.resources().looks(), 1),
+        check(
+            true,
+            TortureRun.RESOURCES,
+            "samples of a process's resource usage",
+            outcome.resources().looks(),
+            1),
         check(
             true,
             TortureRun.PROCESSES,
-            "processes that ran; %d ended by themselves, for a reason"
+            "processes monitored; %d expected exits"
                 .formatted(outcome.scene().deaths().explained()),
             (long) outcome.scene().cluster().size() + outcome.scene().members().size(),
             1),
-        check(true, TortureRun.FAULTS, "faults were done", outcome.faults().count(), storms),
-        check(true, TortureRun.HARNESS, "storms without trouble in the suite itself", storms, 1));
+        check(true, TortureRun.FAULTS, "faults injected", outcome.faults().count(), storms),
+        check(
+            true, TortureRun.HARNESS, "storms checked for errors in the test harness", storms, 1));
   }
 
   private long tenures() {
@@ -123,9 +134,9 @@ final class ResultSummary {
   }
 
   /**
-   * What one says.
+   * Returns the result of one checker.
    *
-   * @param wanted whether what it looks at was asked for
+   * @param wanted whether the workload that the checker needs was enabled
    */
   private CheckSummary check(boolean wanted, String name, String what, long count, long least) {
     int found = outcome.findings().count(name);
@@ -147,7 +158,7 @@ final class ResultSummary {
         .collect(Collectors.joining(", "));
   }
 
-  /** What else is worth knowing. */
+  /** Returns the summary lines of the report. */
   List<SummaryLine> facts(String network, NemesisSelection choice) {
     boolean writes = outcome.options().has(Workload.EXCLUSION);
     return List.of(
@@ -159,7 +170,7 @@ final class ResultSummary {
         new SummaryLine("duration", "%.1f min".formatted(outcome.durationNanos() / 60e9)),
         new SummaryLine(
             "operations",
-            "%d of clients, %d pinned reads, %d writes"
+            "%d client operations, %d pinned reads, %d writes"
                 .formatted(
                     outcome.loads().operations(),
                     outcome.loads().reads(),
@@ -172,19 +183,19 @@ final class ResultSummary {
         new SummaryLine(
             "leader changes", Integer.toString(Math.max(0, outcome.reigns().size() - 1))),
         new SummaryLine(
-            "leases granted after another",
-            writes ? Long.toString(outcome.handovers()) : NOT_MEASURED),
+            "lease changes", writes ? Long.toString(outcome.handovers()) : NOT_MEASURED),
         new SummaryLine(
-            "longest time a slot had no active",
+            "longest gap without an active member",
             writes ? "%.1f s".formatted(outcome.longestGapNanos() / 1e9) : NOT_MEASURED),
         new SummaryLine("overlaps", writes ? overlaps() : NOT_MEASURED),
         new SummaryLine(
-            "writes that only the fence refused",
+            "stale writes that reached the fence",
             writes ? outcome.scene().fencing().words() : NOT_MEASURED),
         new SummaryLine(
-            "watchers that met compaction", Long.toString(outcome.loads().compactions())),
-        new SummaryLine("longest repair", "%.1f s".formatted(outcome.longestRepairNanos() / 1e9)),
-        new SummaryLine("latest that the suite woke", "%.0f ms".formatted(outcome.latestMillis())),
-        new SummaryLine("most that a coordinator took", outcome.resources().most()));
+            "watches interrupted by compaction", Long.toString(outcome.loads().compactions())),
+        new SummaryLine("longest recovery", "%.1f s".formatted(outcome.longestRepairNanos() / 1e9)),
+        new SummaryLine(
+            "maximum harness scheduling delay", "%.0f ms".formatted(outcome.latestMillis())),
+        new SummaryLine("peak usage of a coordinator", outcome.resources().most()));
   }
 }

@@ -9,21 +9,27 @@ import java.util.NavigableSet;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 
-/** Which slots of a group a process served when, where it serves several. Pure. */
+/** Computes which slots a member of a sharded group served at which times. Performs no I/O. */
 final class SlotBars {
-  /** A time in which it served these, by the clock of the life. */
+  /**
+   * An interval in which the process served the given slots. It uses the same clock as the
+   * process's events.
+   */
   record Served(long fromNanos, long untilNanos, List<Integer> slots) {
     String words() {
       return SlotRanges.text(slots);
     }
   }
 
-  /** Slots that come and go together are told one after the other. */
+  /**
+   * Shorter intervals are dropped, because slots that change together are reported in separate
+   * events.
+   */
   private static final long SHORTEST_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
 
   private SlotBars() {}
 
-  /** One after the other; times without any slot are left out. */
+  /** Returns the intervals in order, omitting those in which the process served no slot. */
   static List<Served> of(ProcessLifetime life, long endNanos) {
     List<Served> served = new ArrayList<>();
     NavigableSet<Integer> slots = new TreeSet<>();

@@ -5,17 +5,20 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Which processes have had too many threads for too long. Ratis and gRPC run what comes in a burst
- * on as many threads as it takes, and keep each for a minute after its last work: that is no leak,
- * unless they stay. Pure; one thread.
+ * Tracks how long each process has exceeded its thread limit. During a burst, Ratis and gRPC start
+ * as many threads as they need, and keep each idle thread for a minute. That is only a leak if the
+ * threads stay. Not thread-safe.
  */
 final class ThreadCounts {
-  /** A minute of idleness, and what may come between. */
+  /** Covers the one-minute idle timeout, plus a margin for further bursts. */
   private static final long PATIENCE_NANOS = TimeUnit.MINUTES.toNanos(3);
 
   private final Map<Long, Long> since = new HashMap<>();
 
-  /** Whether a process, looked at now, has been crowded all the time for too long. */
+  /**
+   * Records a sample, and returns whether the process has been over the limit continuously for too
+   * long.
+   */
   boolean lasts(long pid, boolean crowded, long nowNanos) {
     if (!crowded) {
       since.remove(pid);

@@ -22,9 +22,11 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /**
- * {@code scripts/torture}. Exits 0 if every checker passed, 1 if one did not, 2 on wrong usage. In
- * a network namespace of its own ({@code -Dbaton.torture.namespaces=true}) hosts are namespaces;
- * elsewhere proxies stand between processes.
+ * The entry point of {@code scripts/torture}. The exit code is 0 if every checker passed, 1 if one
+ * failed, and 2 for a usage error.
+ *
+ * <p>If the process has its own network namespace ({@code -Dbaton.torture.namespaces=true}), each
+ * host is a namespace. Otherwise, the processes communicate through proxies.
  */
 public final class TortureMain {
   private static final int BROKEN = 1;
@@ -32,7 +34,7 @@ public final class TortureMain {
 
   private TortureMain() {}
 
-  /** Blocks for the minutes that were asked for, and some. */
+  /** Runs the test, which takes somewhat longer than the requested number of minutes. */
   public static void main(String[] args) {
     List<String> arguments = Arrays.asList(args);
     if (arguments.equals(List.of("--list"))) {
@@ -51,20 +53,23 @@ public final class TortureMain {
     try {
       System.exit(run(options, System.out));
     } catch (InterruptedException signalled) {
-      // The process ends already; everything is cleaned up, and what there is to say was said.
+      // The JVM is already shutting down. Cleanup is complete, and the shutdown hook has printed a
+      // message.
       return;
     } catch (UncheckedIOException | IOException wrong) {
-      System.err.println("torture: there is no verdict: " + wrong.getMessage());
+      System.err.println("torture: aborted without a verdict: " + wrong.getMessage());
       System.exit(BROKEN);
     }
   }
 
-  /** Its name, and the modes that it strikes where these are not all. */
+  /**
+   * Returns the nemesis's name, followed by its group modes if it does not apply to all of them.
+   */
   private static String line(Nemesis nemesis) {
     return nemesis.modes().equals(Nemesis.EVERY_MODE)
         ? nemesis.name()
         : nemesis.name()
-            + " (groups that are "
+            + " (group modes: "
             + nemesis.modes().stream()
                 .map(GroupPlans::name)
                 .sorted()
@@ -72,7 +77,7 @@ public final class TortureMain {
             + ")";
   }
 
-  /** Runs, reports, and returns the exit status. */
+  /** Runs the test, writes the report, and returns the exit code. */
   static int run(TortureOptions options, PrintStream out) throws InterruptedException, IOException {
     Files.createDirectories(options.folder());
     boolean namespaces = Boolean.getBoolean("baton.torture.namespaces");
@@ -82,14 +87,15 @@ public final class TortureMain {
           namespaces ? new NamespaceNetwork(options.folder()) : new ProxyNetwork(options.folder());
       out.printf("%s, %s%n", options.words(), fabric.kind());
       if (!namespaces) {
-        out.println("skipped: network namespaces: not root, without the tools, or not wanted");
+        out.println(
+            "skipped: network namespaces: not root, tools missing, or disabled with --proxies");
       }
       HostFaults hosts = new HostFaults(Boolean.getBoolean("baton.torture.mounts"));
       NemesisSelection choice = NemesisSelection.of(options.nemeses(), hosts, options.modes());
       choice.skipped().forEach(what -> out.println("skipped: " + what));
       if (choice.nemeses().isEmpty()) {
         hosts.close();
-        System.err.println("torture: none of these nemeses can strike here");
+        System.err.println("torture: none of the selected nemeses can run here");
         return USAGE;
       }
       TortureResult outcome =

@@ -16,17 +16,17 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.stream.Collectors;
 
 /**
- * What is to be run.
+ * The options of a torture run.
  *
- * @param minutes how long storms are begun
- * @param seed of everything that is drawn by lot
- * @param modes of the groups; one of each, or two where it is one mode
- * @param nemeses names; empty: all that leave clocks within the drift bound
- * @param coordinators how many
- * @param members of each group
- * @param bound how long it may take, once faults have stopped, until everything is whole
- * @param stopsWhenBroken whether the first violation is enough
- * @param folder for the report; made
+ * @param minutes the time during which new storms are started
+ * @param seed the seed for the random groups, storms and workloads
+ * @param modes the group modes. There is one group per mode, plus a second group of the first mode.
+ * @param nemeses the names of the nemeses, or empty for all that keep clocks within the drift bound
+ * @param coordinators the number of coordinators
+ * @param members the number of members per group
+ * @param bound the maximum time allowed for recovery after the faults have stopped
+ * @param stopsWhenBroken whether to stop at the first violation
+ * @param folder the directory for the report, which is created if necessary
  */
 public record TortureOptions(
     double minutes,
@@ -39,22 +39,22 @@ public record TortureOptions(
     Duration bound,
     boolean stopsWhenBroken,
     Path folder) {
-  /** What is asked of the cluster in the meantime. */
+  /** A workload that runs against the cluster during the faults. */
   public enum Workload {
     /** Active members write to databases. */
     EXCLUSION,
     /** Clients change and read registers. */
     LINEARIZABILITY,
-    /** Every coordinator is watched. */
+    /** Watchers follow the events on every coordinator. */
     WATCH
   }
 
-  /** What {@code --help} prints. */
+  /** The usage text that is printed after a usage error. */
   static final String USAGE =
       """
       usage: torture [--minutes N] [--seed S] [--mode every] [--nemesis a,b] [--workload w,x]
                      [--coordinators 3] [--members 3] [--bound-seconds 60]
-                     [--until-broken] [--folder DIR], or --list; scripts/torture --help says more
+                     [--until-broken] [--folder DIR], or --list; see scripts/torture --help
       """;
 
   private static final String EVERY = "every";
@@ -68,7 +68,10 @@ public record TortureOptions(
     workloads = Set.copyOf(workloads);
   }
 
-  /** What draws the same storms again, together with what can strike here. */
+  /**
+   * Returns the arguments that reproduce the same storms, provided that the same nemeses are
+   * available.
+   */
   String words() {
     return "--seed %d --minutes %s --mode %s --coordinators %d --members %d --workload %s%s"
         .formatted(
@@ -90,15 +93,18 @@ public record TortureOptions(
     return workloads.contains(workload);
   }
 
-  /** Whether clocks go beyond the drift bound: then two may be active, and only fences hold. */
+  /**
+   * Returns whether clocks may exceed the drift bound. Two members may then be active at once, and
+   * only fencing is guaranteed.
+   */
   boolean isWeak() {
     return nemeses.contains(Nemeses.BEYOND_THE_BOUND);
   }
 
   /**
-   * Reads arguments.
+   * Parses the command line.
    *
-   * @throws IllegalArgumentException says what is wrong
+   * @throws IllegalArgumentException if an argument is invalid
    */
   static TortureOptions parse(List<String> arguments) {
     double minutes = 5;
@@ -164,7 +170,7 @@ public record TortureOptions(
     List<Mode> chosen = MODES.stream().filter(mode -> GroupPlans.name(mode).equals(name)).toList();
     if (chosen.isEmpty() && !name.equals(EVERY)) {
       throw new IllegalArgumentException(
-          "--mode: '%s' is none of %s, every"
+          "--mode: '%s' is not one of %s, every"
               .formatted(
                   name, MODES.stream().map(GroupPlans::name).collect(Collectors.joining(", "))));
     }
@@ -176,7 +182,7 @@ public record TortureOptions(
     List<String> chosen = List.of(list.split(",", -1));
     for (String name : chosen) {
       if (!all.contains(name)) {
-        throw new IllegalArgumentException("--nemesis: there is no '" + name + "'; see --list");
+        throw new IllegalArgumentException("--nemesis: unknown nemesis '" + name + "'; see --list");
       }
     }
     return Set.copyOf(chosen);
@@ -189,7 +195,7 @@ public record TortureOptions(
         chosen.add(Workload.valueOf(name.toUpperCase(Locale.ROOT)));
       } catch (IllegalArgumentException e) {
         throw new IllegalArgumentException(
-            "--workload: '" + name + "' is none of exclusion, linearizability, watch", e);
+            "--workload: '" + name + "' is not one of exclusion, linearizability, watch", e);
       }
     }
     return Set.copyOf(chosen);

@@ -19,7 +19,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
 
-/** A run as a picture: who led and who was active when, and what was broken meanwhile. Pure. */
+/**
+ * Builds the {@link Timeline} of a run, which shows the leaders, the active members, the faults and
+ * the violations over time. Performs no I/O.
+ */
 final class TorturePage {
   private final TortureResult outcome;
   private final HistoryFile history;
@@ -37,10 +40,10 @@ final class TorturePage {
       List<CheckSummary> checks) {
     TorturePage page = new TorturePage(outcome, history);
     page.leaders();
-    outcome.scene().members().forEach(page::member);
-    outcome.scene().twins().forEach(page::member);
+    outcome.scene().members().forEach(page::addMemberLane);
+    outcome.scene().twins().forEach(page::addMemberLane);
     return new Timeline(
-        "Baton under torture",
+        "Baton torture test",
         outcome.durationNanos(),
         facts,
         checks,
@@ -94,18 +97,21 @@ final class TorturePage {
     }
   }
 
-  private void member(MemberProcess member) {
+  private void addMemberLane(MemberProcess member) {
     List<Bar> bars = new ArrayList<>();
     for (ProcessLifetime life : member.lives()) {
-      life(life, member.team(), bars);
+      addLifetimeBars(life, member.team(), bars);
     }
     outages(member.host(), bars);
     String heading = member.group() + " (" + GroupPlans.name(member.team().mode()) + ")";
     lanes.add(new Lane(member.host(), "members of " + heading, bars));
   }
 
-  /** Waiting from its first event to its end, and what it was in between. */
-  private void life(ProcessLifetime life, GroupPlan team, List<Bar> bars) {
+  /**
+   * Adds a WAITING bar from the process's first event to its exit, and the bars for its leases on
+   * top.
+   */
+  private void addLifetimeBars(ProcessLifetime life, GroupPlan team, List<Bar> bars) {
     if (life.events().isEmpty()) {
       return;
     }
@@ -118,7 +124,7 @@ final class TorturePage {
     }
   }
 
-  /** Under each lease that it had, one after the other. */
+  /** Adds the bars for each lease that the process held. */
   private void role(ProcessLifetime life, long end, List<Bar> bars) {
     AgentEvent begun = null;
     for (AgentEvent event : life.events()) {
@@ -135,7 +141,7 @@ final class TorturePage {
     }
   }
 
-  /** With as many slots as it had, from one change to the next. */
+  /** Adds one bar for each interval in which the process served the same set of slots. */
   private void shared(ProcessLifetime life, List<Bar> bars) {
     for (SlotBars.Served served : SlotBars.of(life, life.endNanos())) {
       long until =

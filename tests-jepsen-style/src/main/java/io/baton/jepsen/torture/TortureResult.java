@@ -12,12 +12,13 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * What a run came to.
+ * The result of a torture run.
  *
- * @param whole whether the cluster was whole after the last storm
- * @param longestRepairNanos from the end of a storm until everything was whole
- * @param durationNanos of the whole run
- * @param latestMillis how late the suite itself woke at the worst, by what the machine had to do
+ * @param whole whether the cluster recovered after the last storm
+ * @param longestRepairNanos the longest time from the end of a storm until recovery
+ * @param durationNanos the duration of the whole run
+ * @param latestMillis the harness's maximum scheduling delay, which indicates how busy the machine
+ *     was
  */
 record TortureResult(
     TortureOptions options,
@@ -36,14 +37,17 @@ record TortureResult(
     boolean whole,
     long durationNanos,
     double latestMillis) {
-  /** How often a slot's lease went from one holder to another, or was given anew. */
+  /**
+   * Returns how often a slot got a new lease after its first one, for the same or another holder.
+   */
   long handovers() {
     return beliefs.slots().stream().mapToLong(s -> beliefs.tenures(s).size() - 1L).sum();
   }
 
   /**
-   * Where all are active, slots come and go with members: nobody misses one. Nor where a slot waits
-   * for an operator.
+   * Returns the longest time that a slot had no active member. All-active groups are excluded,
+   * because their slots come and go with the members. So are groups in which a slot may wait for an
+   * operator.
    */
   long longestGapNanos() {
     Set<String> missed =

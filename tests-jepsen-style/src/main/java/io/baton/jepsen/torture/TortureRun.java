@@ -34,11 +34,12 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Collectors;
 
 /**
- * A run: loads on the whole cluster all the time; a storm of faults, repair, judgement, and the
- * next storm, until the time is over. One thread drives it.
+ * Executes a torture run. Workloads run against the cluster continuously. The run repeats a cycle
+ * until the time is up: it injects a storm of faults, heals them, waits for recovery, and runs the
+ * checkers. One thread controls the run.
  */
 public final class TortureRun {
-  /** Names of checkers, as reports call them. */
+  /** This and the following constants are the checkers' names in reports. */
   static final String EXCLUSION = "exclusion";
 
   static final String FENCE = "fence";
@@ -102,9 +103,9 @@ public final class TortureRun {
   }
 
   /**
-   * Runs all of it; returns what it came to.
+   * Executes a complete run and returns its result.
    *
-   * @param nemeses those that can strike here
+   * @param nemeses the nemeses that are available on this machine
    */
   static TortureResult run(
       TortureOptions options,
@@ -142,7 +143,7 @@ public final class TortureRun {
         SchedulingDelayProbe canary = SchedulingDelayProbe.start()) {
       Workloads loads =
           new Workloads(options, target, scene.teams().get(0).name(), deliveries, random);
-      boolean whole = rage(loads, resources);
+      boolean whole = runStorms(loads, resources);
       end(loads, whole);
       return new TortureResult(
           options,
@@ -164,13 +165,17 @@ public final class TortureRun {
     }
   }
 
-  /** Storm after storm; false if the cluster is not whole after the last. */
-  private boolean rage(Workloads loads, ResourceLeakChecker resources) throws InterruptedException {
+  /**
+   * Runs storms until the time is up. Returns false if the cluster did not recover after the last
+   * one.
+   */
+  private boolean runStorms(Workloads loads, ResourceLeakChecker resources)
+      throws InterruptedException {
     long end = System.nanoTime() + (long) (options.minutes() * 60e9);
     boolean whole = true;
     try {
       while (whole && !isEnough() && System.nanoTime() - end < 0) {
-        whole = storm(loads, resources);
+        whole = runStorm(loads, resources);
       }
       return whole;
     } catch (RuntimeException broken) {
@@ -207,8 +212,11 @@ public final class TortureRun {
 
   // ------------------------------------------------------------------ storms
 
-  /** One storm, repair and judgement; false if the cluster did not become whole again. */
-  private boolean storm(Workloads loads, ResourceLeakChecker resources)
+  /**
+   * Runs one storm, heals the faults, and runs the checkers. Returns false if the cluster did not
+   * recover.
+   */
+  private boolean runStorm(Workloads loads, ResourceLeakChecker resources)
       throws InterruptedException {
     storms++;
     long millis = random.nextLong(SHORTEST_STORM_MILLIS, LONGEST_STORM_MILLIS);
@@ -238,12 +246,15 @@ public final class TortureRun {
     judge(loads);
     judgePolicy();
     out.printf(
-        "%5.1f min  storm %d: %s; whole again after %.1f s; %d violations%n",
+        "%5.1f min  storm %d: %s; recovered after %.1f s; %d violations%n",
         history.now() / 60e9, storms, storm.words(), repair / 1e9, findings.violations().size());
     return true;
   }
 
-  /** In every other storm an operator is on duty; in the rest what waits for one waits. */
+  /**
+   * Runs the storm's faults. A simulated operator is on call during every second storm. In the
+   * others, pending decisions wait until the storm is over.
+   */
   private void rage(FaultStorm storm) throws InterruptedException {
     if (storms % 2 == 0) {
       storm.rage();
@@ -257,7 +268,7 @@ public final class TortureRun {
     }
   }
 
-  /** What can be judged at any time. */
+  /** Runs the checks that are valid at any time, even while the cluster is unhealthy. */
   private void judge(Workloads loads) {
     for (ActiveIntervals.Overlap overlap : beliefs.overlaps()) {
       if (!options.isWeak() && overlapsTold.add(overlap.newer().epoch())) {
@@ -280,7 +291,10 @@ public final class TortureRun {
         : RoleChecker.brokenIn(member.lives());
   }
 
-  /** When watchers have been told everything: what is missing then is told no more. */
+  /**
+   * Checks the new events against the policy. Call this only after the watchers have caught up,
+   * because events that are missing now are never checked.
+   */
   private void judgePolicy() {
     for (ObservedEvent change : deliveries.after(policy.last())) {
       policy.happened(change);
@@ -294,11 +308,11 @@ public final class TortureRun {
       TemporaryDirectories.copy(
           scene.cluster().directory(), ".log", options.folder().resolve("logs"));
     } catch (UncheckedIOException e) {
-      findings.add(HARNESS, List.of("logs can't be kept: " + e.getMessage()));
+      findings.add(HARNESS, List.of("cannot copy the logs: " + e.getMessage()));
     }
     if (!findings.none()) {
       scene.keepFiles();
-      out.println("the cluster's files are kept: " + scene.cluster().directory());
+      out.println("the cluster's files were kept in " + scene.cluster().directory());
     }
   }
 }

@@ -13,7 +13,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
 
-/** What is asked of the cluster all the time. Driven by one thread. */
+/**
+ * The workloads that run against the cluster throughout a torture run. One thread controls them.
+ */
 final class Workloads {
   private static final int CLIENTS = 4;
   private static final long READ_MILLIS = 40;
@@ -26,9 +28,9 @@ final class Workloads {
   private Optional<PinnedReaders> readers = Optional.empty();
 
   /**
-   * Begins with those that are wanted.
+   * Starts the workloads that the options enable.
    *
-   * @param group that is read all the time
+   * @param group the group that the pinned readers read
    */
   Workloads(
       TortureOptions options,
@@ -52,7 +54,10 @@ final class Workloads {
     }
   }
 
-  /** Coordinators come and go: each watcher has one of those that are there. */
+  /**
+   * Creates a watcher. It looks up its coordinator for each watch, because coordinators can be
+   * replaced.
+   */
   private EventWatcher watcher(int number, SplittableRandom random) {
     return new EventWatcher(
         "watcher-" + number,
@@ -64,13 +69,13 @@ final class Workloads {
         random);
   }
 
-  /** Judges what can be judged at any time. */
+  /** Runs the checks that are valid at any time, even while the cluster is unhealthy. */
   void judge(CheckerFindings findings) {
     readers.ifPresent(all -> findings.add(TortureRun.STALE_READS, all.drainStale()));
     findings.add(TortureRun.WATCH, deliveries.drainWrong());
   }
 
-  /** Judges the rest; the cluster must be well. Blocks for seconds. */
+  /** Runs the checks that require a healthy cluster. Blocks for several seconds. */
   void judgeAll(CheckerFindings findings) throws InterruptedException {
     if (registers.isPresent()) {
       try {
@@ -82,16 +87,23 @@ final class Workloads {
     long revision = target.newest().get();
     for (EventWatcher watcher : watchers) {
       try {
-        Await.until("a watcher", options.bound(), () -> watcher.next() > revision);
+        Await.until("a watcher to catch up", options.bound(), () -> watcher.next() > revision);
       } catch (IllegalStateException inVain) {
         findings.add(
             TortureRun.WATCH,
-            List.of("a watcher waits for " + watcher.next() + " and " + revision + " was told"));
+            List.of(
+                "a watcher is stuck at revision "
+                    + watcher.next()
+                    + ", but clients have seen revision "
+                    + revision));
       }
     }
   }
 
-  /** Ends all of them, and judges what is left if the cluster is well. */
+  /**
+   * Stops all workloads and runs the final checks. Those that need a healthy cluster are skipped if
+   * it has not recovered.
+   */
   void end(boolean well, CheckerFindings findings) throws InterruptedException {
     readers.ifPresent(PinnedReaders::close);
     registers.ifPresent(RegisterLoad::close);
@@ -106,22 +118,22 @@ final class Workloads {
     }
   }
 
-  /** How many operations on registers were begun. */
+  /** Returns the number of register operations that were attempted. */
   long operations() {
     return registers.map(RegisterLoad::operations).orElse(0L);
   }
 
-  /** How many of these are in histories that were judged. */
+  /** Returns the number of register operations that were checked for linearizability. */
   long judged() {
     return registers.map(RegisterLoad::judged).orElse(0L);
   }
 
-  /** How many reads pinned coordinators have answered. */
+  /** Returns the number of pinned reads that succeeded. */
   long reads() {
     return readers.map(PinnedReaders::answered).orElse(0L);
   }
 
-  /** How often a watcher met compaction. */
+  /** Returns how often a watcher had to skip compacted events. */
   long compactions() {
     return watchers.stream().mapToLong(EventWatcher::skips).sum();
   }

@@ -1,4 +1,4 @@
-/** Runs of all workloads under all nemeses, and what is said of them. */
+/** The torture test, which runs all workloads under all nemeses and reports the results. */
 @NullMarked
 package io.baton.jepsen.torture;
 

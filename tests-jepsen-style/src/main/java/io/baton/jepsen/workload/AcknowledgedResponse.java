@@ -1,26 +1,29 @@
 package io.baton.jepsen.workload;
 
 /**
- * A request that a coordinator acknowledged.
+ * A request that a coordinator acknowledged. Times are {@link System#nanoTime} values of this
+ * process.
  *
- * @param node the coordinator that was asked, and answered
- * @param sentNanos taken before the request was handed on; {@link System#nanoTime} of this process
- * @param answeredNanos taken when the answer was heard
- * @param floor the newest revision that anybody had been told when the request was sent
- * @param revision that the answer carries
+ * @param node the coordinator that received the request and responded
+ * @param sentNanos a time just before the request was sent
+ * @param answeredNanos the time at which the response was received
+ * @param floor the highest revision that any client had seen when the request was sent
+ * @param revision the revision in the response
  */
 public record AcknowledgedResponse(
     Kind kind, String node, long sentNanos, long answeredNanos, long floor, long revision) {
-  /** What was asked. */
+  /** The type of a request. */
   public enum Kind {
-    /** Linearizable. */
+    /** A linearizable read. */
     READ,
     COMMAND,
     /** The opening of a session, or a keepalive on it. */
     KEEPALIVE
   }
 
-  /** Whether it tells of a past that somebody had been told was over. */
+  /**
+   * Returns whether this is a read that returned an older revision than a client had already seen.
+   */
   public boolean isStale() {
     return kind == Kind.READ && revision < floor;
   }

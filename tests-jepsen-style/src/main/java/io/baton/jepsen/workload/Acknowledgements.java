@@ -5,16 +5,19 @@ import java.util.List;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** Every request and every answer, and the newest revision in any of them. Thread-safe. */
+/** Records all requests and responses, and the highest revision in any response. Thread-safe. */
 public final class Acknowledgements {
-  /** A request on its way. */
+  /** A request that was sent. */
   public record Sent(Kind kind, String node, long nanos, long floor) {}
 
   private final ConcurrentLinkedQueue<Sent> requests = new ConcurrentLinkedQueue<>();
   private final ConcurrentLinkedQueue<AcknowledgedResponse> answers = new ConcurrentLinkedQueue<>();
   private final AtomicLong newest = new AtomicLong();
 
-  /** To be called before the request is handed to anybody: its floor is what is known now. */
+  /**
+   * Records a request, with the highest revision seen so far as its floor. Call this before sending
+   * the request.
+   */
   public Sent sending(Kind kind, String node) {
     long floor = newest.get();
     Sent request = new Sent(kind, node, System.nanoTime(), floor);
@@ -22,7 +25,7 @@ public final class Acknowledgements {
     return request;
   }
 
-  /** The request was acknowledged. */
+  /** Records the response to a request. */
   public void acknowledged(Sent request, long revision) {
     answers.add(
         new AcknowledgedResponse(
@@ -30,17 +33,17 @@ public final class Acknowledgements {
     newest.accumulateAndGet(revision, Math::max);
   }
 
-  /** The newest revision that anybody was told. */
+  /** Returns the highest revision in any response. */
   public long newest() {
     return newest.get();
   }
 
-  /** What was sent so far. */
+  /** Returns all requests so far. */
   public List<Sent> requests() {
     return List.copyOf(requests);
   }
 
-  /** What was acknowledged so far. */
+  /** Returns all responses so far. */
   public List<AcknowledgedResponse> answers() {
     return List.copyOf(answers);
   }

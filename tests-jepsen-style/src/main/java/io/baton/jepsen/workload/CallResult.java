@@ -2,17 +2,17 @@ package io.baton.jepsen.workload;
 
 import io.baton.proto.v1.ErrorCode;
 
-/** What came of a request to one coordinator. */
+/** The outcome of a request to one coordinator. */
 public sealed interface CallResult<T> {
-  /** It was done; this is the answer. */
+  /** The request succeeded with this response. */
   record Done<T>(T answer) implements CallResult<T> {}
 
-  /** The cluster decided not to do it. */
+  /** The cluster rejected the request. */
   record Refused<T>(ErrorCode code) implements CallResult<T> {}
 
-  /** Nobody tried. */
+  /** The request was definitely not executed, and can be retried. */
   record NotTried<T>(String why) implements CallResult<T> {}
 
-  /** It may have happened, or may yet. */
+  /** The request may have taken effect, or may still do so. */
   record Unknown<T>(String why) implements CallResult<T> {}
 }

@@ -9,7 +9,7 @@ import io.grpc.protobuf.ProtoUtils;
 import java.net.ConnectException;
 import java.util.function.Supplier;
 
-/** Sorts what a request can come to. */
+/** Classifies the outcome of a gRPC call as a {@link CallResult}. */
 public final class CallResults {
   private static final Metadata.Key<ErrorDetail> DETAIL =
       Metadata.Key.of(
@@ -18,7 +18,7 @@ public final class CallResults {
 
   private CallResults() {}
 
-  /** Blocks until the request is answered or given up. */
+  /** Executes a blocking call and classifies its outcome. */
   public static <T> CallResult<T> ask(Supplier<T> request) {
     try {
       return new CallResult.Done<>(request.get());
@@ -38,7 +38,10 @@ public final class CallResults {
     };
   }
 
-  /** What the coordinator said of the failure; the default instance where it said nothing. */
+  /**
+   * Returns the error detail from the trailers, or the default instance if the coordinator sent
+   * none.
+   */
   static ErrorDetail detail(StatusRuntimeException failure) {
     Metadata trailers = failure.getTrailers();
     ErrorDetail detail = trailers == null ? null : trailers.get(DETAIL);

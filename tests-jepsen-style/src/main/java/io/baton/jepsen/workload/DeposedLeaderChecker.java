@@ -7,26 +7,27 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Judges what was answered around a time in which a leader was cut off from its peers, but not from
- * its clients. Pure.
+ * Checks the responses from a period in which the leader was partitioned from its peers, but not
+ * from its clients. Performs no I/O.
  *
- * @param leader the one that was cut off
- * @param cutNanos nothing that was sent from here on reached its peers before
- * @param healNanos this
+ * @param leader the coordinator that was partitioned
+ * @param cutNanos the start of the partition; nothing that was sent from then on reached the peers
+ *     before {@code healNanos}
+ * @param healNanos the end of the partition
  */
 public record DeposedLeaderChecker(String leader, long cutNanos, long healNanos) {
-  /** One line for each broken promise. */
+  /** Describes each violation. */
   public List<String> violations(List<AcknowledgedResponse> answers) {
     List<String> violations = new ArrayList<>();
     for (AcknowledgedResponse answer : answers) {
       if (isConfirmedAlone(answer)) {
         violations.add(
-            "%s confirmed a %s that was sent %.1f ms after it was cut off"
+            "%s acknowledged a %s that was sent %.1f ms after it was partitioned"
                 .formatted(leader, answer.kind(), sinceCut(answer.sentNanos())));
       }
       if (answer.isStale()) {
         violations.add(
-            "%s read revision %d, %.1f ms after the cut, when %d had been acknowledged"
+            "%s returned revision %d for a read sent %.1f ms after the partition, when %d had already been acknowledged"
                 .formatted(
                     answer.node(),
                     answer.revision(),
@@ -37,14 +38,17 @@ public record DeposedLeaderChecker(String leader, long cutNanos, long healNanos)
     return violations;
   }
 
-  /** How many requests of a kind it was sent while it was cut off. */
+  /** Returns how many requests of the given kind were sent to the leader during the partition. */
   public long sentMeanwhile(List<Sent> requests, Kind kind) {
     return requests.stream()
         .filter(r -> r.kind() == kind && r.node().equals(leader) && isMeanwhile(r.nanos()))
         .count();
   }
 
-  /** The first command that was sent after the cut and confirmed before the end, by another. */
+  /**
+   * Returns the first command that was sent to another coordinator and acknowledged during the
+   * partition.
+   */
   public Optional<AcknowledgedResponse> firstCommandElsewhere(List<AcknowledgedResponse> answers) {
     return answers.stream()
         .filter(a -> a.kind() == Kind.COMMAND && !a.node().equals(leader))
@@ -52,7 +56,7 @@ public record DeposedLeaderChecker(String leader, long cutNanos, long healNanos)
         .findFirst();
   }
 
-  /** How long after the cut, in milliseconds. */
+  /** Returns the milliseconds from the start of the partition to the given time. */
   public double sinceCut(long nanos) {
     return (nanos - cutNanos) / 1e6;
   }

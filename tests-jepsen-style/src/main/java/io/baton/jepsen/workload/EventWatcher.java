@@ -17,8 +17,9 @@ import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 
 /**
- * Follows the cluster's events at one coordinator: leaves now and then, and resumes where it was,
- * or from the beginning of history, or after it has slept. A thread of its own.
+ * Watches the cluster's events on one coordinator, from its own thread. It disconnects at random
+ * intervals. It usually resumes where it left off, but occasionally sleeps first or restarts from
+ * the beginning of the history.
  */
 public final class EventWatcher implements AutoCloseable {
   private static final int LONGEST_STAY_MILLIS = 15_000;
@@ -34,7 +35,7 @@ public final class EventWatcher implements AutoCloseable {
   private final AtomicLong skips = new AtomicLong();
   private volatile boolean ended;
 
-  /** Begins. */
+  /** Starts watching. */
   public EventWatcher(
       String name,
       Supplier<TargetCoordinator> coordinator,
@@ -49,12 +50,12 @@ public final class EventWatcher implements AutoCloseable {
     thread.start();
   }
 
-  /** The revision it waits for. */
+  /** Returns the next revision that the watcher expects. */
   public long next() {
     return next;
   }
 
-  /** How often it was told that what it waited for is gone from history. */
+  /** Returns how often the watcher had to skip events because they had been compacted. */
   public long skips() {
     return skips.get();
   }
@@ -126,7 +127,7 @@ public final class EventWatcher implements AutoCloseable {
         skips.incrementAndGet();
       }
     } catch (StatusRuntimeException silent) {
-      // It is asked again when the watch is refused again.
+      // This is retried the next time that the watch is rejected.
     }
   }
 

@@ -23,9 +23,10 @@ import java.util.function.Function;
 import java.util.random.RandomGenerator;
 
 /**
- * Does one thing after another to {@link GroupRegister}s, through whichever coordinator it takes
- * for the leader, and writes down what was asked and answered. A command whose outcome is unknown
- * is sometimes repeated under its request id until it is known. One thread.
+ * Performs sequential operations on {@link GroupRegister}s, and records each request and its
+ * result. It sends requests to the coordinator that it assumes is the leader. If the outcome of a
+ * command is unknown, it sometimes retries the command with the same request id to find out. Not
+ * thread-safe.
  */
 final class GroupClient {
   private static final Actor ACTOR = Actor.newBuilder().setName("torture").build();
@@ -40,9 +41,9 @@ final class GroupClient {
   private long sequence;
   private int favourite;
 
-  /** Is told of changes that were acknowledged. */
+  /** Receives acknowledged changes. */
   interface Listener {
-    /** The group was changed at that revision. */
+    /** Called when a change to the group was acknowledged with the given revision. */
     void acknowledged(String group, long revision);
   }
 
@@ -53,7 +54,7 @@ final class GroupClient {
     this.observer = observer;
   }
 
-  /** One operation, drawn by lot; blocks for some seconds at most. */
+  /** Performs one random operation. Blocks for a few seconds at most. */
   void act(GroupRegister register) {
     int lot = random.nextInt(100);
     if (lot < 40) {
@@ -118,12 +119,12 @@ final class GroupClient {
                             .build())
                     .getSpecRevision());
     if (ifRevision == 0 && refusal(reply) == ErrorCode.ERROR_CODE_CONFLICT) {
-      return; // Overtaken again and again: nothing was done, and nothing is told.
+      return; // The update kept losing to concurrent ones. It had no effect, and reveals nothing.
     }
     written(register, called, "update", reply, at -> new GroupAction.Update(ttl, ifRevision, at));
   }
 
-  /** Deletes it, whatever it is. */
+  /** Deletes the group unconditionally. */
   void delete(GroupRegister register) {
     long called = System.nanoTime();
     CallResult<Long> reply =
@@ -172,7 +173,7 @@ final class GroupClient {
         : ErrorCode.ERROR_CODE_UNSPECIFIED;
   }
 
-  // ------------------------------------------------------------------ the cluster
+  // ------------------------------------------------------------------ requests
 
   private <T> CallResult<T> command(BiFunction<AdminServiceBlockingStub, RequestId, T> request) {
     RequestId id =
@@ -222,7 +223,7 @@ final class GroupClient {
     }
   }
 
-  // ------------------------------------------------------------------ what is written down
+  // ------------------------------------------------------------------ history
 
   private void note(GroupRegister register, long called, String what, GroupAction action) {
     long returned = System.nanoTime();

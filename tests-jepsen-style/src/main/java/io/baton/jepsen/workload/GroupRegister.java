@@ -7,14 +7,17 @@ import java.util.List;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** A group without members, used as a register of its TTL, and what was done to it. Thread-safe. */
+/**
+ * A group without members whose TTL serves as a register, together with the history of operations
+ * on it. Thread-safe.
+ */
 final class GroupRegister {
   private static final long SMALLEST_TTL_MILLIS = 1_000L;
 
   private final String name;
   private final AtomicInteger writes = new AtomicInteger();
   private final List<Operation<GroupAction>> operations = new ArrayList<>();
-  private final List<Long> told = new ArrayList<>();
+  private final List<Long> seenRevisions = new ArrayList<>();
   private int unknown;
   private int users;
 
@@ -26,7 +29,7 @@ final class GroupRegister {
     return name;
   }
 
-  /** A TTL that nobody has written. */
+  /** Returns a TTL that has not been written before. */
   long nextTtlMillis() {
     return SMALLEST_TTL_MILLIS + writes.incrementAndGet();
   }
@@ -36,33 +39,33 @@ final class GroupRegister {
     unknown += operation.isOpen() ? 1 : 0;
   }
 
-  /** A client was told this spec revision; 0 tells nothing. */
+  /** Records a spec revision that a client received. Ignores 0. */
   synchronized void told(long revision) {
-    if (revision > 0 && !told.contains(revision)) {
-      told.add(revision);
+    if (revision > 0 && !seenRevisions.contains(revision)) {
+      seenRevisions.add(revision);
     }
   }
 
-  /** One of the newest revisions that were told; 0 where none was. */
+  /** Returns one of the most recently received revisions at random, or 0 if there is none. */
   synchronized long someRevision() {
-    if (told.isEmpty()) {
+    if (seenRevisions.isEmpty()) {
       return 0;
     }
-    int back = Math.min(told.size(), 1 + ThreadLocalRandom.current().nextInt(3));
-    return told.get(told.size() - back);
+    int back = Math.min(seenRevisions.size(), 1 + ThreadLocalRandom.current().nextInt(3));
+    return seenRevisions.get(seenRevisions.size() - back);
   }
 
-  /** A client begins an operation. */
+  /** Records that a client has started an operation. */
   synchronized void enter() {
     users++;
   }
 
-  /** A client's operation has ended. */
+  /** Records that a client has finished an operation. */
   synchronized void leave() {
     users--;
   }
 
-  /** Whether no client is at it. */
+  /** Returns whether no operation is in progress. */
   synchronized boolean isQuiet() {
     return users == 0;
   }
@@ -71,7 +74,10 @@ final class GroupRegister {
     return List.copyOf(operations);
   }
 
-  /** Whether it has enough of a history: longer ones take too long to judge. */
+  /**
+   * Returns whether the history has reached its limit. A longer history would take too long to
+   * check.
+   */
   synchronized boolean isFull(int mostOperations, int mostUnknown) {
     return operations.size() >= mostOperations || unknown >= mostUnknown;
   }

@@ -18,8 +18,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.ToLongFunction;
 
 /**
- * Asks one coordinator, whoever leads, and never again: each call sends one request and returns. A
- * client that waits for its answers, or goes where the leader is, sees no stale read. One thread.
+ * A client that sends all requests to one coordinator, whether or not it is the leader. Each call
+ * sends one request and returns, without waiting or retrying. A client that waited for responses or
+ * followed the leader would not detect stale reads. Not thread-safe.
  */
 public final class PinnedClient {
   private static final int PATIENCE_SECONDS = 8;
@@ -34,10 +35,11 @@ public final class PinnedClient {
   private long sequence;
 
   /**
-   * A client of that coordinator.
+   * Creates a client for the given coordinator.
    *
-   * @param group an existing one, to read and to change
-   * @param local whether reads need not be linearizable: only to show that the check finds that
+   * @param group an existing group to read and update
+   * @param local whether to use local reads, which are not linearizable. This serves only to verify
+   *     that the checker detects stale reads.
    */
   public PinnedClient(
       String node,
@@ -59,7 +61,7 @@ public final class PinnedClient {
     patient().getGroup(request, new Recorder<>(sent, GetGroupResponse::getRevision));
   }
 
-  /** Sends a command that makes a revision. */
+  /** Sends a command that creates a new revision. */
   public void write() {
     sequence++;
     RequestId id =
@@ -83,7 +85,10 @@ public final class PinnedClient {
     return stub.withDeadlineAfter(PATIENCE_SECONDS, TimeUnit.SECONDS);
   }
 
-  /** A refusal is a right answer here: only what is acknowledged counts. */
+  /**
+   * Records successful responses. Errors are ignored, because rejecting a request is correct
+   * behaviour here.
+   */
   private final class Recorder<T> implements StreamObserver<T> {
     private final Sent sent;
     private final ToLongFunction<T> revision;

@@ -11,9 +11,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Asks every coordinator for a linearizable read, all the time and whoever leads, without waiting
- * for answers: an answer older than what anybody had been told when it was asked for is stale.
- * Clients that wait for their answers, or go where the leader is, hide that. A thread of its own.
+ * Continuously sends linearizable reads to every coordinator, whether or not it is the leader,
+ * without waiting for responses. A response is stale if its revision is older than one that any
+ * client had seen when the request was sent. Clients that wait for responses or follow the leader
+ * would not detect this. Runs on its own thread.
  */
 public final class PinnedReaders implements AutoCloseable {
   private static final int PATIENCE_MILLIS = 4_000;
@@ -28,9 +29,9 @@ public final class PinnedReaders implements AutoCloseable {
   private volatile boolean ended;
 
   /**
-   * Begins.
+   * Starts reading.
    *
-   * @param group that exists
+   * @param group an existing group to read
    */
   public PinnedReaders(TargetCluster target, String group, long everyMillis) {
     this.target = target;
@@ -40,17 +41,17 @@ public final class PinnedReaders implements AutoCloseable {
     thread.start();
   }
 
-  /** How many reads were answered. */
+  /** Returns the number of reads that succeeded. */
   public long answered() {
     return answered.get();
   }
 
-  /** How many were not: most are asked of those who don't lead. */
+  /** Returns the number of reads that failed. Most reads fail, because they go to followers. */
   public long refused() {
     return refused.get();
   }
 
-  /** The stale answers since the last call. */
+  /** Describes the stale reads since the last call. */
   public List<String> drainStale() {
     List<String> all = new ArrayList<>();
     for (String next = stale.poll(); next != null; next = stale.poll()) {
@@ -89,7 +90,11 @@ public final class PinnedReaders implements AutoCloseable {
       answered.incrementAndGet();
       if (answer.getRevision() < floor) {
         stale.add(
-            node + " read revision " + answer.getRevision() + " after " + floor + " was told");
+            node
+                + " returned revision "
+                + answer.getRevision()
+                + " after a client had seen revision "
+                + floor);
       }
       target.told(answer.getRevision());
     }

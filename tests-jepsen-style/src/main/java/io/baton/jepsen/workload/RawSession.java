@@ -14,8 +14,8 @@ import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * A session's stream to one coordinator, without any of an agent's wits: it never reconnects.
- * Commands are for one thread; answers come on gRPC's.
+ * A bare session stream to one coordinator. Unlike an agent, it never reconnects. One thread sends
+ * the requests, and responses arrive on gRPC's threads.
  */
 public final class RawSession implements StreamObserver<CoordinatorMessage> {
   private final Acknowledgements acknowledgements;
@@ -27,7 +27,7 @@ public final class RawSession implements StreamObserver<CoordinatorMessage> {
   private volatile boolean welcome;
   private long number;
 
-  /** Opens a stream and asks for a new session. */
+  /** Opens a stream and requests a new session. */
   public RawSession(String node, ManagedChannel channel, Acknowledgements acknowledgements) {
     this.node = node;
     this.acknowledgements = acknowledgements;
@@ -55,12 +55,12 @@ public final class RawSession implements StreamObserver<CoordinatorMessage> {
         AgentMessage.newBuilder().setKeepAlive(KeepAlive.newBuilder().setNumber(number)).build());
   }
 
-  /** Whether the session was opened. */
+  /** Returns whether the session was opened and its stream has not ended. */
   public boolean isOpen() {
     return welcome && !ended;
   }
 
-  /** Breaks the stream off; the session runs out. */
+  /** Closes the stream, and leaves the session to expire. */
   public void close() {
     if (!ended) {
       ended = true;
@@ -76,7 +76,8 @@ public final class RawSession implements StreamObserver<CoordinatorMessage> {
     } else if (message.hasAck()) {
       Sent sent = keepalives.get(message.getAck().getNumber());
       if (sent == null) {
-        throw new IllegalStateException("an acknowledgement of a keepalive never sent: " + message);
+        throw new IllegalStateException(
+            "received an acknowledgement for a keepalive that was never sent: " + message);
       }
       acknowledgements.acknowledged(sent, message.getAck().getRevision());
     }

@@ -14,12 +14,13 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Clients that write and read {@link GroupRegister}s at the same time, a fresh one whenever the
- * last has enough of a history; and the judgement of these histories. What was acknowledged and is
- * missing when a register is read for the last time is found by that judgement too.
+ * A workload in which several clients concurrently read and write a {@link GroupRegister}, and
+ * whose histories are checked for linearizability. The clients move to a new register when the
+ * current one's history is full. Each register is read once more before its check, which also
+ * detects lost acknowledged writes.
  */
 public final class RegisterLoad implements AutoCloseable {
-  /** A key's history is judged in well under a second up to this. */
+  /** A history of up to this many operations can be checked in well under a second. */
   private static final int MOST_OPERATIONS = 160;
 
   private static final int MOST_UNKNOWN = 6;
@@ -38,7 +39,7 @@ public final class RegisterLoad implements AutoCloseable {
   private int registers;
   private volatile boolean ended;
 
-  /** Begins. */
+  /** Starts the clients. */
   public RegisterLoad(TargetCluster target, int clients, long seed, Journal journal) {
     this.target = target;
     this.random = new SplittableRandom(seed);
@@ -52,9 +53,9 @@ public final class RegisterLoad implements AutoCloseable {
     }
   }
 
-  /** Where acknowledged changes are kept, to be looked for in history. */
+  /** Receives acknowledged changes, so that they can be looked up in the event history. */
   public interface Journal {
-    /** The group was changed at that revision. */
+    /** Called when a change to the group was acknowledged with the given revision. */
     void acknowledged(String group, long revision);
   }
 
@@ -89,25 +90,26 @@ public final class RegisterLoad implements AutoCloseable {
     return current;
   }
 
-  /** How many operations were begun. */
+  /** Returns the number of operations that were attempted. */
   public long operations() {
     return operations.get();
   }
 
-  /** How many operations were judged. */
+  /** Returns the number of operations that were checked. */
   public long judged() {
     return judged;
   }
 
   /**
-   * Reads each register that is done with for the last time, removes it, and judges its history;
-   * returns what is wrong. The cluster must be well. Blocks for seconds. One thread.
+   * Reads each retired register one last time, deletes it, and checks its history. Returns the
+   * violations. The cluster must be healthy. Blocks for several seconds, and must be called from
+   * one thread only.
    */
   public List<String> judge() throws InterruptedException {
     List<String> wrong = new ArrayList<>();
     GroupClient last = client("judge");
     for (GroupRegister next = retired.poll(); next != null; next = retired.poll()) {
-      Await.until(next.name() + " to be left alone", PATIENCE, next::isQuiet);
+      Await.until(next.name() + " to become idle", PATIENCE, next::isQuiet);
       readAtLeastOnce(last, next);
       last.delete(next);
       wrong.addAll(judge(next));
@@ -131,7 +133,8 @@ public final class RegisterLoad implements AutoCloseable {
         LinearizabilityChecker.check(new GroupModel(), history, MOST_WAYS);
     return switch (verdict.answer()) {
       case LINEARIZABLE -> List.of();
-      case UNDECIDED -> List.of(register.name() + ": too many ways to be judged");
+      case UNDECIDED ->
+          List.of(register.name() + ": the linearizability search exceeded its limit");
       case BROKEN ->
           List.of(
               "%s: no order of its %d operations explains %s"
@@ -139,7 +142,7 @@ public final class RegisterLoad implements AutoCloseable {
     };
   }
 
-  /** Ends when every client's operation has; the last register is then done with, too. */
+  /** Waits for the clients to finish their operations, and then retires the current register. */
   @Override
   public void close() {
     ended = true;

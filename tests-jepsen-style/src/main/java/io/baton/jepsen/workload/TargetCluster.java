@@ -6,14 +6,15 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 
 /**
- * The cluster as a load sees it. Thread-safe.
+ * The cluster that the workloads run against. Thread-safe.
  *
- * @param coordinators those that belong to it now, whether they run or not
- * @param newest the newest revision that any client was told
+ * @param coordinators supplies the coordinators that currently belong to the cluster, whether or
+ *     not they are running
+ * @param newest the highest revision that any client has seen
  */
 public record TargetCluster(
     Supplier<List<TargetCoordinator>> coordinators, AtomicLong newest, HistoryFile history) {
-  /** A client was told this revision. */
+  /** Records a revision that a client received. */
   void told(long revision) {
     newest.accumulateAndGet(revision, Math::max);
   }

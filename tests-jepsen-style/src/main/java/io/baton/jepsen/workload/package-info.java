@@ -1,4 +1,4 @@
-/** What is asked of a cluster while it suffers, and what it answered. */
+/** Workloads that send requests to a cluster under faults and record the responses. */
 @NullMarked
 package io.baton.jepsen.workload;
 

@@ -1,7 +1,7 @@
-// Fills the page, and connects it with the picture.
+// Fills in the page's tables, and connects the controls to the timeline chart.
 
 const STATE = { PASSED: "✓", FAILED: "✗", SKIPPED: "–" };
-const VERDICT = { PASSED: "passed", FAILED: "failed", SKIPPED: "nothing was judged" };
+const VERDICT = { PASSED: "passed", FAILED: "failed", SKIPPED: "nothing was checked" };
 
 function fillHead() {
   document.title = (data.verdict === "PASSED" ? "✓ " : "✗ ") + data.title;
@@ -50,7 +50,7 @@ function goToMark(index) {
   byId("timeline-h").scrollIntoView({ block: "start", behavior: "smooth" });
 }
 
-/** The violation after the chosen one (or before it); without a chosen one, after the middle of the view. */
+/** Goes to the next or previous violation. If none is selected, goes to the first one from the start of the view on. */
 function step(forward) {
   const chosen = markButtons.findIndex(button => button.hasAttribute("aria-current"));
   if (chosen >= 0) return goToMark(Math.max(0, Math.min(markButtons.length - 1, chosen + (forward ? 1 : -1))));
@@ -82,7 +82,7 @@ function fillNames() {
   data.kinds.forEach(kind => used.has(kind) && byId("legend").append(element("span", {}, swatch(kind), kind.toLowerCase())));
 }
 
-// ---- pointing at things
+// ---- pointer interaction
 
 function row(title, color, from, until, text) {
   const line = element("div", {}, swatch(color), element("b", {}, title), " ", element("span", { class: "soft" },
@@ -91,7 +91,7 @@ function row(title, color, from, until, text) {
   return line;
 }
 
-/** What is under the pointer: bars of one lane, the highest first, or none on the axis; faults; violations. */
+/** Returns the items under the pointer: the bars of one lane (topmost first, none on the axis), faults and violations. */
 function under(event) {
   const canvas = event.currentTarget, at = timeAt(canvas, event.clientX);
   const near = 3 / canvas.clientWidth * (view.until - view.from), y = event.clientY - canvas.getBoundingClientRect().top;

@@ -1,20 +1,20 @@
-// Draws what is in view, and nothing else: a run of an hour has tens of thousands of bars.
+// Draws the timeline chart. Only the visible range is drawn, because a one-hour run has tens of thousands of bars.
 
 const LANE = 24, GROUP = 24, FAULT = 18, AXIS = 26, OVERVIEW = 30, THIN = 3, FONT = "11px system-ui, 'DejaVu Sans', sans-serif";
 
-/** A kind below this index is drawn thin. */
+/** Kinds with a lower index than this are drawn as thin bars. */
 const FIRST_HIGH = data.kinds.indexOf("LEADER");
-/** A kind that is left out where it is shorter than a pixel, since there are many and short ones. */
+/** Bars of this kind are skipped if they are narrower than a pixel, because there are many short ones. */
 const CHANGING = data.kinds.indexOf("CHANGING");
 
 const colors = new Map();
-/** A color of the style sheet, which differs by day and night. */
+/** Returns a color from the style sheet, which depends on light or dark mode. */
 function color(name) {
   if (!colors.has(name)) colors.set(name, getComputedStyle(document.documentElement).getPropertyValue("--" + name).trim());
   return colors.get(name);
 }
 
-/** A canvas of that height, sized for the screen's pixels, empty. */
+/** Clears a canvas, and sizes it to the given height and the screen's pixel ratio. */
 function canvasOf(id, height) {
   const canvas = byId(id), scale = window.devicePixelRatio || 1, width = canvas.clientWidth;
   canvas.style.height = height + "px";
@@ -30,7 +30,7 @@ function canvasOf(id, height) {
   return { pen, width, height, x: nanos => (nanos - view.from) / (view.until - view.from) * width };
 }
 
-/** Intervals sorted by start, with the latest end of those before each, to search by halves. */
+/** Sorts intervals by start, and records the running maximum of their ends to allow binary search. */
 function sorted(intervals, from, until) {
   const list = [...intervals].sort((a, b) => from(a) - from(b));
   let latest = -Infinity;
@@ -45,12 +45,12 @@ function sorted(intervals, from, until) {
   };
   return {
     list,
-    /** Those that touch a stretch of time. */
+    /** Returns the intervals that overlap the given time range. */
     within: (a, b) => list.slice(first(ends, end => end >= a), first(list, i => from(i) > b)).filter(i => until(i) >= a),
   };
 }
 
-/** Bars with their kind as an index, by which they are layered. */
+/** The lanes, with each bar's kind converted to an index that determines the drawing order. */
 const lanes = data.lanes.map(lane => {
   const bars = lane.bars.map(([from, until, kind, ...texts]) => [from, until, data.kinds.indexOf(kind), ...texts]);
   return { ...lane, bars: sorted(bars, b => b[0], b => b[1]) };
@@ -62,7 +62,7 @@ const bands = sorted(data.bands, b => b.from, b => b.until);
 const marks = sorted(data.marks, m => m.from, m => m.until);
 const shownBands = (a, b) => bands.within(a, b).filter(band => !hidden.has(band.fault));
 
-/** Puts each fault into the first row where it does not overlap another; six rows at most. */
+/** Assigns each fault to the first row in which it overlaps no other fault, using at most six rows. */
 const faultRows = (() => {
   const ends = [];
   for (const band of bands.list) {
@@ -74,7 +74,7 @@ const faultRows = (() => {
   return ends.length;
 })();
 
-/** Each lane's place from the top; a heading wherever the group changes. */
+/** The vertical position of each lane, with a heading row before each group. */
 const rows = (() => {
   const made = [];
   let y = 0, group = null;
@@ -86,7 +86,7 @@ const rows = (() => {
   return Object.assign(made, { height: y });
 })();
 
-/** A distance between ticks that leaves room for their labels. */
+/** Returns a tick interval that leaves room for the labels. */
 function tickStep(width) {
   const least = (view.until - view.from) / Math.max(1, width / 90) / SECOND;
   const nice = [60, 120, 300, 600, 1200, 1800, 3600, 7200, 14400, 28800];
@@ -101,7 +101,7 @@ function* ticks(width) {
   for (let n = Math.ceil(view.from / step); n * step <= view.until; n++) yield [n * step, step];
 }
 
-/** The first of these texts that fits inside [left, right], or the last of them, cut; nothing where there is no room. */
+/** Draws the first text that fits into [left, right], or else truncates the last one. Draws nothing if there is no room. */
 function label(pen, texts, left, right, y, ink) {
   const room = right - left - 8;
   if (room < 8 || !texts[0]) return;
@@ -116,7 +116,7 @@ function label(pen, texts, left, right, y, ink) {
   pen.fillText(shown, left + 4, y);
 }
 
-/** "epoch 1234", and where that is too long "1234". */
+/** Returns the variants of a label from longest to shortest, such as "epoch 1234" and "1234". */
 const shorter = text => /\d$/.test(text) && text.includes(" ") ? [text, text.slice(text.lastIndexOf(" ") + 1)] : [text];
 
 function hatch(pen, x, y, width, height, ink) {
@@ -155,14 +155,14 @@ function drawBar({ pen, width, x }, bar, y) {
     pen.fillStyle = color("page");
     pen.fillRect(from + 2, top + 2, wide - 2, high - 4);
   } else if (right - left > 3) {
-    // A seam, so that neighbours of one kind stay apart.
+    // Leave a gap, so that adjacent bars of the same kind can be told apart.
     pen.fillStyle = color("page");
     pen.fillRect(right - 1, top, 1, high);
   }
   label(pen, shorter(bar[3]), Math.max(0, left), Math.min(width, right), y + LANE / 2 + 1, hatched ? color("text") : "#fff");
 }
 
-/** The bars of a lane, lower kinds first; of those that share their pixels, one. */
+/** Draws a lane's bars, lower kinds first. If bars of one kind cover the same pixels, only one is drawn. */
 function drawLane(area, lane, y) {
   const seen = lane.bars.within(view.from, view.until).sort((a, b) => a[2] - b[2] || a[0] - b[0]);
   let kind = -1, drawnTo = -1;
@@ -240,7 +240,7 @@ function drawLanes() {
   drawMarks(area, 0);
 }
 
-/** The whole run in one strip: faults, violations, and the window that is shown. */
+/** Draws an overview of the whole run with its faults, its violations and the visible range. */
 function drawOverview() {
   const { pen, width, height } = canvasOf("overview", OVERVIEW), x = nanos => nanos / view.whole * width;
   for (const band of bands.list) {
@@ -263,7 +263,7 @@ function drawOverview() {
 }
 
 let selection = null, asked = false;
-/** Draws everything, once before the next frame however often it is asked for. */
+/** Schedules a redraw for the next frame. Repeated calls before then are coalesced. */
 function draw() {
   if (asked) return;
   asked = true;

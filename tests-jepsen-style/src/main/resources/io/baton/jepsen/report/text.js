@@ -1,10 +1,10 @@
 "use strict";
-// Words and numbers for people, and elements made of them. Text goes in as text, never as HTML.
+// Helpers that format times and create DOM elements. Text is always inserted as text, never as HTML.
 
 const data = JSON.parse(document.getElementById("data").textContent);
 const SECOND = 1e9;
 
-/** A point in time as h:mm:ss, with as many decimals as a step of that length needs. */
+/** Formats a time as h:mm:ss, with enough decimals to distinguish times that are `step` apart. */
 function clock(nanos, step = 0.001 * SECOND) {
   const digits = step >= SECOND ? 0 : Math.min(6, Math.ceil(-Math.log10(step / SECOND) - 1e-9));
   const unit = Math.round(Math.abs(nanos) / SECOND * 10 ** digits);
@@ -15,7 +15,7 @@ function clock(nanos, step = 0.001 * SECOND) {
   return (nanos < 0 ? "−" : "") + (h ? h + ":" + two(m) : m) + ":" + two(s) + fraction;
 }
 
-/** A length of time, in the unit that suits it. */
+/** Formats a duration in a suitable unit. */
 function length(nanos) {
   const short = (value, unit) => (value < 10 ? value.toFixed(2) : value < 100 ? value.toFixed(1) : Math.round(value)) + " " + unit;
   if (nanos < 1e6) return short(nanos / 1e3, "µs");
@@ -24,7 +24,7 @@ function length(nanos) {
   return nanos < 5400 * SECOND ? short(nanos / SECOND / 60, "min") : short(nanos / SECOND / 3600, "h");
 }
 
-/** An element; children are elements, or text. */
+/** Creates an element. Each child is an element or a string. */
 function element(name, attributes, ...children) {
   const made = document.createElement(name);
   for (const [key, value] of Object.entries(attributes || {})) made.setAttribute(key, value);

@@ -1,4 +1,4 @@
-// The stretch of time that is shown, and the hands that move it.
+// The visible time range, and the input handlers that pan and zoom it.
 
 const view = {
   from: 0,
@@ -6,7 +6,7 @@ const view = {
   whole: 1,
   changed: () => {},
 
-  /** Shows a stretch, cut to what there is, and to 1 ms at least. */
+  /** Shows a time range, clamped to the run and at least 1 ms wide. */
   show(from, until) {
     const wide = Math.max(1e6, Math.min(this.whole, until - from));
     const middle = (from + until) / 2;
@@ -14,7 +14,7 @@ const view = {
     this.until = this.from + wide;
     this.changed();
   },
-  /** Makes the stretch that many times as long, around a point that stays where it is. */
+  /** Scales the range by the given factor around a fixed point. */
   zoom(factor, around = (this.from + this.until) / 2) {
     const wide = this.until - this.from;
     const next = Math.max(1e6, Math.min(this.whole, wide * factor));
@@ -24,19 +24,19 @@ const view = {
   move(nanos) {
     this.show(this.from + nanos, this.until + nanos);
   },
-  /** Moves by a share of what is shown. */
+  /** Pans by a fraction of the visible range. */
   step(share) {
     this.move(share * (this.until - this.from));
   },
 };
 
-/** From pixels in a canvas to time. */
+/** Converts a horizontal position in a canvas to a time. */
 function timeAt(canvas, clientX) {
   const box = canvas.getBoundingClientRect();
   return view.from + (clientX - box.left) / box.width * (view.until - view.from);
 }
 
-/** Calls back with every step of a drag: start and now, in client pixels; and once more at its end. */
+/** Calls `moved` for each step of a drag and `ended` at its end, with the start and current positions in client pixels. */
 function onDrag(canvas, moved, ended = () => {}) {
   canvas.addEventListener("pointerdown", down => {
     if (down.button !== 0) return;
@@ -64,7 +64,7 @@ function wheelZooms(canvas) {
   }, { passive: false });
 }
 
-/** The view in the address, so that a link can point at it: #t=12.5-16.5, in seconds. */
+/** Keeps the visible range in the URL so that it can be linked to, such as #t=12.5-16.5 (in seconds). */
 const address = {
   read() {
     const found = /^#t=([\d.]+)-([\d.]+)$/.exec(location.hash);

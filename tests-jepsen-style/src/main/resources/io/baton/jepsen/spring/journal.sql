@@ -1,4 +1,4 @@
--- Added to the example's schema by the trial; the application knows nothing of it.
+-- The trial adds this to the example's schema. The application does not use it.
 
 -- A row for each transaction that changes a balance, and one that marks the start of each step.
 -- Sequences do not roll back, so a gap in the ids is a transaction that did not commit.
