@@ -36,11 +36,17 @@ import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Three coordinators, a service on two nodes under {@code baton run}, and ways to it. */
+/**
+ * A test cluster of three coordinators, a service that runs on two nodes under {@code baton run},
+ * and the proxies that route to its active member.
+ */
 public final class RoutingCluster implements AutoCloseable {
   private static final Duration PATIENCE = Duration.ofSeconds(60);
 
-  /** As the configuration that is shipped has them. */
+  /**
+   * The group name in the shipped HAProxy configuration. The member ids below match that
+   * configuration too.
+   */
   private static final String GROUP = "jobs";
 
   private static final List<String> MEMBERS = List.of("node-a", "node-b");
@@ -65,10 +71,10 @@ public final class RoutingCluster implements AutoCloseable {
   }
 
   /**
-   * Builds it up.
+   * Starts the coordinators, creates the group, and starts the service on both nodes.
    *
-   * @param service options of {@code baton run}, and behind {@code --} the command, for one that
-   *     listens on that port
+   * @param service given a port, returns the options for {@code baton run}, followed by {@code --}
+   *     and the command of a service that listens on that port
    */
   public static RoutingCluster open(IntFunction<List<String>> service) throws InterruptedException {
     return new RoutingCluster(service);
@@ -115,9 +121,12 @@ public final class RoutingCluster implements AutoCloseable {
     return String.join(",", cluster.endpoints());
   }
 
-  // ------------------------------------------------------------------ ways
+  // ------------------------------------------------------------------ routing
 
-  /** Opens a port that leads to the active in that way; it goes with the stage. */
+  /**
+   * Starts routing to the active member with the given method, and returns the port for clients.
+   * The routing processes are killed when this cluster is closed.
+   */
   public int lead(RoutingMethod way) throws InterruptedException {
     int port = FreePorts.free(1).get(0);
     if (way == RoutingMethod.PROXY) {
@@ -139,7 +148,10 @@ public final class RoutingCluster implements AutoCloseable {
     return Files.isExecutable(Path.of("/usr/sbin/haproxy")) ? "/usr/sbin/haproxy" : "haproxy";
   }
 
-  /** The configuration that is shipped, with the ports of this stage. */
+  /**
+   * Writes a copy of the shipped HAProxy configuration with this cluster's ports, and returns its
+   * path.
+   */
   private String configure(RoutingMethod way, int port, Path socket) {
     try {
       String text = Files.readString(plan.home().resolve("examples/haproxy.cfg"));
@@ -188,9 +200,12 @@ public final class RoutingCluster implements AutoCloseable {
     }
   }
 
-  // ------------------------------------------------------------------ events
+  // ------------------------------------------------------------------ switchovers and faults
 
-  /** Blocks until one is active and the other could be; returns the active. */
+  /**
+   * Blocks until one member is active and the other is ready to take over, and returns the active
+   * member's id.
+   */
   public String settle() throws InterruptedException {
     Await.until(
         "a standby",
@@ -201,7 +216,7 @@ public final class RoutingCluster implements AutoCloseable {
                     status ->
                         status.getMembersList().stream().filter(RoutingCluster::isCandidate).count()
                             == MEMBERS.size()));
-    return Await.value("an active", PATIENCE, this::active);
+    return Await.value("an active member", PATIENCE, this::active);
   }
 
   private static boolean isCandidate(Member member) {
@@ -209,14 +224,14 @@ public final class RoutingCluster implements AutoCloseable {
         && member.getReadiness() == Readiness.READINESS_READY;
   }
 
-  /** An operator has the other one be active. */
+  /** Requests a switchover to the other member. */
   public void switchover() throws InterruptedException {
     SwitchoverRequest order =
         SwitchoverRequest.newBuilder().setId(request()).setGroup(GROUP).build();
     var unused = cluster.admin(cluster.awaitLeader(PATIENCE), PATIENCE).switchover(order);
   }
 
-  /** The service's own process dies where it is active. */
+  /** Kills the service's processes on the given node, but not its supervisor or guard. */
   public void kill(String active) throws InterruptedException {
     List<ProcessHandle> node = Objects.requireNonNull(nodes.get(active)).node();
     ProcessHandle guard = Objects.requireNonNull(nodes.get(active)).guard();
@@ -226,12 +241,18 @@ public final class RoutingCluster implements AutoCloseable {
         .forEach(ProcessHandle::destroyForcibly);
   }
 
-  /** Its whole node stands still until somebody else is active, and goes on. */
+  /**
+   * Freezes every process of the given node until the other member is active, and then resumes
+   * them.
+   */
   public void freeze(String active) throws InterruptedException {
     List<ProcessHandle> node = Objects.requireNonNull(nodes.get(active)).node();
     SupervisorProcess.signal("STOP", node);
     try {
-      Await.until("another active", PATIENCE, () -> !active().orElse(active).equals(active));
+      Await.until(
+          "another member to become active",
+          PATIENCE,
+          () -> !active().orElse(active).equals(active));
     } finally {
       SupervisorProcess.signal("CONT", node);
     }
@@ -252,7 +273,7 @@ public final class RoutingCluster implements AutoCloseable {
         .flatMap(Optional::stream);
   }
 
-  /** Leaves logs behind. */
+  /** Keeps the log files after {@link #close}, and returns their directory. */
   public Path keepFiles() {
     cluster.keepFiles();
     return directory;

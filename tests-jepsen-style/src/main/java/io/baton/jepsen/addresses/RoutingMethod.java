@@ -5,10 +5,10 @@ import java.nio.file.Path;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** How clients are led to whoever is active. */
+/** The ways of routing clients to the active member. */
 public enum RoutingMethod {
-  POLLED("HAProxy asks the members"),
-  PUSHED("HAProxy is told"),
+  POLLED("HAProxy with health checks"),
+  PUSHED("HAProxy with baton lb haproxy"),
   PROXY("baton proxy");
 
   private final String title;
@@ -22,12 +22,12 @@ public enum RoutingMethod {
     return title;
   }
 
-  /** Why it can't be tried here; empty: it can. */
+  /** Returns the reason why this method cannot be tested on this machine, or empty if it can. */
   public Optional<String> obstacle() {
     boolean there =
         this == PROXY
             || Stream.of("/usr/sbin/haproxy", "/usr/local/sbin/haproxy", "/usr/bin/haproxy")
                 .anyMatch(path -> Files.isExecutable(Path.of(path)));
-    return there ? Optional.empty() : Optional.of("there is no HAProxy here: apt install haproxy");
+    return there ? Optional.empty() : Optional.of("HAProxy is not installed: apt install haproxy");
   }
 }

@@ -10,8 +10,8 @@ import java.util.List;
 import java.util.concurrent.Executors;
 
 /**
- * A service that knows nothing of Baton: it answers requests only after a POST to {@code /on}, and
- * until one to {@code /off}.
+ * An HTTP service without any Baton dependency. It serves requests after a POST to {@code /on} and
+ * until a POST to {@code /off}, and responds with 503 at other times.
  */
 public final class SwitchableServiceMain {
   private static final int BACKLOG = 1_024;
@@ -23,7 +23,7 @@ public final class SwitchableServiceMain {
 
   private SwitchableServiceMain() {}
 
-  /** How {@code baton run} has it, on that port. */
+  /** Returns the {@code baton run} arguments that run this service on the given port. */
   public static List<String> supervised(int port) {
     String url = "http://127.0.0.1:" + port;
     return List.of(
@@ -48,7 +48,7 @@ public final class SwitchableServiceMain {
         Integer.toString(port));
   }
 
-  /** The port. */
+  /** Starts the service. The only argument is the port. */
   public static void main(String[] arguments) throws IOException {
     HttpServer server =
         HttpServer.create(

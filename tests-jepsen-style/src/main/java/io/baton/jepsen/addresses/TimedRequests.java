@@ -16,8 +16,8 @@ import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Clients that ask one address by the clock, each over a connection of its own, whether or not
- * others have had their answer.
+ * Sends HTTP requests to one port at a fixed rate, each on a new connection, without waiting for
+ * earlier responses.
  */
 public final class TimedRequests implements AutoCloseable {
   private static final int A_SECOND = 500;
@@ -32,21 +32,21 @@ public final class TimedRequests implements AutoCloseable {
   private final Queue<Response> answers = new ConcurrentLinkedQueue<>();
 
   /**
-   * One request's.
+   * The outcome of one request.
    *
-   * @param sentNanos when it was sent, by {@link System#nanoTime}
+   * @param sentNanos the {@link System#nanoTime} at which the request was sent
    */
   private record Response(long sentNanos, long nanos, boolean good) {}
 
   /**
-   * What became of all of them.
+   * The summary of all requests.
    *
-   * @param windowMillis from the first that failed to the last
-   * @param slowestMillis of those that were answered
+   * @param windowMillis the time from sending the first failed request to sending the last one
+   * @param slowestMillis the highest latency of a successful request
    */
   public record Totals(int sent, int failed, double windowMillis, double slowestMillis) {}
 
-  /** Begins at once. */
+  /** Starts sending requests immediately. */
   public TimedRequests(int port) {
     address = new InetSocketAddress(InetAddress.getLoopbackAddress(), port);
     var unused =
@@ -70,7 +70,7 @@ public final class TimedRequests implements AutoCloseable {
     int unused = open.arriveAndDeregister();
   }
 
-  /** A connection: what it says last is that it has nothing more to say. */
+  /** Sends one request, and reads the response until the server closes the connection. */
   private final class Exchange implements CompletionHandler<Void, Object> {
     private final AsynchronousSocketChannel channel;
     private final long sent;
@@ -96,13 +96,13 @@ public final class TimedRequests implements AutoCloseable {
       try {
         channel.close();
       } catch (IOException e) {
-        // It is closed all the same.
+        // The connection is finished in either case.
       }
       String text = StandardCharsets.US_ASCII.decode(answer.flip()).toString();
       end(sent, text.startsWith(GOOD));
     }
 
-    /** So many bytes have gone, or come. */
+    /** Continues the exchange after each completed read or write. */
     private final class Moved implements CompletionHandler<Integer, Object> {
       @Override
       public void completed(Integer bytes, Object unused) {
@@ -122,7 +122,7 @@ public final class TimedRequests implements AutoCloseable {
     }
   }
 
-  /** Sends no more; blocks until the last has its answer. */
+  /** Stops sending, waits for all requests in flight, and returns the summary. */
   public Totals end() {
     close();
     int unused = open.arriveAndAwaitAdvance();

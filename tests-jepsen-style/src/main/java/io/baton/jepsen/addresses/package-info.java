@@ -1,4 +1,4 @@
-/** One stable address for whoever is active, by different means, under requests. */
+/** Tests the ways of routing one stable address to the active member, under request load. */
 @NullMarked
 package io.baton.jepsen.addresses;
 

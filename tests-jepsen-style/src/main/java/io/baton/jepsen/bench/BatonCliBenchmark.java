@@ -13,7 +13,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiConsumer;
 
-/** What only Baton's users do: start a server to try things out, and type commands. */
+/**
+ * Measures the Baton CLI: the startup time of a development server, and the CPU time of two
+ * subcommands.
+ */
 public final class BatonCliBenchmark {
   private static final Duration PATIENCE = Duration.ofSeconds(30);
   private static final int STARTS = 3;

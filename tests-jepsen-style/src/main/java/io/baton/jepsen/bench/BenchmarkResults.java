@@ -6,7 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** What was measured: for each row and contender one figure a round. One thread. */
+/** Holds the measured values for each metric and system, usually one per round. Not thread-safe. */
 final class BenchmarkResults {
   private final Map<BenchmarkMetric, Map<String, List<Double>>> all =
       new EnumMap<>(BenchmarkMetric.class);
@@ -17,7 +17,10 @@ final class BenchmarkResults {
         .add(figure);
   }
 
-  /** One figure a round, in their order; none where it was not measured. */
+  /**
+   * Returns the values in the order of measurement, or an empty list if the metric was not
+   * measured.
+   */
   List<Double> of(BenchmarkMetric row, String contender) {
     return all.getOrDefault(row, Map.of()).getOrDefault(contender, List.of());
   }
@@ -26,7 +29,7 @@ final class BenchmarkResults {
     return share(0.5, of(row, contender));
   }
 
-  /** The median that Baton's is judged by; NaN where it was not measured. */
+  /** Returns the median that Baton's median is compared with, or NaN if it was not measured. */
   double rival(BenchmarkMetric row) {
     double etcd = median(row, "etcd");
     double keeper = median(row, "ZooKeeper");
@@ -40,7 +43,7 @@ final class BenchmarkResults {
     };
   }
 
-  /** The value that this share of all does not exceed; NaN of none. */
+  /** Returns the given quantile of the values, or NaN if there are none. */
   static double share(double share, List<Double> values) {
     List<Double> sorted = values.stream().sorted().toList();
     int place = (int) Math.ceil(share * sorted.size()) - 1;

@@ -8,10 +8,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
- * What each contender goes through: an empty start, what its first clients ask within half a minute
- * of that, the same again after a load, sessions that only stay, the death of a server, and a
- * restart after kill -9. "Cold" is the servers' code; this program's own has run before ({@link
- * #rehearse}).
+ * Runs all benchmarks against one system: the start of an empty cluster, client workloads within
+ * half a minute of that start (cold), the same workloads after a period of load (warm), idle
+ * sessions, the loss of a server, and a restart after kill -9.
+ *
+ * <p>"Cold" refers to the servers only. The benchmark's own code is warmed up beforehand by {@link
+ * #rehearse}.
  */
 public final class BenchmarkSequence {
   static final int MANY = 64;
@@ -41,7 +43,7 @@ public final class BenchmarkSequence {
     this.options = options;
   }
 
-  /** Lets this program's own code run on a cluster that counts for nothing. */
+  /** Warms up the benchmark's own code against a cluster whose results are discarded. */
   static void rehearse(SystemUnderTest contender, PeersOptions options) throws Exception {
     BenchmarkSequence course =
         new BenchmarkSequence(
@@ -57,7 +59,7 @@ public final class BenchmarkSequence {
     }
   }
 
-  /** The first part: the start, and what clients ask cold and warm. */
+  /** Measures the startup time, and the client workloads on cold and on warm servers. */
   public void runLoads(SystemUnderTest contender) throws InterruptedException {
     String name = contender.name();
     written = 0;
@@ -79,7 +81,7 @@ public final class BenchmarkSequence {
     contender.measureAlone((row, figure) -> note(row, name, figure));
   }
 
-  /** Shows it at once: a round takes minutes. */
+  /** Records a result and prints it immediately, because a round takes minutes. */
   void note(BenchmarkMetric row, String contender, double figure) {
     figures.add(row, contender, figure);
     progress.accept(
@@ -100,7 +102,10 @@ public final class BenchmarkSequence {
     return latencies;
   }
 
-  /** What comes seldom goes first, since it is what comes first. */
+  /**
+   * Runs the client workloads. The infrequent operations run first, because they are also the first
+   * that a real cluster serves.
+   */
   private void ask(SystemUnderTest contender, boolean cold, int watchers)
       throws InterruptedException {
     String name = contender.name();
@@ -167,7 +172,7 @@ public final class BenchmarkSequence {
       note(BenchmarkMetric.IDLE_CPU_200, name, used.cpuSeconds());
       note(BenchmarkMetric.IDLE_MEMORY_200, name, used.megabytes());
       if (members.lost() > 0) {
-        throw new IllegalStateException(name + " lost members that were idle");
+        throw new IllegalStateException(name + " lost idle members");
       }
     }
   }
@@ -176,7 +181,7 @@ public final class BenchmarkSequence {
     String name = contender.name();
     contender.kill();
     note(BenchmarkMetric.RESTART, name, startSeconds(contender));
-    // Ratis alone, with an entry of its own for each command, would take ten minutes for a million.
+    // Ratis alone writes one log entry per command, so a million commands would take ten minutes.
     if (options.large() && contender.grants()) {
       try (LoadClients clients = contender.connect(MORE, PATIENCE)) {
         while (written < LONG_HISTORY) {

@@ -4,13 +4,13 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicReference;
 
-/** Many that join, a few at a time, as they do where a fleet is started. */
+/** Opens many sessions with limited concurrency, as happens when a fleet of services starts. */
 public final class BulkJoin {
   private static final int AT_ONCE = 256;
 
   private BulkJoin() {}
 
-  /** Blocks until all have joined. */
+  /** Opens all sessions of the set, and blocks until they are open. */
   public static void all(SessionSet crowd) throws InterruptedException {
     Semaphore room = new Semaphore(AT_ONCE);
     AtomicReference<Throwable> failed = new AtomicReference<>();

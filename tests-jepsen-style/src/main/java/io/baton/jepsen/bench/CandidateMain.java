@@ -18,21 +18,27 @@ import org.apache.curator.framework.recipes.leader.LeaderLatchListener;
 import org.apache.curator.retry.RetryForever;
 
 /**
- * A candidate for a role in a process of its own, so that it can be killed. Prints the system's
- * nanoseconds when it has the role, and runs until somebody ends it.
+ * An election candidate that runs in its own process, so that it can be killed. Prints {@link
+ * System#nanoTime} when it is elected, and runs until it is terminated.
  *
- * <p>Each system's candidate is silent for as short a time as that system allows before another one
- * takes over: that is what a user who wants quick failovers sets.
+ * <p>Each candidate uses the shortest session timeout that its system allows, as a user who wants
+ * fast failover would.
  */
 public final class CandidateMain {
-  /** What ZooKeeper allows with its default tick, and what etcd allows with its own. */
+  /**
+   * The minimum session timeout of ZooKeeper with its default tick. {@link #ETCD_SECONDS} is the
+   * minimum for etcd with its defaults.
+   */
   private static final int KEEPER_MILLIS = 4_000;
 
   private static final long ETCD_SECONDS = 2;
 
   private CandidateMain() {}
 
-  /** The system's name, its addresses, the role, and the candidate's own name. */
+  /**
+   * Runs the candidate. The arguments are the system's name, its comma-separated addresses, the
+   * election's name, and the candidate's name.
+   */
   public static void main(String[] arguments) throws Exception {
     List<String> addresses = List.of(arguments[1].split(","));
     String role = arguments[2];

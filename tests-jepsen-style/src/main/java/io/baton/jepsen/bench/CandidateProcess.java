@@ -8,15 +8,15 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 
-/** A process of {@link CandidateMain}. */
+/** A child process that runs {@link CandidateMain}. */
 final class CandidateProcess {
   private final ChildProcess process;
   private final BufferedReader output;
 
   /**
-   * Starts it.
+   * Starts the process.
    *
-   * @param role what {@link SystemUnderTest#role} says
+   * @param role the arguments returned by {@link SystemUnderTest#role}
    */
   CandidateProcess(List<String> role, String name) {
     List<String> command =
@@ -37,12 +37,14 @@ final class CandidateProcess {
     output = process.process().inputReader(StandardCharsets.UTF_8);
   }
 
-  /** Blocks until it has the role; when that was, as {@link System#nanoTime} says. */
+  /**
+   * Blocks until the candidate is elected, and returns the {@link System#nanoTime} of its election.
+   */
   long awaitRole() {
     try {
       String line = output.readLine();
       if (line == null) {
-        throw new IllegalStateException("a candidate has ended");
+        throw new IllegalStateException("the candidate exited before it was elected");
       }
       return Long.parseLong(line);
     } catch (IOException e) {

@@ -11,8 +11,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.IntFunction;
 
 /**
- * Clients that each ask again as soon as they have an answer, so that as many requests wait as
- * there are clients. What fails is asked again a little later, and doesn't count.
+ * Generates closed-loop load: each client sends its next request as soon as it has a response, so
+ * the number of requests in flight equals the number of clients. A failed request is retried after
+ * a short delay, and is not counted.
  */
 final class ClosedLoopLoad {
   private static final Executor SOON = CompletableFuture.delayedExecutor(10, TimeUnit.MILLISECONDS);
@@ -26,7 +27,10 @@ final class ClosedLoopLoad {
     this.request = request;
   }
 
-  /** Lets that many clients ask for so long; blocks until the last of them has its answer. */
+  /**
+   * Runs the given number of clients for the given time, and blocks until each has received its
+   * last response.
+   */
   static Latencies run(IntFunction<CompletableFuture<?>> request, int clients, Duration time)
       throws InterruptedException {
     ClosedLoopLoad loop = new ClosedLoopLoad(request);

@@ -1,8 +1,11 @@
 package io.baton.jepsen.bench;
 
-/** What one of two candidates has at a time. */
+/** Two candidates in one election, of which one is elected at a time. */
 public interface ElectionPair extends AutoCloseable {
-  /** Moves it to the other; the nanoseconds from asking for that until the other has it. */
+  /**
+   * Hands over to the other candidate, and returns the nanoseconds from the request until that
+   * candidate is elected.
+   */
   long handOver() throws InterruptedException;
 
   @Override

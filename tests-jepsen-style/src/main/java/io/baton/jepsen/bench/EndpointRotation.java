@@ -7,16 +7,19 @@ import java.util.concurrent.atomic.AtomicIntegerArray;
 import java.util.function.IntFunction;
 import java.util.function.IntUnaryOperator;
 
-/** Which node each client asks: the next one after a failure, or where no answer comes in time. */
+/**
+ * Tracks the node to which each client sends its requests. A client moves to the next node after a
+ * failure or a timeout.
+ */
 public final class EndpointRotation {
   private final int nodes;
   private final Duration attempt;
   private final AtomicIntegerArray turns;
 
   /**
-   * Each client's first.
+   * Creates a rotation.
    *
-   * @param first by client
+   * @param first returns the initial node for a client number
    */
   public EndpointRotation(int clients, int nodes, IntUnaryOperator first, Duration attempt) {
     this.nodes = nodes;
@@ -27,7 +30,7 @@ public final class EndpointRotation {
     }
   }
 
-  /** Asks the node whose turn it is. */
+  /** Sends a request to the client's current node. */
   public <T> CompletableFuture<T> ask(int client, IntFunction<CompletableFuture<T>> question) {
     int turn = turns.get(client);
     return question

@@ -6,7 +6,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLongArray;
 import java.util.stream.IntStream;
 
-/** When each of some watchers heard of one change; only the first time counts. Any thread. */
+/** Records when each watcher is first notified of one change. Thread-safe. */
 public final class EventArrivals {
   private static final int PATIENCE_SECONDS = 30;
 
@@ -14,7 +14,7 @@ public final class EventArrivals {
   private final AtomicLongArray heard;
   private final CountDownLatch missing;
 
-  /** From now on. */
+  /** Starts measuring from the current time. */
   public EventArrivals(int watchers) {
     heard = new AtomicLongArray(watchers);
     missing = new CountDownLatch(watchers);
@@ -26,10 +26,13 @@ public final class EventArrivals {
     }
   }
 
-  /** Blocks until all have heard; how long each of them took. */
+  /**
+   * Blocks until all watchers have been notified, and returns the latency of each in nanoseconds.
+   */
   public List<Long> await() throws InterruptedException {
     if (!missing.await(PATIENCE_SECONDS, TimeUnit.SECONDS)) {
-      throw new IllegalStateException(missing.getCount() + " watchers never heard of a change");
+      throw new IllegalStateException(
+          missing.getCount() + " watchers were not notified of the change");
     }
     return IntStream.range(0, heard.length()).mapToObj(heard::get).toList();
   }

@@ -9,17 +9,17 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 
 /**
- * What clients and members notice when the leader dies, and when it stands still; how long a role
- * is nobody's when its holder dies.
+ * Measures the write pause and the lost sessions when the leader is killed or frozen, and the
+ * failover time when the elected candidate is killed.
  */
 final class FailoverBenchmark {
   private static final int CLIENTS = 16;
   private static final int MEMBERS = 200;
 
-  /** More than a candidate needs to start. */
+  /** Longer than a candidate needs to start. */
   private static final Duration JOINING = Duration.ofSeconds(5);
 
-  /** How long a client waits before it asks another node. */
+  /** The time that a client waits for a response before it tries another node. */
   private static final Duration ATTEMPT = Duration.ofMillis(500);
 
   private static final Duration BEFORE = Duration.ofSeconds(2);
@@ -47,14 +47,14 @@ final class FailoverBenchmark {
       int killed = contender.leader();
       figures.accept(BenchmarkMetric.PAUSE_KILLED, pauseSeconds(() -> contender.kill(killed)));
       contender.start();
-      Await.until("the dead node is back", RECOVERY, () -> contender.serves(killed));
+      Await.until("the killed node to serve again", RECOVERY, () -> contender.serves(killed));
 
       int frozen = contender.leader();
       CompletableFuture<ProcessSuspension> hold = new CompletableFuture<>();
       figures.accept(
           BenchmarkMetric.PAUSE_FROZEN, pauseSeconds(() -> hold.complete(contender.hold(frozen))));
       hold.join().release();
-      Await.until("the frozen node is back", RECOVERY, () -> contender.serves(frozen));
+      Await.until("the frozen node to serve again", RECOVERY, () -> contender.serves(frozen));
       if (contender.grants()) {
         figures.accept(BenchmarkMetric.LOST, (double) members.lost());
       }
@@ -76,7 +76,10 @@ final class FailoverBenchmark {
     active.kill();
   }
 
-  /** The longest time in which no client got an answer. */
+  /**
+   * Injects the outage under load, and returns the longest time in which no client received a
+   * response.
+   */
   private double pauseSeconds(Runnable outage) throws InterruptedException {
     try (LoadClients clients = contender.connect(CLIENTS, ATTEMPT)) {
       CompletableFuture<Void> struck =

@@ -12,7 +12,7 @@ import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
-/** gRPC in the words of the JDK. */
+/** Opens gRPC channels, and adapts gRPC calls to {@link CompletableFuture}. */
 public final class GrpcCalls {
   private GrpcCalls() {}
 

@@ -4,20 +4,20 @@ import io.baton.jepsen.cluster.ProcessUsage;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 
-/** What a cluster takes while nobody wants anything of it. */
+/** Measures the CPU time and memory that an idle cluster uses. */
 final class IdleBenchmark {
   private static final double TEN_SECONDS = 10;
 
   private IdleBenchmark() {}
 
   /**
-   * Of all its servers together.
+   * The resource usage of all servers together.
    *
-   * @param cpuSeconds processor time in ten seconds
+   * @param cpuSeconds the CPU time per ten seconds
    */
   record Used(double cpuSeconds, double megabytes) {}
 
-  /** Blocks for so long, after a second in which what came before may end. */
+  /** Waits one second for earlier activity to finish, and then measures for the given time. */
   static Used of(SystemUnderTest contender, Duration time) throws InterruptedException {
     TimeUnit.SECONDS.sleep(1);
     long before = cpuMillis(contender);

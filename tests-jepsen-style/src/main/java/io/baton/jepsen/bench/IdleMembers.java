@@ -1,8 +1,10 @@
 package io.baton.jepsen.bench;
 
-/** Members that do nothing, each with a session of its own. */
+/** A set of idle members, each with its own session. */
 public interface IdleMembers extends AutoCloseable {
-  /** How many of their sessions the cluster has ended, though every member lives. */
+  /**
+   * Returns the number of sessions that the cluster has expired although their members are alive.
+   */
   int lost() throws InterruptedException;
 
   @Override

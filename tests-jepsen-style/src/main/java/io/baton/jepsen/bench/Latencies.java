@@ -4,13 +4,13 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
- * How a load was answered.
+ * The responses to one period of load.
  *
- * @param answers in the order in which they came
- * @param seconds in which was asked
+ * @param answers the responses, in order of arrival
+ * @param seconds the duration of the load
  */
 record Latencies(List<Sample> answers, double seconds) {
-  /** When it came, counted from the begin of the load, and how long it had taken. */
+  /** One response: its arrival time relative to the start of the load, and its latency. */
   record Sample(long atNanos, long tookNanos) {}
 
   Latencies {
@@ -21,13 +21,13 @@ record Latencies(List<Sample> answers, double seconds) {
     return answers.size() / seconds;
   }
 
-  /** In milliseconds, the time within which half of all were answered. */
+  /** Returns the median latency in milliseconds. */
   double medianMillis() {
     return BenchmarkResults.share(
         0.5, answers.stream().map(answer -> answer.tookNanos() / 1e6).toList());
   }
 
-  /** The longest time in which none came. */
+  /** Returns the longest time without a response. */
   double longestPauseSeconds() {
     long last = 0;
     long longest = 0;
@@ -38,7 +38,7 @@ record Latencies(List<Sample> answers, double seconds) {
     return Math.max(longest / 1e9, seconds - last / 1e9);
   }
 
-  /** How many came in each whole second. */
+  /** Returns the number of responses in each full second. */
   List<Integer> eachSecond() {
     int[] counts = new int[(int) seconds];
     for (Sample answer : answers) {

@@ -2,12 +2,12 @@ package io.baton.jepsen.bench;
 
 import java.util.concurrent.CompletableFuture;
 
-/** Connected clients, by number. Each may ask again once it has its answer. */
+/** A set of connected clients, identified by number. Each client may have one request in flight. */
 public interface LoadClients extends AutoCloseable {
-  /** Changes what belongs to that client; answered once a majority has it on disk. */
+  /** Updates the client's own value. The future completes when a majority has the write on disk. */
   CompletableFuture<?> write(int client);
 
-  /** Reads it, linearizably. */
+  /** Reads the client's own value linearizably. */
   CompletableFuture<?> read(int client);
 
   @Override

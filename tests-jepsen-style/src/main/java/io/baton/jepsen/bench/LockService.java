@@ -2,9 +2,11 @@ package io.baton.jepsen.bench;
 
 import java.util.Optional;
 
-/** Locks by name, of one of the systems that are compared. Each client is used by one thread. */
+/**
+ * The named locks of one of the benchmarked systems. Each client must be used by one thread only.
+ */
 public interface LockService extends AutoCloseable {
-  /** Takes it if it is free; what is returned releases it. */
+  /** Acquires the lock if it is free. Closing the returned object releases the lock. */
   Optional<AutoCloseable> tryLock(int client, String name) throws Exception;
 
   @Override

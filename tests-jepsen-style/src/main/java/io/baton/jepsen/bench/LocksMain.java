@@ -20,7 +20,10 @@ import java.util.concurrent.Future;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.stream.IntStream;
 
-/** {@code scripts/bench locks}: clients take one of 10,000 locks, and release it at once. */
+/**
+ * The entry point of {@code scripts/bench locks}. Each client repeatedly acquires one of 10,000
+ * locks and releases it immediately.
+ */
 public final class LocksMain {
   private static final int CLIENTS = 100;
   private static final int NAMES = 10_000;
@@ -30,7 +33,7 @@ public final class LocksMain {
 
   private LocksMain() {}
 
-  /** Prints a row for each contender, as it is done. */
+  /** Prints a table row for each system as soon as it has been measured. */
   public static void main(String[] arguments) throws Exception {
     Path home = Path.of(System.getProperty("baton.home", "."));
     Map<String, Callable<LockService>> contenders = new LinkedHashMap<>();
@@ -40,7 +43,7 @@ public final class LocksMain {
     contenders.put("two writes to Ratis alone", () -> new RatisLocks(CLIENTS));
     System.out.println(
         """
-        | a lock is taken and released | a second, by 100 clients | median · p99 then | median · p99 for one client |
+        | acquire and release | per second, 100 clients | p50 · p99, 100 clients | p50 · p99, one client |
         | --- | --- | --- | --- |\
         """);
     try (SchedulingDelayProbe canary = SchedulingDelayProbe.start()) {
@@ -49,7 +52,7 @@ public final class LocksMain {
           measure(contender.getKey(), locks);
         }
       }
-      System.out.printf("%nA thread was late by up to %.0f ms.%n", canary.worstMillis());
+      System.out.printf("%nThe highest scheduling delay was %.0f ms.%n", canary.worstMillis());
     }
     System.exit(0);
   }
@@ -75,7 +78,10 @@ public final class LocksMain {
         BenchmarkResults.share(0.99, millis));
   }
 
-  /** The milliseconds that each grant took, with its release. */
+  /**
+   * Runs the load, and returns the milliseconds that each successful acquisition and its release
+   * took.
+   */
   private static List<Double> load(LockService locks, int clients, Duration time) throws Exception {
     long end = System.nanoTime() + time.toNanos();
     ExecutorService threads = Executors.newFixedThreadPool(clients);

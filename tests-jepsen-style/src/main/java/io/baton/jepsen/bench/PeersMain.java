@@ -14,13 +14,16 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 
-/** {@code scripts/bench peers}: Baton, etcd and ZooKeeper in turn, and a table of how they did. */
+/**
+ * The entry point of {@code scripts/bench peers}. Benchmarks Baton, etcd and ZooKeeper in turn, and
+ * prints a table of the results.
+ */
 public final class PeersMain {
   private static final int USAGE = 2;
 
   private PeersMain() {}
 
-  /** Prints the table after each round, since the next takes minutes. */
+  /** Runs the benchmark. Prints the table after each round, because a round takes minutes. */
   public static void main(String[] arguments) throws Exception {
     PeersOptions options;
     try {
@@ -58,7 +61,7 @@ public final class PeersMain {
         }
         ResultsTable table = new ResultsTable(figures, columns);
         System.out.printf(
-            "%nRound %d of %d; a thread was late by up to %.0f ms%n%n%s",
+            "%nRound %d of %d; the highest scheduling delay was %.0f ms%n%n%s",
             round, options.rounds(), canary.worstMillis(), table);
         write(options, new ResultsPage(figures, series, names, table));
       }

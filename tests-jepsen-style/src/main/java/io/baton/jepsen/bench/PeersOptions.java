@@ -14,17 +14,20 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What to measure.
+ * The options of {@code scripts/bench peers}.
  *
- * @param homes unpacked distributions of Baton by name, in order; the first is judged
- * @param only those that take part beside other versions of Baton, by name; empty: all
- * @param rounds how often each contender starts anew
- * @param time of each load
- * @param warming of the load between cold and warm
- * @param rest how long is looked at what idle clusters take
- * @param failovers how often a role's holder is killed
- * @param large whether to measure what takes minutes: 20,000 sessions, and a long history
- * @param page where to write the page, if anywhere
+ * @param homes the unpacked Baton distributions by name, in order; the first is compared with the
+ *     targets
+ * @param only the names of the systems to measure, or empty for all; additional Baton versions are
+ *     always measured
+ * @param rounds the number of times that each system is started from scratch
+ * @param time the duration of each workload
+ * @param warming the duration of the load between the cold and the warm measurements
+ * @param rest the duration of each idle measurement
+ * @param failovers the number of times that the elected candidate is killed
+ * @param large whether to run the measurements that take minutes: 20,000 sessions, and a long
+ *     history
+ * @param page the file to write the HTML report to, or null for no report
  */
 record PeersOptions(
     Map<String, Path> homes,
@@ -49,10 +52,10 @@ record PeersOptions(
   }
 
   /**
-   * Reads the command line.
+   * Parses the command line.
    *
-   * @param home the distribution that is judged
-   * @throws IllegalArgumentException says what is wrong
+   * @param home the distribution that is compared with the targets
+   * @throws IllegalArgumentException if an argument is invalid
    */
   static PeersOptions parse(List<String> arguments, Path home) {
     PeersOptions options =
@@ -88,14 +91,17 @@ record PeersOptions(
     return options.withHomes(homes).checked();
   }
 
-  /** Who can take part, in the order in which they do. */
+  /** Returns the names of all available systems, in the order in which they are measured. */
   Set<String> names() {
     Set<String> names = new LinkedHashSet<>(homes.keySet());
     names.addAll(List.of("etcd", "ZooKeeper", RatisNodes.NAME));
     return names;
   }
 
-  /** Whoever names another version of Baton wants to see it, whatever else is left out. */
+  /**
+   * Returns whether the system is measured. An additional Baton version is always measured, even if
+   * {@code --only} omits it.
+   */
   boolean takesPart(String name) {
     return only.isEmpty()
         || only.contains(name)
@@ -106,7 +112,7 @@ record PeersOptions(
     for (String name : only) {
       if (!names().contains(name)) {
         throw new IllegalArgumentException(
-            "--only: '" + name + "' is none of " + String.join(", ", names()));
+            "--only: '" + name + "' is not one of " + String.join(", ", names()));
       }
     }
     return this;
@@ -145,7 +151,9 @@ record PeersOptions(
         homes, only, 1, seconds(2), seconds(8), seconds(REST_SECONDS / 3), 1, false, page);
   }
 
-  /** What takes minutes is measured once. */
+  /**
+   * Returns the options for rounds after the first, which skip the measurements that take minutes.
+   */
   PeersOptions later() {
     return new PeersOptions(homes, only, rounds, time, warming, rest, failovers, false, page);
   }
@@ -166,7 +174,7 @@ record PeersOptions(
     return new PeersOptions(homes, only, rounds, time, warming, rest, failovers, large, file);
   }
 
-  /** The same with other loads. */
+  /** Returns a copy in which each workload and the warm-up last the given number of seconds. */
   PeersOptions withSeconds(int each) {
     return new PeersOptions(
         homes, only, rounds, seconds(each), seconds(each), rest, failovers, large, page);

@@ -7,8 +7,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The figures as one page that needs nothing beside it: a dot for each round on a logarithmic
- * scale, and how a long load went. All text in it is this program's own.
+ * Renders the results as a self-contained HTML page, with one dot per round on a logarithmic scale
+ * for each metric, and throughput and latency curves of the warm-up load. No text is escaped,
+ * because all of it comes from this program.
  */
 record ResultsPage(
     BenchmarkResults figures,
@@ -35,20 +36,21 @@ record ResultsPage(
         Stream.of(BenchmarkMetric.values()).map(this::dots).collect(Collectors.joining("\n"));
     return """
     <!doctype html>
-    <html lang="en"><head><meta charset="utf-8"><title>Baton beside etcd and ZooKeeper</title>
+    <html lang="en"><head><meta charset="utf-8">
+    <title>Baton compared with etcd and ZooKeeper</title>
     <style>
     body { font: 15px/1.5 system-ui, sans-serif; max-width: 60rem; margin: 2rem auto; padding: 0 1rem }
     figure { margin: 1.5rem 0 } svg { max-width: 100%%; height: auto } text { font-size: 12px }
     pre { overflow-x: auto }
     </style></head><body>
-    <h1>Baton beside etcd and ZooKeeper</h1>
+    <h1>Baton compared with etcd and ZooKeeper</h1>
     <p>%s</p>
     %s
-    <figure><figcaption>Durable commands in each second of the load between cold and warm, 64
-    outstanding</figcaption>%s</figure>
-    <figure><figcaption>How long they took, from the quickest to the slowest hundredth, on a
+    <figure><figcaption>Durable writes per second during the warm-up, 64 in
+    flight</figcaption>%s</figure>
+    <figure><figcaption>Write latency during the warm-up by percentile, on a
     logarithmic scale</figcaption>%s</figure>
-    <h2>The same as a table</h2><pre>%s</pre>
+    <h2>Results table</h2><pre>%s</pre>
     </body></html>
     """
         .formatted(legend(), rows, throughput(), latencies(), table);
@@ -64,7 +66,7 @@ record ResultsPage(
     return COLOURS.get(contenders.indexOf(contender) % COLOURS.size());
   }
 
-  // ------------------------------------------------------------------ a dot a round
+  // ------------------------------------------------------------------ dot plots
 
   private String dots(BenchmarkMetric row) {
     List<Double> all = contenders.stream().flatMap(c -> figures.of(row, c).stream()).toList();
@@ -125,10 +127,10 @@ record ResultsPage(
   }
 
   /**
-   * A curve for each load.
+   * Draws one curve for each load.
    *
-   * @param heights from 0 to 1
-   * @param top what the height of 1 means
+   * @param heights returns the curve's values, scaled to the range from 0 to 1
+   * @param top the label for the height 1
    */
   private String curves(Function<ThroughputSeries.Load, List<Double>> heights, String top) {
     StringBuilder curves = new StringBuilder();

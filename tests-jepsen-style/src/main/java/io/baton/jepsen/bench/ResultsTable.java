@@ -4,7 +4,10 @@ import java.util.Collection;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** The figures as Markdown: medians, with the least and the most where there is more than one. */
+/**
+ * Renders the results as a Markdown table. Each cell has the median, and also the range if there
+ * are several values.
+ */
 record ResultsTable(BenchmarkResults figures, List<String> contenders) {
   ResultsTable(BenchmarkResults figures, Collection<String> contenders) {
     this(figures, List.copyOf(contenders));
@@ -28,12 +31,12 @@ record ResultsTable(BenchmarkResults figures, List<String> contenders) {
     return text.toString();
   }
 
-  /** Other versions of Baton that took part. */
+  /** Returns the names of the additional Baton versions that were measured. */
   private List<String> before() {
     return contenders.stream().filter(name -> name.startsWith("Baton ")).toList();
   }
 
-  /** Baton's figure as a multiple of what it was. */
+  /** Formats Baton's result as a multiple of another version's result. */
   private String change(BenchmarkMetric row, String before) {
     double ratio = figures.median(row, "Baton") / figures.median(row, before);
     return Double.isFinite(ratio) ? "%.2f".formatted(ratio) : "–";
@@ -50,7 +53,7 @@ record ResultsTable(BenchmarkResults figures, List<String> contenders) {
         : "%s (%s–%s)".formatted(median, text(all.get(0)), text(all.get(all.size() - 1)));
   }
 
-  /** Three digits that mean something. */
+  /** Formats a value with at least three significant digits. */
   static String text(double figure) {
     return figure >= 100 ? "%,.0f".formatted(figure) : "%.3g".formatted(figure);
   }
@@ -60,7 +63,7 @@ record ResultsTable(BenchmarkResults figures, List<String> contenders) {
         switch (row.rival) {
           case ETCD -> " × etcd";
           case ZOOKEEPER -> " × ZooKeeper";
-          case BEST -> " × the better";
+          case BEST -> " × best peer";
           case NOBODY -> "";
         };
     String target =

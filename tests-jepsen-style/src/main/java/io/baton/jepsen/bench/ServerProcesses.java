@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 
-/** Three processes, started with the same command each time, and the directory of their files. */
+/** Manages three server processes and the directory that holds their files. */
 public final class ServerProcesses implements AutoCloseable {
   public static final int COUNT = 3;
 
@@ -19,9 +19,9 @@ public final class ServerProcesses implements AutoCloseable {
   private final ChildProcess[] processes = new ChildProcess[COUNT];
 
   /**
-   * Nothing runs yet.
+   * Creates the set without starting any process.
    *
-   * @param command of one of them, by its number; asked at each start
+   * @param command returns the command line for a server number; called at each start
    */
   public ServerProcesses(String name, Path directory, IntFunction<List<String>> command) {
     this.name = name;
@@ -29,7 +29,7 @@ public final class ServerProcesses implements AutoCloseable {
     this.command = command;
   }
 
-  /** The one that runs this program. */
+  /** Returns the path of the {@code java} executable that runs this program. */
   public static String java() {
     return Path.of(System.getProperty("java.home"), "bin", "java").toString();
   }

@@ -5,12 +5,15 @@ import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 
-/** What many sessions cost that only stay, whether all of them can, and what their end costs. */
+/**
+ * Measures the cost of many idle sessions, whether the system keeps all of them alive, and how long
+ * it takes to expire them.
+ */
 final class SessionBenchmark {
   private static final int MANY = 5_000;
   private static final int MOST = 20_000;
 
-  /** So many TTLs. */
+  /** The number of TTLs for which the sessions are kept alive. */
   private static final int HELD = 5;
 
   private static final Duration PATIENCE = Duration.ofMinutes(1);
@@ -57,10 +60,12 @@ final class SessionBenchmark {
     }
   }
 
-  /** How long after its TTL the last of them is gone, where all fall silent at once. */
+  /**
+   * Returns how long after the TTL the last session expires, if all sessions stop renewing at once.
+   */
   private static double expirySeconds(SessionSet crowd) throws InterruptedException {
     long silent = System.nanoTime();
-    Await.until("the end of all sessions", PATIENCE, () -> left(crowd) == 0);
+    Await.until("all sessions to expire", PATIENCE, () -> left(crowd) == 0);
     return (System.nanoTime() - silent) / 1e9 - crowd.ttlMillis() / 1e3;
   }
 

@@ -3,7 +3,10 @@ package io.baton.jepsen.bench;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
-/** Keeps a crowd alive until it is closed: one session after the other, spread evenly. */
+/**
+ * Renews a set of sessions until it is closed. The renewals are spread evenly over the renewal
+ * interval.
+ */
 public final class SessionRenewer implements AutoCloseable {
   private static final long PAUSE_MILLIS = 5;
 
@@ -40,18 +43,20 @@ public final class SessionRenewer implements AutoCloseable {
   }
 
   /**
-   * Whoever lapsed did so by the servers' fault.
+   * Verifies that the renewals were sent on time, so that any expired session is the servers'
+   * fault.
    *
-   * @throws IllegalStateException this program was too slow itself
+   * @throws IllegalStateException if this program itself paused for too long
    */
   void check() {
     long pause = TimeUnit.NANOSECONDS.toMillis(longestPauseNanos);
     if (pause + 2 * crowd.intervalMillis() > crowd.ttlMillis()) {
-      throw new IllegalStateException("no session was renewed for " + pause + " ms");
+      throw new IllegalStateException(
+          "the benchmark itself stalled and sent no renewal for " + pause + " ms");
     }
   }
 
-  /** Blocks until none is sent any more. */
+  /** Stops renewing, and blocks until the renewal thread has exited. */
   @Override
   public void close() {
     ended = true;

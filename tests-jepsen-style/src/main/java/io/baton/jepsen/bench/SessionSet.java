@@ -3,31 +3,34 @@ package io.baton.jepsen.bench;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Sessions that do nothing but stay, made as cheaply as the system's protocol lets a client do it,
- * so that it is the servers who work.
+ * A set of idle sessions. Implementations use the cheapest client that the system's protocol
+ * allows, so that the benchmark measures the servers.
  */
 public interface SessionSet extends AutoCloseable {
-  /** How many they are to be. */
+  /** Returns the number of sessions in the set, including those that are not open yet. */
   int size();
 
-  /** Opens one. */
+  /** Opens the given session. */
   CompletableFuture<?> join(int session);
 
-  /** How long one may be silent: three seconds, or the least that the system allows beyond. */
+  /** Returns the session timeout: three seconds, or the system's minimum if that is longer. */
   long ttlMillis();
 
-  /** How often the system's own clients renew such a session. */
+  /** Returns the interval at which the system's own clients renew such a session. */
   default long intervalMillis() {
     return ttlMillis() / 3;
   }
 
-  /** Renews one; done when that is acknowledged, and at once before it has joined. */
+  /**
+   * Renews the given session. The future completes when the renewal is acknowledged. No renewal is
+   * sent for a session that has not joined yet.
+   */
   CompletableFuture<?> renew(int session);
 
-  /** How many of them the cluster still has, as it tells everybody. */
+  /** Returns the number of these sessions that the cluster reports as alive. */
   int left() throws InterruptedException;
 
-  /** Ends the connections without a word. */
+  /** Closes the connections without closing the sessions. */
   @Override
   void close();
 }

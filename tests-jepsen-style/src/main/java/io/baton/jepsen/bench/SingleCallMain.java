@@ -14,13 +14,13 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The least that a command can be which asks a server something by gRPC: a JVM that makes one call,
- * with its classes in an archive, as Baton's are.
+ * The baseline for the cost of a gRPC command-line client: a JVM that makes a single call. Like the
+ * Baton CLI, it uses an AppCDS archive.
  */
 public final class SingleCallMain {
   private SingleCallMain() {}
 
-  /** The server's address. */
+  /** Makes the call. The only argument is the server's address. */
   public static void main(String[] arguments) {
     ManagedChannel channel = GrpcCalls.channel(arguments[0]);
     var unused =
@@ -29,9 +29,10 @@ public final class SingleCallMain {
   }
 
   /**
-   * What it takes.
+   * Measures the CPU time of this program.
    *
-   * @param directory for the archive, which holds classes from jars only
+   * @param directory the directory for the AppCDS archive, and for a jar of this program, because
+   *     an archive only holds classes from jars
    */
   public static double cpuSeconds(Path directory, String server)
       throws IOException, InterruptedException {

@@ -6,78 +6,80 @@ import java.util.List;
 import java.util.function.BiConsumer;
 
 /**
- * Three nodes of one of the systems that are compared, on this machine, and what clients ask of
- * them. Each question is put in the way in which the system's own users put it.
+ * A three-node cluster of one of the benchmarked systems on this machine, and the client operations
+ * that are measured. Each operation is implemented the way that the system's own users would do it.
  */
 public interface SystemUnderTest extends AutoCloseable {
-  /** What the tables call it. */
+  /** Returns the system's name in the result tables. */
   String name();
 
-  /** Starts the nodes that don't run, from what their disks hold; does not wait for them. */
+  /** Starts the nodes that are not running, with their existing data. Does not wait for them. */
   void start();
 
-  /** Kills all of them at once. */
+  /** Kills all nodes at once. */
   void kill();
 
-  /** Kills one. */
+  /** Kills the given node. */
   void kill(int node);
 
-  /** Lets one stand still until that is released. */
+  /** Freezes the given node until the returned suspension is released. */
   ProcessSuspension hold(int node);
 
-  /** The one that leads. */
+  /** Returns the number of the leader node. */
   int leader() throws InterruptedException;
 
-  /** Whether one answers, as part of the cluster. */
+  /** Returns whether the node serves requests as part of the cluster. */
   boolean serves(int node);
 
-  /** The processes of those that run. */
+  /** Returns the process ids of the running nodes. */
   List<Long> pids();
 
-  /** Tries a durable write over a new connection; whether it was acknowledged. */
+  /** Attempts a durable write on a new connection, and returns whether it was acknowledged. */
   boolean takesWrites();
 
   /**
-   * Connects that many clients, each with something of its own to read and to write.
+   * Connects the given number of clients, each with its own value to read and write.
    *
-   * @param attempt how long they wait for an answer before they ask another node
+   * @param attempt the time that a client waits for a response before it tries another node
    */
   LoadClients connect(int count, Duration attempt) throws InterruptedException;
 
-  /** Connects that many watchers, which wait for changes of the same thing. */
+  /** Connects the given number of watchers, which all watch the same value. */
   WatcherSet gather(int watchers) throws InterruptedException;
 
   /**
-   * Makes a role for whose holder the cluster waits as briefly as it can.
+   * Creates an election with the shortest session timeout that the system allows.
    *
-   * @return the first arguments of {@link CandidateMain}
+   * @return the leading arguments for {@link CandidateMain}
    */
   List<String> role() throws InterruptedException;
 
-  /** Has two candidates for one role; blocks until one of them has it. */
+  /** Starts two candidates in one election, and blocks until one of them is elected. */
   ElectionPair contest() throws InterruptedException;
 
-  /** Has so many members join, each with a session of its own; blocks until they have. */
+  /**
+   * Joins the given number of members, each with its own session, and blocks until all have joined.
+   */
   IdleMembers join(int members) throws InterruptedException;
 
-  /** Sessions that only stay; none has joined yet. */
+  /** Creates a set of idle sessions, none of which is open yet. */
   SessionSet crowd(int size) throws InterruptedException;
 
-  /** Whether it ends sessions and moves roles by itself. */
+  /** Returns whether the system expires sessions and fails over by itself. */
   default boolean grants() {
     return true;
   }
 
-  /** Whether this program may hold so many sessions at once. */
+  /** Returns whether this program can keep the given number of sessions open at once. */
   default boolean holds(int sessions) {
     return true;
   }
 
-  /** Measures what has no counterpart elsewhere. */
+  /** Measures the metrics that have no counterpart in the other systems. */
   default void measureAlone(BiConsumer<BenchmarkMetric, Double> figures)
       throws InterruptedException {}
 
-  /** Kills what runs, and deletes what it wrote. */
+  /** Kills all nodes and deletes their data. */
   @Override
   void close();
 }

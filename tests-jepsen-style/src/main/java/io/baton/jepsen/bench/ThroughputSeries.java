@@ -7,15 +7,18 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
 
-/** The load between cold and warm, one course a round: durable commands of many clients at once. */
+/**
+ * Records the throughput and latency of the warm-up load, in which many clients write concurrently.
+ * Keeps one series per system and round.
+ */
 final class ThroughputSeries {
   private final Map<String, List<Load>> rounds = new LinkedHashMap<>();
 
   /**
-   * One load.
+   * The series of one warm-up.
    *
-   * @param eachSecond commands in each second
-   * @param millis within how many milliseconds no percent, one percent, ... all were answered
+   * @param eachSecond the number of writes in each second
+   * @param millis the latency percentiles from 0 to 100, in milliseconds
    */
   record Load(List<Integer> eachSecond, List<Double> millis) {
     Load {

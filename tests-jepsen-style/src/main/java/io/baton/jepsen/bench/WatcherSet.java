@@ -2,9 +2,12 @@ package io.baton.jepsen.bench;
 
 import java.util.List;
 
-/** Watchers that wait for a change. */
+/** A set of watchers that wait for changes to one value. */
 public interface WatcherSet extends AutoCloseable {
-  /** Makes one; for each watcher the nanoseconds from asking for it to hearing of it. */
+  /**
+   * Changes the value, and returns for each watcher the nanoseconds from the request until its
+   * notification.
+   */
   List<Long> change() throws InterruptedException;
 
   @Override

@@ -1,4 +1,4 @@
-/** How fast Baton is beside etcd and ZooKeeper, on this machine. */
+/** Benchmarks that compare Baton with etcd and ZooKeeper on the local machine. */
 @NullMarked
 package io.baton.jepsen.bench;
 

@@ -17,11 +17,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** One database server on the loopback interface, from the system's packages. */
+/** A database server on the loopback interface, run from the system's packages. */
 public final class DatabaseServer implements AutoCloseable {
   private static final Duration PATIENCE = Duration.ofMinutes(1);
 
-  /** Servers refuse to be root's. */
+  /** The user that runs the servers if this process is root, because they refuse to run as root. */
   private static final String NOBODY = "nobody";
 
   private final Kind kind;
@@ -30,7 +30,7 @@ public final class DatabaseServer implements AutoCloseable {
   private final ProcessBuilder command;
   private ChildProcess process;
 
-  /** What can be started here. */
+  /** The supported databases. */
   public enum Kind {
     POSTGRESQL("PostgreSQL", "apt install postgresql"),
     MARIADB("MariaDB", "apt install mariadb-server"),
@@ -49,7 +49,9 @@ public final class DatabaseServer implements AutoCloseable {
       return title;
     }
 
-    /** Why it can't be started; empty: it can. */
+    /**
+     * Returns the reason why this database cannot be started on this machine, or empty if it can.
+     */
     public Optional<String> obstacle() {
       boolean there =
           switch (this) {
@@ -57,7 +59,7 @@ public final class DatabaseServer implements AutoCloseable {
             case MARIADB -> program("mariadbd").isPresent();
             case H2 -> true;
           };
-      return there ? Optional.empty() : Optional.of("there is no " + title + " here: " + remedy);
+      return there ? Optional.empty() : Optional.of(title + " is not installed: " + remedy);
     }
   }
 
@@ -69,7 +71,7 @@ public final class DatabaseServer implements AutoCloseable {
     this.process = ChildProcess.start(kind.toString(), command);
   }
 
-  /** Starts it; returns when it answers. */
+  /** Starts a server, and blocks until it accepts connections. */
   public static DatabaseServer start(Kind kind) throws InterruptedException {
     Path directory = TemporaryDirectories.temporary("baton-database.");
     int port = FreePorts.free(1).get(0);
@@ -79,30 +81,30 @@ public final class DatabaseServer implements AutoCloseable {
           case MARIADB -> mariadb(directory, port);
           case H2 -> h2(directory, port);
         };
-    Await.until(kind + " answers", PATIENCE, server::answers);
+    Await.until(kind + " to accept connections", PATIENCE, server::answers);
     return server;
   }
 
-  /** What {@link DriverManager} takes; a user is in it. */
+  /** Returns the JDBC URL for {@link DriverManager}, which includes the user name. */
   public String url() {
     return url;
   }
 
-  /** A connection of the caller's own. */
+  /** Opens a new connection, which the caller must close. */
   public Connection connect() throws SQLException {
     return DriverManager.getConnection(url);
   }
 
   /**
-   * Ends all connections, and then the server, which begins anew from its files.
+   * Closes all connections, stops the server, and restarts it with the same data.
    *
-   * @throws IllegalStateException it does not answer in time
+   * @throws IllegalStateException if the server does not accept connections in time
    */
   public void restart() throws InterruptedException {
-    // By PostgreSQL's rules: whoever is connected is not waited for.
+    // On SIGINT, PostgreSQL shuts down without waiting for connected clients.
     int unused = process.interrupt();
     process = ChildProcess.start(kind.toString(), command);
-    Await.until(kind + " answers again", PATIENCE, this::answers);
+    Await.until(kind + " to accept connections again", PATIENCE, this::answers);
   }
 
   private boolean answers() {
@@ -113,7 +115,7 @@ public final class DatabaseServer implements AutoCloseable {
     }
   }
 
-  // ------------------------------------------------------------------ each in its own way
+  // ------------------------------------------------------------------ starting each database
 
   private static DatabaseServer postgresql(Path directory, int port) throws InterruptedException {
     Path data = own(directory, "data");
@@ -165,7 +167,9 @@ public final class DatabaseServer implements AutoCloseable {
     return new DatabaseServer(Kind.MARIADB, directory, url, command);
   }
 
-  /** In a process of its own, too: it has to outlive those that are frozen. */
+  /**
+   * Starts H2 in its own process too, because it must keep running while its clients are frozen.
+   */
   private static DatabaseServer h2(Path directory, int port) {
     ProcessBuilder command =
         new ProcessBuilder(
@@ -186,7 +190,7 @@ public final class DatabaseServer implements AutoCloseable {
     return new DatabaseServer(Kind.H2, directory, url, command);
   }
 
-  /** A directory that the server's user may write to. */
+  /** Creates a directory that the server's user can write to. */
   private static Path own(Path directory, String name) throws InterruptedException {
     try {
       Path own = Files.createDirectory(directory.resolve(name));
@@ -231,14 +235,17 @@ public final class DatabaseServer implements AutoCloseable {
     try {
       int status = command.start().waitFor();
       if (status != 0) {
-        throw new IllegalStateException(command.command() + " ended with " + status);
+        throw new IllegalStateException(command.command() + " exited with status " + status);
       }
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
   }
 
-  /** Debian has them apart, one directory a version; the newest counts. */
+  /**
+   * Finds a PostgreSQL program. Debian installs each version in its own directory, and the newest
+   * is used.
+   */
   private static Optional<Path> postgresql(String name) {
     Path versions = Path.of("/usr/lib/postgresql");
     if (!Files.isDirectory(versions)) {
@@ -261,7 +268,7 @@ public final class DatabaseServer implements AutoCloseable {
         .findFirst();
   }
 
-  /** Kills it: nothing that it holds is needed any more. */
+  /** Kills the server and deletes its data. */
   @Override
   public void close() {
     if (process.isAlive()) {

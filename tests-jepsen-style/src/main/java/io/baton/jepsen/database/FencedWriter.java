@@ -18,19 +18,24 @@ import java.util.logging.Logger;
 import javax.sql.DataSource;
 
 /**
- * An active that writes for as long as it is let: a process of its own, so that it can be frozen.
- * Each line of its input is an epoch to write under; it says {@code wrote}, and {@code fenced} when
- * it is refused.
+ * Simulates an active member that keeps writing until the fence rejects it. It runs in its own
+ * process, so that it can be frozen.
+ *
+ * <p>Each input line is an epoch to write with. The process prints {@code wrote} after each write,
+ * and {@code fenced} when it stops writing with that epoch.
  */
 public final class FencedWriter {
-  /** What both sides of a trial fence. */
+  /** The fenced resource that the writer and its successor share. */
   static final String RESOURCE = "trial";
 
   private static final int LONGEST_PAUSE_MILLIS = 5;
 
   private FencedWriter() {}
 
-  /** The database's URL, its own name, and {@code fenced} or {@code bare}. */
+  /**
+   * Runs the writer. The arguments are the JDBC URL, the writer's name, and either {@code fenced}
+   * or {@code bare}.
+   */
   public static void main(String[] arguments) throws IOException, InterruptedException {
     DataSource database = dataSource(arguments[0]);
     Fence fence = new Fence(database, RESOURCE, arguments[1]);
@@ -53,14 +58,14 @@ public final class FencedWriter {
         } catch (FencedException e) {
           refused = true;
         } catch (SQLException connectionEnded) {
-          // The next transaction takes another one.
+          // The next transaction opens a new connection.
         }
       }
       out.println("fenced");
     }
   }
 
-  /** Some of the time is spent inside of the transaction, where a freeze hurts most. */
+  /** Inserts a row, and then pauses inside the transaction, where a freeze is most dangerous. */
   static boolean write(Connection connection, long epoch) throws SQLException {
     try (PreparedStatement insert =
         connection.prepareStatement("INSERT INTO ledger (epoch) VALUES (?)")) {
@@ -82,7 +87,7 @@ public final class FencedWriter {
     }
   }
 
-  /** A new connection each time. */
+  /** Returns a data source that opens a new connection for each call. */
   static DataSource dataSource(String url) {
     return new DataSource() {
       @Override
@@ -122,7 +127,7 @@ public final class FencedWriter {
 
       @Override
       public <T> T unwrap(Class<T> type) throws SQLException {
-        throw new SQLException("wraps nothing");
+        throw new SQLException("this data source is not a wrapper");
       }
 
       @Override

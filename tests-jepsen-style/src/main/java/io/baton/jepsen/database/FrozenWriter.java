@@ -19,8 +19,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * Freezes a {@link FencedWriter} at any moment, lets a successor claim the fence, and thaws it: of
- * what it writes then nothing may be kept.
+ * Freezes a {@link FencedWriter} at a random moment, lets a successor claim the fence, and resumes
+ * the writer. Nothing that the writer writes afterwards may be committed.
  */
 public final class FrozenWriter implements AutoCloseable {
   private static final Duration PATIENCE = Duration.ofSeconds(30);
@@ -35,10 +35,11 @@ public final class FrozenWriter implements AutoCloseable {
   private long epoch = System.currentTimeMillis();
 
   /**
-   * What came of one freeze.
+   * The result of one freeze.
    *
-   * @param claimMillis how long the successor waited for the fence
-   * @param late what was written under the old epoch and kept after somebody else had the fence
+   * @param claimMillis the time that the successor waited for the fence
+   * @param late the number of rows with the old epoch that were committed after the successor had
+   *     claimed the fence
    */
   public record Result(double claimMillis, int late) {}
 
@@ -68,9 +69,9 @@ public final class FrozenWriter implements AutoCloseable {
   }
 
   /**
-   * Begins with an empty ledger.
+   * Creates an empty ledger table and starts the writer.
    *
-   * @param fenced false: the writer doesn't ask the fence, to see what it is good for
+   * @param fenced false to make the writer bypass the fence, which shows what the fence prevents
    */
   public static FrozenWriter open(DatabaseServer database, boolean fenced) throws SQLException {
     try (Connection connection = database.connect();
@@ -84,8 +85,8 @@ public final class FrozenWriter implements AutoCloseable {
   }
 
   private void listen() {
-    try (BufferedReader words = process.process().inputReader()) {
-      for (String word = words.readLine(); word != null; word = words.readLine()) {
+    try (BufferedReader output = process.process().inputReader()) {
+      for (String word = output.readLine(); word != null; word = output.readLine()) {
         switch (word) {
           case "wrote" -> wrote.incrementAndGet();
           case "fenced" -> refused.incrementAndGet();
@@ -93,29 +94,29 @@ public final class FrozenWriter implements AutoCloseable {
         }
       }
     } catch (IOException killed) {
-      // At the end.
+      // The writer was killed at the end of the trial.
     }
   }
 
-  /** One freeze. */
+  /** Freezes the writer once, and counts its late writes. */
   public Result freeze() throws InterruptedException, SQLException {
     long old = epoch++;
     int before = wrote.get();
     int refusals = refused.get();
     write(old);
-    Await.until("a first write", PATIENCE, () -> wrote.get() > before);
+    Await.until("the first write", PATIENCE, () -> wrote.get() > before);
     TimeUnit.MILLISECONDS.sleep(ThreadLocalRandom.current().nextInt(LONGEST_RUN_MILLIS));
     ProcessSuspension hold = process.hold();
     long begun = System.nanoTime();
     successor.claim(epoch++);
     double claimMillis = (System.nanoTime() - begun) / 1e6;
     int kept = rows(old);
-    int words = wrote.get();
+    int writesBefore = wrote.get();
     hold.release();
     if (fenced) {
-      Await.until("a refusal", PATIENCE, () -> refused.get() > refusals);
+      Await.until("the fence to reject the writer", PATIENCE, () -> refused.get() > refusals);
     } else {
-      Await.until("more writes", PATIENCE, () -> wrote.get() > words + 1);
+      Await.until("more writes", PATIENCE, () -> wrote.get() > writesBefore + 1);
     }
     return new Result(claimMillis, rows(old) - kept);
   }

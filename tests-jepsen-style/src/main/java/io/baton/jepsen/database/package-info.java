@@ -1,4 +1,7 @@
-/** Real databases, each started in a directory of its own, and who writes to them. */
+/**
+ * Starts real databases in temporary directories, and provides writers that test the fence against
+ * them.
+ */
 @NullMarked
 package io.baton.jepsen.database;
 

@@ -15,8 +15,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
- * One client. It keeps its last 80 locks, so that four of five are taken at any time; and it queues
- * for a few that everybody wants.
+ * One client of the locks trial. It holds its last 80 locks, so that four out of five locks are
+ * held at any time. It also queues for a few locks that all clients contend for.
  */
 final class LockClient {
   private static final int KEPT = 80;
@@ -91,14 +91,17 @@ final class LockClient {
     had.lock().close();
   }
 
-  /** From another thread, since this client may be waiting for a cluster that it can't reach. */
+  /**
+   * Checks all held locks. Called from another thread, because the client's own thread may be
+   * waiting for an unreachable cluster.
+   */
   void look() {
     held.forEach(this::judge);
   }
 
   /**
-   * The board first: who finds a successor there, and its lock valid after that, is a second
-   * holder.
+   * Checks one lock. The board is read first: if it shows a later holder and the lock is still
+   * valid afterwards, the lock has two holders.
    */
   private void judge(Had had) {
     boolean followed = board.signature(had.number()) != had.lock().epoch();

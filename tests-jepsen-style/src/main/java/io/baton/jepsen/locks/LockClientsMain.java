@@ -8,13 +8,18 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/** A process of clients, which looks at all their locks every 20 ms until it is killed. */
+/**
+ * A process that runs lock clients, and checks all of their locks every 20 ms until it is killed.
+ */
 public final class LockClientsMain {
   private static final long LOOK_MILLIS = 20;
 
   private LockClientsMain() {}
 
-  /** The board's file, the number of this process, the endpoints, and the group. */
+  /**
+   * Runs the clients. The arguments are the board's file, the number of this process, the
+   * endpoints, and the group.
+   */
   public static void main(String[] arguments) throws InterruptedException {
     SharedLockBoard board = new SharedLockBoard(Path.of(arguments[0]));
     int process = Integer.parseInt(arguments[1]);

@@ -34,7 +34,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
-/** Three coordinators and the processes of their clients, each on a host of its own. One thread. */
+/**
+ * Three coordinators and the processes of their lock clients, each on its own simulated host. Not
+ * thread-safe.
+ */
 public final class LockCluster implements AutoCloseable {
   private static final String GROUP = "tenants";
   private static final Duration PATIENCE = Duration.ofMinutes(2);
@@ -47,8 +50,8 @@ public final class LockCluster implements AutoCloseable {
   private final LocalCluster cluster;
 
   /**
-   * Starts the coordinators. Their logs are short: who comes back needs a snapshot, and no heap
-   * swings by more than a leak would take.
+   * Starts the coordinators. They keep a short Raft log, so that a restarted coordinator needs a
+   * snapshot, and so that the log does not hide a memory leak.
    */
   public LockCluster() throws InterruptedException {
     cluster =
@@ -62,17 +65,17 @@ public final class LockCluster implements AutoCloseable {
             directory);
   }
 
-  /** The coordinators. */
+  /** Returns the coordinators. */
   public LocalCluster cluster() {
     return cluster;
   }
 
-  /** What the clients have seen. */
+  /** Returns the board on which the clients record their observations. */
   public SharedLockBoard board() {
     return board;
   }
 
-  /** Makes the group whose locks they are. */
+  /** Creates the group that the locks belong to. */
   public void createGroup(Duration ttl) throws InterruptedException {
     AdminServiceBlockingStub leader = cluster.admin(cluster.awaitLeader(PATIENCE), PATIENCE);
     long base = leader.hello(HelloRequest.getDefaultInstance()).getRevision();
@@ -92,12 +95,12 @@ public final class LockCluster implements AutoCloseable {
                 .build());
   }
 
-  /** How many the leader has; blocks until one has said so. */
+  /** Returns the number of lock claims in the cluster. Blocks until a leader responds. */
   public int claims() throws InterruptedException {
-    return Await.value("the leader's claims", PATIENCE, this::countClaims);
+    return Await.value("the leader to list the lock claims", PATIENCE, this::countClaims);
   }
 
-  /** The same; empty while nobody leads. */
+  /** Returns the number of lock claims in the cluster, or empty if no leader responds. */
   public Optional<Integer> countClaims() {
     AdminServiceBlockingStub leader = cluster.admin(cluster.leader().orElse(0), PATIENCE);
     AtomicInteger count = new AtomicInteger();
@@ -114,7 +117,7 @@ public final class LockCluster implements AutoCloseable {
     }
   }
 
-  /** Starts that process of clients, or a successor. */
+  /** Starts or restarts the given client process. */
   public void start(int process) {
     List<String> command =
         new ArrayList<>(
@@ -138,18 +141,18 @@ public final class LockCluster implements AutoCloseable {
     takers.put(process, ChildProcess.start(host(process), builder));
   }
 
-  /** That process of clients. */
+  /** Returns the given client process. */
   public ChildProcess takers(int process) {
     return Objects.requireNonNull(takers.get(process));
   }
 
-  /** Nothing passes between it and any coordinator. */
+  /** Partitions the given client process from all coordinators. */
   public FaultRepair cutOff(int process) {
     return network.partition(
         List.of(host(process)), IntStream.range(0, cluster.size()).mapToObj(cluster::id).toList());
   }
 
-  /** Nothing passes between that coordinator and its peers; clients still reach it. */
+  /** Partitions the given coordinator from its peers. Clients can still reach it. */
   public FaultRepair isolate(int coordinator) {
     return network.partition(
         List.of(cluster.id(coordinator)),
@@ -159,17 +162,17 @@ public final class LockCluster implements AutoCloseable {
             .toList());
   }
 
-  /** Ends every connection of that coordinator. */
+  /** Resets every connection of the given coordinator. */
   public FaultRepair reset(int coordinator) {
     return network.reset(cluster.id(coordinator));
   }
 
-  /** The end of a freeze. */
+  /** Returns a repair that resumes a frozen process. */
   public static FaultRepair thaw(ProcessSuspension hold) {
     return hold::release;
   }
 
-  /** What that JVM's heap holds after a full collection. */
+  /** Returns the size of the live objects in the heap of the given JVM, after a full GC. */
   public static double liveMegabytes(long pid) throws InterruptedException {
     try {
       Process jcmd =
@@ -179,7 +182,7 @@ public final class LockCluster implements AutoCloseable {
       String said = new String(jcmd.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
       Matcher total = TOTAL.matcher(said);
       if (jcmd.waitFor() != 0 || !total.find()) {
-        throw new IllegalStateException("jcmd says: " + said);
+        throw new IllegalStateException("jcmd failed: " + said);
       }
       return Long.parseLong(total.group(1)) / 1e6;
     } catch (IOException e) {

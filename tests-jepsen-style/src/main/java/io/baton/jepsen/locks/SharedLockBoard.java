@@ -11,35 +11,38 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 
 /**
- * Memory that all processes of a trial share: who has taken each lock last, and what each process
- * has counted. Thread-safe, and a process that dies leaves it whole.
+ * Shared memory for all processes of the locks trial. It holds the latest epoch of each lock, and
+ * the counters of each process. Thread-safe, and stays consistent if a process dies.
  */
 public final class SharedLockBoard {
-  /** How many locks there are. */
+  /** The number of locks. */
   public static final int LOCKS = 10_000;
 
-  /** How many processes take them. */
+  /** The number of client processes. */
   public static final int PROCESSES = 4;
 
-  /** How many agents each has, each with a session of its own. */
+  /** The number of agents per process, each with its own session. */
   public static final int CLIENTS_EACH = 25;
 
   private static final VarHandle CELL =
       MethodHandles.byteBufferViewVarHandle(long[].class, ByteOrder.nativeOrder());
   private static final int COUNTS = Count.values().length;
 
-  /** What a process counts. */
+  /** The counters of each process. */
   public enum Count {
     GRANTED(0),
-    /** It was valid though another had taken it since, or its epoch was not the greatest. */
+    /**
+     * A lock was still valid after another client had acquired it, or was granted with an epoch
+     * that was not the highest.
+     */
     HELD_TWICE(1),
-    /** It ended before its release. */
+    /** A lock became invalid before it was released. */
     LOST(2),
-    /** No coordinator answered in time. */
+    /** No coordinator responded in time. */
     UNANSWERED(3),
-    /** At the end: clients that have released everything. */
+    /** A client has released all of its locks at the end of the trial. */
     EMPTY(4),
-    /** After that: locks that were had. */
+    /** A lock was acquired in the final stage. */
     GATHERED(5);
 
     private final int place;
@@ -49,13 +52,13 @@ public final class SharedLockBoard {
     }
   }
 
-  /** What the clients are to do. */
+  /** The stages of the trial, which direct the clients. */
   public enum Stage {
-    /** Take and release. */
+    /** Clients acquire and release locks. */
     WORK,
-    /** Release everything. */
+    /** Clients release all of their locks. */
     RELEASE,
-    /** Take their share of all locks, and keep it. */
+    /** Each client acquires its share of all locks, and keeps them. */
     GATHER;
 
     long number() {
@@ -65,7 +68,7 @@ public final class SharedLockBoard {
 
   private final ByteBuffer cells;
 
-  /** The one in that file, which is made if it is not there. */
+  /** Maps the board from the given file, and creates the file if it does not exist. */
   public SharedLockBoard(Path file) {
     try (FileChannel channel =
         FileChannel.open(
@@ -80,7 +83,7 @@ public final class SharedLockBoard {
     }
   }
 
-  /** Notes a grant, unless a greater epoch stands there. */
+  /** Records the epoch of a grant, unless a higher epoch is already recorded. */
   void sign(int lock, long epoch) {
     long before = read(lock);
     while (before < epoch && !CELL.compareAndSet(cells, Long.BYTES * lock, before, epoch)) {
@@ -88,12 +91,12 @@ public final class SharedLockBoard {
     }
   }
 
-  /** The greatest epoch of that lock. */
+  /** Returns the highest epoch that is recorded for the lock. */
   long signature(int lock) {
     return read(lock);
   }
 
-  /** Tells all clients. */
+  /** Moves all clients to the given stage. */
   public void enter(Stage stage) {
     CELL.setVolatile(cells, Long.BYTES * LOCKS, stage.number());
   }
@@ -106,12 +109,12 @@ public final class SharedLockBoard {
     long unused = (long) CELL.getAndAdd(cells, Long.BYTES * cell(process, count), 1L);
   }
 
-  /** Of one process, and of all before it in its place. */
+  /** Returns a counter of the given process, including the counts from before its restarts. */
   public long count(int process, Count count) {
     return read(cell(process, count));
   }
 
-  /** Of all. */
+  /** Returns the sum of a counter over all processes. */
   public long count(Count count) {
     long sum = 0;
     for (int process = 0; process < PROCESSES; process++) {

@@ -1,4 +1,7 @@
-/** Processes that take locks by name, and the board on which they find each other out. */
+/**
+ * Client processes that acquire named locks, and the shared memory through which they detect a lock
+ * with two holders.
+ */
 @NullMarked
 package io.baton.jepsen.locks;
 

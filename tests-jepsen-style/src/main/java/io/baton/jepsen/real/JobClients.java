@@ -11,7 +11,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** They want jobs done, and ask again, for the same one, until somebody takes it. */
+/** Clients that submit jobs, and retry each job until a scheduler accepts it. */
 final class JobClients implements AutoCloseable {
   private static final int MANY = 16;
   private static final int ACCEPTED = 202;
@@ -27,7 +27,7 @@ final class JobClients implements AutoCloseable {
   private final AtomicLong longestNanos = new AtomicLong();
   private volatile boolean ended;
 
-  /** They begin at once. */
+  /** Starts the clients immediately. */
   JobClients(int port) {
     address = "http://127.0.0.1:" + port + "/";
     for (int i = 0; i < MANY; i++) {
@@ -71,12 +71,12 @@ final class JobClients implements AutoCloseable {
     }
   }
 
-  /** Those that somebody has promised to do. */
+  /** Returns the jobs that a scheduler has accepted. */
   Set<String> accepted() {
     return accepted;
   }
 
-  /** Counts refusals and pauses from now on. */
+  /** Resets the rejection count and the longest pause. */
   void begin() {
     refusals.set(0);
     longestNanos.set(0);
@@ -86,12 +86,12 @@ final class JobClients implements AutoCloseable {
     return refusals.get();
   }
 
-  /** The longest time in which no job was accepted. */
+  /** Returns the longest time in which no job was accepted. */
   double longestPauseMillis() {
     return longestNanos.get() / 1e6;
   }
 
-  /** Blocks until each has the answer that it waits for. */
+  /** Stops the clients, and blocks until each client's current job has been accepted. */
   @Override
   public void close() {
     ended = true;
@@ -99,7 +99,7 @@ final class JobClients implements AutoCloseable {
     try {
       if (!threads.awaitTermination(1, TimeUnit.MINUTES)) {
         threads.shutdownNow();
-        throw new IllegalStateException("nobody takes jobs any more");
+        throw new IllegalStateException("timed out waiting for the last jobs to be accepted");
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();

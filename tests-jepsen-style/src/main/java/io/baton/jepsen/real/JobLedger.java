@@ -9,13 +9,15 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * What jobs leave in the database: a line each, in the order in which they were done. Nothing but
- * the fence keeps two schedulers from doing the same job.
+ * The table in which jobs record their execution: one row per job, in execution order. Only the
+ * fence prevents two schedulers from executing the same job.
  */
 final class JobLedger {
   private JobLedger() {}
 
-  /** The scheduler's own table, as its documentation has it, and that of the jobs. */
+  /**
+   * Creates db-scheduler's table as its documentation specifies, and the table of executed jobs.
+   */
   static void open(Connection connection) throws SQLException {
     try (Statement statement = connection.createStatement()) {
       boolean unused =
@@ -34,7 +36,10 @@ final class JobLedger {
     }
   }
 
-  /** Does one job, unless it was done by somebody who died before he could say so. */
+  /**
+   * Executes a job by inserting its row. Does nothing if the row exists, as it does if a scheduler
+   * executed the job and died before it marked the job as complete.
+   */
   static void enter(Connection connection, String job, long epoch) throws SQLException {
     try (PreparedStatement entry =
         connection.prepareStatement(
@@ -58,12 +63,15 @@ final class JobLedger {
     return jobs;
   }
 
-  /** How often a job was done that had been done before. */
+  /** Returns the number of duplicate executions. */
   static long doubled(Connection connection) throws SQLException {
     return number(connection, "SELECT count(*) - count(DISTINCT job) FROM done");
   }
 
-  /** How many were done under an epoch after a newer one had done some. */
+  /**
+   * Returns the number of jobs that were executed with an epoch after a job with a newer epoch had
+   * been executed.
+   */
   static long late(Connection connection) throws SQLException {
     return number(
         connection,

@@ -17,7 +17,10 @@ import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
-/** {@code scripts/demo-real}: what happens to jobs while everything that may fail does. */
+/**
+ * The entry point of {@code scripts/demo-real}. Submits jobs to a scheduler during a switchover and
+ * several failures, and checks that each accepted job is executed exactly once.
+ */
 public final class SchedulerDemoMain {
   private static final Duration PATIENCE = Duration.ofMinutes(1);
   private static final long EACH_SECONDS = 6;
@@ -25,12 +28,15 @@ public final class SchedulerDemoMain {
 
   private SchedulerDemoMain() {}
 
-  /** Something that happens to the node that is at work, or to what it needs. */
+  /** A switchover or a fault that affects the active node or its database. */
   private interface Event {
     void happen() throws InterruptedException;
   }
 
-  /** Exits 0 if no job was lost, and none was done twice; 77 where a program is missing. */
+  /**
+   * Runs the demo. Exits with 0 if no job was lost or executed twice, and with 77 if a required
+   * program is not installed.
+   */
   public static void main(String[] arguments) throws Exception {
     Optional<String> obstacle =
         Stream.of(DatabaseServer.Kind.POSTGRESQL.obstacle(), RoutingMethod.POLLED.obstacle())
@@ -52,13 +58,13 @@ public final class SchedulerDemoMain {
         String unused = stage.settle();
         int port = stage.lead(RoutingMethod.POLLED);
         Set<String> accepted;
-        out.println("| event | jobs taken | refused, and asked again | longest pause, s |");
+        out.println("| event | jobs accepted | rejected and retried | longest pause, s |");
         out.println("| --- | --- | --- | --- |");
         try (JobClients customers = new JobClients(port)) {
           tell(out, customers, "none", () -> {});
-          tell(out, customers, "an operator moves it", stage::switchover);
+          tell(out, customers, "switchover", stage::switchover);
           tell(out, customers, "kill -9 of the scheduler", () -> stage.kill(stage.settle()));
-          tell(out, customers, "its node stands still", () -> stage.freeze(stage.settle()));
+          tell(out, customers, "the active node is frozen", () -> stage.freeze(stage.settle()));
           tell(out, customers, "PostgreSQL is restarted", database::restart);
           accepted = customers.accepted();
         }
@@ -93,7 +99,7 @@ public final class SchedulerDemoMain {
     customers.begin();
     event.happen();
     TimeUnit.SECONDS.sleep(EACH_SECONDS);
-    Await.until("a job is taken again", PATIENCE, () -> customers.accepted().size() > before);
+    Await.until("a job to be accepted again", PATIENCE, () -> customers.accepted().size() > before);
     out.printf(
         Locale.ROOT,
         "| %s | %d | %d | %.1f |%n",
@@ -103,7 +109,10 @@ public final class SchedulerDemoMain {
         customers.longestPauseMillis() / 1e3);
   }
 
-  /** Whether all that was taken has been done, and once. */
+  /**
+   * Prints the totals, and returns whether every accepted job was executed exactly once and not
+   * with a stale epoch.
+   */
   private static boolean balance(PrintStream out, DatabaseServer database, Set<String> accepted)
       throws SQLException, InterruptedException {
     try (Connection connection = database.connect()) {
@@ -116,7 +125,7 @@ public final class SchedulerDemoMain {
       long doubled = JobLedger.doubled(connection);
       long late = JobLedger.late(connection);
       out.printf(
-          "%n%d jobs taken: %d lost, %d doubled, %d done under an epoch that was over.%n",
+          "%n%d jobs accepted: %d lost, %d duplicated, %d executed with a stale epoch.%n",
           accepted.size(), left.size(), doubled, late);
       return left.isEmpty() && doubled == 0 && late == 0;
     }

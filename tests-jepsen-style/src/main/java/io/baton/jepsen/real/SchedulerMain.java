@@ -19,8 +19,9 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
- * db-scheduler behind a port: {@code POST /NAME} has a job done, once. Of Baton it knows the epoch
- * in its environment, which its jobs show to the database's fence.
+ * An HTTP service around db-scheduler: {@code POST /NAME} schedules a job that is executed once. It
+ * uses no Baton agent. It only reads the epoch from its environment, and its jobs pass that epoch
+ * to the database fence.
  */
 public final class SchedulerMain {
   private static final int ACCEPTED = 202;
@@ -31,7 +32,7 @@ public final class SchedulerMain {
 
   private SchedulerMain() {}
 
-  /** The port, and the database's URL. */
+  /** Starts the service. The arguments are the port and the JDBC URL. */
   public static void main(String[] arguments) throws Exception {
     long epoch = Long.parseLong(System.getenv("BATON_EPOCH"));
     HikariConfig pool = new HikariConfig();
@@ -44,14 +45,14 @@ public final class SchedulerMain {
     fence.claim(epoch);
     OneTimeTask<Void> task =
         Tasks.oneTime("job")
-            // A job fails when its database restarts, and would wait for five minutes.
+            // A job fails when the database restarts, and the default retry delay is five minutes.
             .onFailure(new FailureHandler.OnFailureRetryLater<>(Duration.ofSeconds(1)))
             .execute((instance, context) -> work(fence, epoch, instance.getId()));
     Scheduler scheduler =
         Scheduler.create(database, task)
             .threads(THREADS)
             .pollingInterval(Duration.ofMillis(100))
-            // Jobs that a dead node had begun are begun again after four of these.
+            // Jobs that a dead node had started are rescheduled after four missed heartbeats.
             .heartbeatInterval(Duration.ofSeconds(1))
             .missedHeartbeatsLimit(4)
             .shutdownMaxWait(Duration.ofSeconds(2))
@@ -63,7 +64,8 @@ public final class SchedulerMain {
 
   private static void work(Fence fence, long epoch, String job) {
     if (!FAILED_ONCE.getAndSet(true)) {
-      throw new IllegalStateException("on purpose: each run has jobs that are tried again");
+      throw new IllegalStateException(
+          "deliberate failure, so that every run includes a retried job");
     }
     try {
       boolean unused =

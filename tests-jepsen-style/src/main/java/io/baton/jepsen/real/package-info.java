@@ -1,4 +1,6 @@
-/** A scheduler from elsewhere, with its state in PostgreSQL, made highly available by Baton. */
+/**
+ * Makes a third-party scheduler, which keeps its state in PostgreSQL, highly available with Baton.
+ */
 @NullMarked
 package io.baton.jepsen.real;
 

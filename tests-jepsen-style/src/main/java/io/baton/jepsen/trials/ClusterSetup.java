@@ -7,21 +7,23 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * What a {@link TrialCluster} is set with: one group and its members.
+ * The configuration of a {@link TrialCluster}: one group and its members.
  *
- * @param ttl of the group; empty: the cluster's safe TTL
- * @param spec the rest of its spec
- * @param members how many it has
- * @param checked whether their health is checked, so that they can be ill; slots that are shared
- *     out have fences then
+ * @param ttl the group's TTL, or empty for the cluster's safe TTL
+ * @param spec the rest of the group's spec
+ * @param members the number of members
+ * @param checked whether the members have health checks, so that a trial can make them unhealthy;
+ *     in a sharded group, the slots are then fenced as well
  */
 public record ClusterSetup(Optional<Duration> ttl, GroupSpec spec, int members, boolean checked) {
-  /** One of three is active; nothing is said but the TTL. */
+  /**
+   * Returns the setup of an active-passive group with three members, in which only the TTL is set.
+   */
   public static ClusterSetup activePassive(Optional<Duration> ttl) {
     return new ClusterSetup(ttl, GroupSpec.getDefaultInstance(), 3, false);
   }
 
-  /** With another TTL, if there is one. */
+  /** Returns a copy with the given TTL, or with the same TTL if the argument is empty. */
   ClusterSetup withTtl(Optional<Duration> other) {
     return new ClusterSetup(other.or(() -> ttl), spec, members, checked);
   }
@@ -30,7 +32,10 @@ public record ClusterSetup(Optional<Duration> ttl, GroupSpec spec, int members, 
     return spec.getMode() == Mode.MODE_SHARDED;
   }
 
-  /** Whether an active relies on the others while no coordinator confirms its lease. */
+  /**
+   * Returns whether the group uses {@code hold-if-peers-agree}, with which the active member relies
+   * on its peers while no coordinator confirms its lease.
+   */
   boolean peersAgree() {
     return spec.getFailover().getOnCoordinatorLoss()
         == CoordinatorLoss.COORDINATOR_LOSS_HOLD_IF_PEERS_AGREE;

@@ -2,22 +2,25 @@ package io.baton.jepsen.trials;
 
 import java.io.PrintStream;
 
-/** Something that {@code scripts/trials} can try. */
+/** An experiment that {@code scripts/trials} can run. */
 public interface Experiment {
-  /** All promises kept, all bounds too. */
+  /** Exit status: no guarantee was violated, and no time bound was exceeded. */
   int KEPT = 0;
 
-  /** A promise was broken, or a bound passed. */
+  /** Exit status: a guarantee was violated, or a time bound was exceeded. */
   int BROKEN = 1;
 
-  /** EX_TEMPFAIL: the machine was too busy to judge the bounds; no promise was broken. */
+  /**
+   * Exit status EX_TEMPFAIL: no guarantee was violated, but the machine was too busy to check the
+   * time bounds.
+   */
   int TOO_BUSY = 75;
 
-  /** The exit status of two that were tried. */
+  /** Combines the exit statuses of two experiments into the worse one. */
   static int worse(int one, int other) {
     return one == BROKEN || other == BROKEN ? BROKEN : Math.max(one, other);
   }
 
-  /** Tries it, tells how it went, and returns the exit status; blocks for minutes. */
+  /** Runs the experiment, prints the results, and returns the exit status. Blocks for minutes. */
   int run(TrialOptions options, PrintStream out) throws InterruptedException;
 }

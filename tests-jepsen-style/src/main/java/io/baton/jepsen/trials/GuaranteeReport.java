@@ -3,7 +3,7 @@ package io.baton.jepsen.trials;
 import java.io.PrintStream;
 import java.util.Collection;
 
-/** Says of each promise whether it was kept, a line each. One thread. */
+/** Prints one line per guarantee that shows whether the guarantee held. Not thread-safe. */
 public final class GuaranteeReport {
   private static final int PRINTED = 20;
 
@@ -16,9 +16,9 @@ public final class GuaranteeReport {
   }
 
   /**
-   * Says how a promise fared.
+   * Prints and counts the result for one guarantee.
    *
-   * @param violations what was seen against it, in words; empty: it was kept
+   * @param violations descriptions of the observed violations; empty if the guarantee held
    */
   public void judge(String promise, Collection<String> violations) {
     out.println((violations.isEmpty() ? "ok      " : "FAILED  ") + promise);
@@ -34,19 +34,19 @@ public final class GuaranteeReport {
     out.flush();
   }
 
-  /** A line for people, under the last promise. */
+  /** Prints an indented detail line under the last guarantee. */
   public void say(String line) {
     out.println("          " + line);
   }
 
-  /** How many were broken so far. */
+  /** Returns the number of violated guarantees so far. */
   public int broken() {
     return broken;
   }
 
-  /** The last line; returns the exit status. */
+  /** Prints the summary line, and returns the exit status. */
   public int conclude() {
-    out.println(kept + " kept, " + broken + " broken");
+    out.println(kept + " passed, " + broken + " failed");
     return broken > 0 ? Experiment.BROKEN : Experiment.KEPT;
   }
 }

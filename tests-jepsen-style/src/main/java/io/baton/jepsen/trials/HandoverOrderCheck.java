@@ -10,16 +10,20 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Whether slots went over in good order: the next active is called when the last one's onPassive
- * has returned, or when its process is dead. A frozen process has nothing to do with that. Pure.
+ * Checks that handovers were graceful: a successor's {@code onActive} must be called only after the
+ * previous holder's {@code onPassive} has returned or its process has died. The check does not
+ * apply to frozen processes. It is a pure function.
  */
 public final class HandoverOrderCheck {
-  /** A stay in a slot, until onPassive has returned, or until death. */
+  /**
+   * The period in which a member held a slot, until its {@code onPassive} returned or its process
+   * died.
+   */
   private record Stay(String member, int slot, long from, long until) {}
 
   private HandoverOrderCheck() {}
 
-  /** Every slot whose holder was called too soon, after that time, in words. */
+  /** Returns a description of each activation after the given time that came too early. */
   public static List<String> brokenIn(List<ProcessLifetime> lives, long sinceNanos) {
     List<Stay> stays = new ArrayList<>();
     lives.forEach(life -> collect(life, stays));
@@ -30,7 +34,7 @@ public final class HandoverOrderCheck {
       Stay next = stays.get(i);
       if (last.slot == next.slot && next.from > sinceNanos && next.from < last.until) {
         broken.add(
-            "%s was called for slot %d before onPassive of %s had returned"
+            "%s was activated for slot %d before onPassive of %s had returned"
                 .formatted(next.member, next.slot, last.member));
       }
     }

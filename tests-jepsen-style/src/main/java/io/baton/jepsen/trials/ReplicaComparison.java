@@ -7,14 +7,15 @@ import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 
-/** Compares coordinators' states, and says what came of it. */
+/** Compares the states of coordinators, and logs the result. */
 public final class ReplicaComparison {
   private ReplicaComparison() {}
 
   /**
-   * Blocks until these coordinators have all applied the same entry; see {@link ReplicaComparator}.
+   * Waits until the given coordinators have applied the same log entry, and compares their states
+   * with {@link ReplicaComparator}.
    *
-   * @throws IllegalStateException not in time
+   * @throws IllegalStateException if they do not reach the same entry in time
    */
   public static void compare(
       LocalCluster cluster, Collection<Integer> nodes, Duration patience, TrialLog transcript)

@@ -21,8 +21,8 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Commands and reads as an operator's client does them: it finds the leader, and repeats a command
- * under its request id until the outcome is known, for a minute. One thread.
+ * An admin client for trials. Like the CLI, it finds the leader, and retries a command with the
+ * same request id until the outcome is known, for up to a minute. Not thread-safe.
  */
 public final class RetryingAdminClient implements AutoCloseable {
   private static final Duration PATIENCE = Duration.ofMinutes(1);
@@ -35,12 +35,12 @@ public final class RetryingAdminClient implements AutoCloseable {
         new ClusterClient(endpoints.stream().map(Endpoint::parse).toList(), PATIENCE, notice -> {});
   }
 
-  /** Creates a group; its revision. */
+  /** Creates a group with the given TTL, and returns the revision of its creation. */
   public long create(String group, long ttlMillis) {
     return create(group, GroupSpec.newBuilder().setTtlMillis(ttlMillis).build());
   }
 
-  /** Creates a group; its revision. */
+  /** Creates a group with the given spec, and returns the revision of its creation. */
   public long create(String group, GroupSpec spec) {
     return client
         .command(
@@ -55,7 +55,9 @@ public final class RetryingAdminClient implements AutoCloseable {
         .getRevision();
   }
 
-  /** Changes a group without consequence; the revision of that. */
+  /**
+   * Sets a group's promote deadline, which moves no lease, and returns the revision of the change.
+   */
   public long change(String group, long promoteMillis) {
     return client
         .command(
@@ -70,7 +72,7 @@ public final class RetryingAdminClient implements AutoCloseable {
         .getRevision();
   }
 
-  /** Every group, by name; linearizable, page by page. */
+  /** Returns all groups by name. Each page is read linearizably. */
   public Map<String, Group> groups() {
     Map<String, Group> groups = new TreeMap<>();
     String next = "";
@@ -90,7 +92,10 @@ public final class RetryingAdminClient implements AutoCloseable {
     return groups;
   }
 
-  /** Every event from that revision on, or from the oldest that is kept; linearizable. */
+  /**
+   * Returns all events from the given revision, or from the oldest retained event. The reads are
+   * linearizable.
+   */
   public List<Event> events(long fromRevision) {
     List<Event> events = new ArrayList<>();
     long next = fromRevision;
@@ -103,7 +108,7 @@ public final class RetryingAdminClient implements AutoCloseable {
     return events;
   }
 
-  /** For anything else. */
+  /** Returns the underlying client, for other requests. */
   public ClusterClient client() {
     return client;
   }

@@ -1,13 +1,13 @@
 package io.baton.jepsen.trials;
 
 /**
- * Times that are not to be passed, in milliseconds.
+ * Upper bounds for the measured times of an experiment.
  *
- * @param medianMillis for the median
- * @param maximumMillis for every one
+ * @param medianMillis the bound for the median
+ * @param maximumMillis the bound for every single trial
  */
 public record TimeBounds(long medianMillis, long maximumMillis) {
-  /** Stands for no bound. */
+  /** The value that means that there is no bound. */
   static final long UNBOUNDED = Long.MAX_VALUE;
 
   public static final TimeBounds NONE = new TimeBounds(UNBOUNDED, UNBOUNDED);

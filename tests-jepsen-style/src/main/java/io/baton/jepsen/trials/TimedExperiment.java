@@ -5,32 +5,32 @@ import java.io.PrintStream;
 import java.util.List;
 
 /**
- * Repeats one fault on a {@link TrialCluster} and judges the times; one or more variants of it, one
- * after the other.
+ * Repeatedly injects a fault into a {@link TrialCluster}, and checks the measured times against
+ * bounds. The variants run one after the other.
  *
- * @param setting the stage's, but for a TTL that the options name
+ * @param setting the cluster's setup; a TTL in the options overrides its TTL
  */
 public record TimedExperiment(ClusterSetup setting, List<Variant> variants) implements Experiment {
-  /** One trial. */
+  /** One repetition of a fault. */
   @FunctionalInterface
   public interface Trial {
-    /** Does it to a stage that is settled. */
+    /** Runs the trial on a cluster that has settled. */
     TrialResult on(TrialCluster stage) throws InterruptedException;
   }
 
-  /** Bounds that depend on the TTL in ms. */
+  /** Computes time bounds from the TTL. */
   @FunctionalInterface
   public interface BoundsByTtl {
     TimeBounds of(long ttlMillis);
   }
 
   /**
-   * A fault with its bounds.
+   * A fault and its time bounds.
    *
-   * @param warmUps how many trials come first whose times are not judged
+   * @param warmUps the number of initial trials whose times are not counted
    */
   public record Variant(String title, BoundsByTtl bounds, int warmUps, Trial trial) {
-    /** Where each trial counts. */
+    /** Creates a variant without warm-up trials. */
     public Variant(String title, BoundsByTtl bounds, Trial trial) {
       this(title, bounds, 0, trial);
     }

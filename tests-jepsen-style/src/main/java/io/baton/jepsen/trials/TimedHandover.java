@@ -7,9 +7,9 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * A handover that is about to be ordered, from a holder that lives: timed until the next one's
- * onActive, without what the last one's onPassive took, and judged. Nobody's role changes but those
- * two.
+ * Measures and checks one planned handover from a live holder. The measured time lasts until the
+ * successor's {@code onActive}, and excludes the duration of the holder's {@code onPassive}. No
+ * member other than the holder and the possible successors may change its role.
  */
 public final class TimedHandover {
   private final TrialCluster stage;
@@ -19,9 +19,9 @@ public final class TimedHandover {
   private final UnaffectedMembers others;
 
   /**
-   * Notes how things are before it.
+   * Records the members' state before the handover.
    *
-   * @param to one of these is the next active
+   * @param to the possible successors
    */
   public TimedHandover(TrialCluster stage, TrialMember from, List<TrialMember> to) {
     this.stage = stage;
@@ -33,14 +33,14 @@ public final class TimedHandover {
             stage.members().stream().filter(m -> m != from && !to.contains(m)).toList());
   }
 
-  /** Orders it; the time counts from then. */
+  /** Runs the command that starts the handover, and measures from that moment. */
   public TrialResult by(Runnable command) throws InterruptedException {
     long asked = System.nanoTime();
     command.run();
     return since(asked);
   }
 
-  /** How it went, with the time from then. */
+  /** Waits for the handover to finish, and returns its result, measured from the given time. */
   public TrialResult since(long nanos) throws InterruptedException {
     long activated = stage.awaitActivation(to, nanos);
     AgentEvent told = from.process().await(Kind.PASSIVATING, TrialCluster.PATIENCE, position);
@@ -50,7 +50,7 @@ public final class TimedHandover {
     broken.addAll(others.disturbed());
     String gap =
         String.format(
-            Locale.ROOT, "nobody active for %.1f ms", (activated - stopped.nanos()) / 1e6);
+            Locale.ROOT, "no active member for %.1f ms", (activated - stopped.nanos()) / 1e6);
     long leaving = stopped.nanos() - told.nanos();
     return TrialResult.of(activated - nanos - leaving, gap, broken);
   }

@@ -26,14 +26,18 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 
 /**
- * Where trials happen: three coordinators, the members of one group, and the register that whoever
- * is active writes to, all of them real processes. Used again from trial to trial. One thread.
+ * The cluster on which trials run: three coordinators and the members of one group as real
+ * processes, and the fenced register that active members write to. It is reused from one trial to
+ * the next. Not thread-safe.
  */
 public final class TrialCluster implements AutoCloseable {
   public static final String GROUP = "service";
   public static final Duration PATIENCE = Duration.ofSeconds(60);
 
-  /** What a member's onPassive takes: time enough to be caught where nobody waits for it. */
+  /**
+   * The duration of a member's {@code onPassive}. It is long enough to detect a handover that does
+   * not wait for it.
+   */
   public static final long LEAVE_MILLIS = 20;
 
   private static final String LOOPBACK = "127.0.0.1";
@@ -61,15 +65,15 @@ public final class TrialCluster implements AutoCloseable {
         setting.ttl().map(Duration::toMillis).orElseGet(() -> status().getSafeTtlMillis());
   }
 
-  /** Builds it up; takes some 20 s. */
+  /** Starts the cluster, which takes about 20 s. */
   static TrialCluster open(ClusterSetup setting) throws InterruptedException {
     return open(setting, ClusterPlan.of(3), System.getProperty("java.class.path"));
   }
 
   /**
-   * The same with other coordinators and members.
+   * Starts a cluster with the given coordinators and members.
    *
-   * @param memberClasses the class path of members
+   * @param memberClasses the class path of the members
    */
   public static TrialCluster open(ClusterSetup setting, ClusterPlan plan, String memberClasses)
       throws InterruptedException {
@@ -96,7 +100,7 @@ public final class TrialCluster implements AutoCloseable {
     return cluster;
   }
 
-  /** Makes another group with the stage's TTL. */
+  /** Creates an additional group with this cluster's TTL. */
   public void createGroup(String name) {
     createGroup(name, GroupSpec.getDefaultInstance());
   }
@@ -112,7 +116,7 @@ public final class TrialCluster implements AutoCloseable {
                     .build()));
   }
 
-  /** From their next start on members have that class path. */
+  /** Sets the class path that members use from their next start. */
   public void installMembers(String classes) {
     memberClasses = classes;
   }
@@ -144,14 +148,14 @@ public final class TrialCluster implements AutoCloseable {
         setting.checked());
   }
 
-  /** What a member says is its host; nobody else's. */
+  /** Returns the host name that the member reports. Each member has its own. */
   public static String hostOf(String member) {
     return "host-of-" + member;
   }
 
   // ------------------------------------------------------------------ between trials
 
-  /** Starts again what is dead, and blocks until everything is as it was at the beginning. */
+  /** Restarts all dead processes, and blocks until the cluster is fully recovered. */
   public void settle() throws InterruptedException {
     cluster.startAll();
     cluster.awaitServing();
@@ -165,7 +169,7 @@ public final class TrialCluster implements AutoCloseable {
     for (TrialMember member : members) {
       member.process().await(Kind.READY, PATIENCE, 0);
     }
-    Await.until("all members ready, and active who should be", PATIENCE, this::isWhole);
+    Await.until("all members to be ready and all slots to be filled", PATIENCE, this::isWhole);
     awaitQuiet();
   }
 
@@ -190,13 +194,19 @@ public final class TrialCluster implements AutoCloseable {
         && (!setting.peersAgree() || reliesOnAll(group));
   }
 
-  /** Whether any of the others could take over from the active, whatever it does. */
+  /**
+   * Returns whether the active member's peer agreement includes all other members, so that any of
+   * them could take over regardless of what the active member does.
+   */
   private boolean reliesOnAll(Group group) {
     return group.getLeases(0).getEpoch() == group.getAgreement().getEpoch()
         && group.getAgreement().getPeersCount() == members.size() - 1;
   }
 
-  /** Nothing is told for half a second: whoever joined last has found its place. */
+  /**
+   * Blocks until no member has reported an event for half a second, so that the last member to join
+   * has its final role.
+   */
   private void awaitQuiet() throws InterruptedException {
     int before;
     do {
@@ -211,29 +221,32 @@ public final class TrialCluster implements AutoCloseable {
 
   // ------------------------------------------------------------------ during trials
 
-  /** A member that is active, the first of several; there is one after {@link #settle}. */
+  /** Returns the first active member. There is always one after {@link #settle}. */
   public TrialMember active() {
     return actives().stream()
         .findFirst()
         .orElseThrow(() -> new IllegalStateException("no member is active"));
   }
 
-  /** All that are active. */
+  /** Returns all active members. */
   public List<TrialMember> actives() {
     return members.stream().filter(m -> m.process().active().isPresent()).toList();
   }
 
-  /** All that are not. */
+  /** Returns all members that are not active. */
   public List<TrialMember> standbys() {
     return members.stream().filter(m -> m.process().active().isEmpty()).toList();
   }
 
-  /** Those of the present processes. */
+  /** Returns the current process of each member. */
   public List<TrialMember> members() {
     return List.copyOf(members);
   }
 
-  /** Blocks until one of them is called onActive after that time; returns the time of the call. */
+  /**
+   * Blocks until {@code onActive} is called on one of the candidates after the given time, and
+   * returns the time of that call.
+   */
   public long awaitActivation(List<TrialMember> candidates, long sinceNanos)
       throws InterruptedException {
     return Await.value(
@@ -247,25 +260,27 @@ public final class TrialCluster implements AutoCloseable {
                 .findFirst());
   }
 
-  /** Blocks until one of them is active: its onActive has returned. */
+  /**
+   * Blocks until {@code onActive} has returned on one of the candidates, and returns that member.
+   */
   public TrialMember awaitActive(List<TrialMember> candidates) throws InterruptedException {
     return Await.value(
-        "an active",
+        "an active member",
         PATIENCE,
         () -> candidates.stream().filter(m -> m.process().active().isPresent()).findFirst());
   }
 
-  /** Who gives orders. */
+  /** Returns the source of operator commands for this cluster. */
   public TrialOperator operator() {
     return operator;
   }
 
-  /** What the cluster says of itself, linearizably. */
+  /** Reads the cluster's status linearizably. */
   public GetStatusResponse status() {
     return client.read(false, stub -> stub.getStatus(GetStatusRequest.getDefaultInstance()));
   }
 
-  /** What the cluster says of the group, linearizably. */
+  /** Reads the group's state linearizably. */
   public Group group() {
     return groupIn(status());
   }
@@ -274,24 +289,24 @@ public final class TrialCluster implements AutoCloseable {
     return status.getGroupsList().stream()
         .filter(group -> group.getName().equals(GROUP))
         .findFirst()
-        .orElseThrow(() -> new IllegalStateException("the group is gone"));
+        .orElseThrow(() -> new IllegalStateException("group " + GROUP + " does not exist"));
   }
 
-  /** Every process that there was, and what it told. */
+  /** Returns the lifetime and events of every past and current member process. */
   public List<ProcessLifetime> lives() {
     List<ProcessLifetime> lives = new ArrayList<>(ended);
     members.forEach(member -> lives.add(member.life()));
     return lives;
   }
 
-  /** Promises that do not hold, over everything that happened on this stage. */
+  /** Returns all guarantee violations since this cluster was started. */
   public List<String> broken() {
     List<String> broken = new ArrayList<>(RoleChecker.brokenInSlots(lives()));
     broken.addAll(register.broken());
     return broken;
   }
 
-  /** Leaves logs behind. */
+  /** Keeps the log files after {@link #close}. */
   public void keepFiles() {
     cluster.keepFiles();
   }

@@ -5,11 +5,11 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * Collects the findings of one variant and judges them. Promises hold in every trial; times count
- * only while the machine was quiet enough to measure them. Pure.
+ * Collects the trial results of one variant, and evaluates them. Guarantees must hold in every
+ * trial, but a time counts only if the machine was quiet enough to measure it. Performs no I/O.
  */
 public final class TrialEvaluation {
-  /** A canary that was later than this says that times mean nothing. */
+  /** The scheduling delay from which a trial's time is not counted. */
   public static final double QUIET_MILLIS = 50;
 
   private final TimeBounds bounds;
@@ -22,13 +22,15 @@ public final class TrialEvaluation {
     this.bounds = bounds;
   }
 
-  /** Takes a finding up whose time says nothing yet; returns the line to print for it. */
+  /**
+   * Adds the result of a warm-up trial, whose time is not counted, and returns the line to print.
+   */
   String addWarmUp(TrialResult finding, double canaryMillis) {
     warmUps++;
     return line("warm-up " + warmUps, finding, canaryMillis, "not counted");
   }
 
-  /** Takes a finding up; returns the line to print for it. */
+  /** Adds the result of a trial, and returns the line to print. */
   public String add(TrialResult finding, double canaryMillis) {
     trials++;
     boolean counts = canaryMillis < QUIET_MILLIS;
@@ -42,21 +44,21 @@ public final class TrialEvaluation {
     finding.broken().forEach(what -> broken.add(which + ": " + what));
     return String.format(
         Locale.ROOT,
-        "%-10s %8.1f ms  canary %5.1f ms  %s%s%s",
+        "%-10s %8.1f ms  scheduling delay %5.1f ms  %s%s%s",
         which,
         finding.millis(),
         canaryMillis,
         counts,
         finding.note().isEmpty() ? "" : "  " + finding.note(),
-        finding.broken().isEmpty() ? "" : "  BROKEN: " + String.join("; ", finding.broken()));
+        finding.broken().isEmpty() ? "" : "  VIOLATION: " + String.join("; ", finding.broken()));
   }
 
-  /** Whether a promise was broken. */
+  /** Returns whether a guarantee was violated. */
   public boolean isBroken() {
     return !broken.isEmpty();
   }
 
-  /** As {@link Experiment#run} returns it. */
+  /** Returns the exit status for {@link Experiment#run}. */
   public int verdict() {
     if (isBroken()) {
       return Experiment.BROKEN;
@@ -69,16 +71,16 @@ public final class TrialEvaluation {
     return within ? Experiment.KEPT : Experiment.BROKEN;
   }
 
-  /** What to print at the end. */
+  /** Returns the summary lines to print after the last trial. */
   public List<String> summary() {
     List<String> lines = new ArrayList<>();
     lines.add(counted.isEmpty() ? "no trial counted" : times());
-    broken.forEach(what -> lines.add("BROKEN in " + what));
+    broken.forEach(what -> lines.add("VIOLATION in " + what));
     lines.add(
         switch (verdict()) {
-          case Experiment.KEPT -> "kept";
+          case Experiment.KEPT -> "passed";
           case Experiment.TOO_BUSY -> "machine too busy to judge";
-          default -> broken.isEmpty() ? "a bound is passed" : "a promise is broken";
+          default -> broken.isEmpty() ? "a time bound was exceeded" : "a guarantee was violated";
         });
     return lines;
   }
@@ -86,7 +88,7 @@ public final class TrialEvaluation {
   private String times() {
     return String.format(
         Locale.ROOT,
-        "median %.1f ms%s, maximum %.1f ms%s, of %d counted trials out of %d",
+        "median %.1f ms%s, maximum %.1f ms%s, %d of %d trials counted",
         median(),
         bound(bounds.medianMillis()),
         maximum(),

@@ -6,7 +6,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 
-/** What a trial says as it goes, and the promises it saw broken. Thread-safe. */
+/** Prints the progress of a trial, and records guarantee violations. Thread-safe. */
 public final class TrialLog {
   private static final int PRINTED = 20;
 
@@ -17,39 +17,41 @@ public final class TrialLog {
     this.out = out;
   }
 
-  /** A line for people, at once. */
+  /** Prints a formatted line immediately. */
   @FormatMethod
   public synchronized void say(String line, Object... values) {
     out.println(line.formatted(values));
     out.flush();
   }
 
-  /** A promise was broken. */
+  /** Records a violation, and prints it unless too many have been printed already. */
   @FormatMethod
   public synchronized void broken(String promise, Object... values) {
     String violation = promise.formatted(values);
     violations.add(violation);
     if (violations.size() <= PRINTED) {
-      say("BROKEN: %s", violation);
+      say("VIOLATION: %s", violation);
     }
   }
 
-  /** Several were. */
+  /** Records several violations. */
   public void broken(Collection<String> promises) {
     promises.forEach(promise -> broken("%s", promise));
   }
 
-  /** How many so far. */
+  /** Returns the number of violations so far. */
   public synchronized int count() {
     return violations.size();
   }
 
-  /** The last line; returns the exit status. */
+  /**
+   * Prints the summary line, and returns the exit status. {@code scripts/mutants} parses the line
+   * that reports violations.
+   */
   public synchronized int conclude(String trial) {
     say(
         "%s: %s",
-        trial,
-        violations.isEmpty() ? "every promise was kept" : violations.size() + " were broken");
+        trial, violations.isEmpty() ? "all guarantees held" : violations.size() + " were broken");
     return violations.isEmpty() ? Experiment.KEPT : Experiment.BROKEN;
   }
 }

@@ -5,7 +5,7 @@ import io.baton.jepsen.cluster.AgentProcess;
 import java.util.ArrayList;
 import java.util.List;
 
-/** An agent's process on the {@link TrialCluster}, and what was done to it when. */
+/** A member process in a {@link TrialCluster}. Records when the process was killed or frozen. */
 public final class TrialMember {
   private final AgentProcess process;
   private final List<Long> freezeNanos = new ArrayList<>();
@@ -23,14 +23,17 @@ public final class TrialMember {
     return process.member();
   }
 
-  /** kill -9; returns the time just before. */
+  /** Kills the process with SIGKILL, and returns the time just before the signal. */
   public long kill9() {
     endNanos = System.nanoTime();
     process.kill9();
     return endNanos;
   }
 
-  /** SIGSTOP, for longer than its TTL; returns the time just before. */
+  /**
+   * Freezes the process with SIGSTOP, and returns the time just before the signal. The caller must
+   * leave it frozen for longer than its TTL.
+   */
   public long freeze() {
     long now = System.nanoTime();
     var unused = process.hold();

@@ -12,17 +12,17 @@ import java.util.function.BiConsumer;
 import java.util.function.LongSupplier;
 
 /**
- * Orders about a {@link TrialCluster}'s group, each ready to be given: running it sends one request
- * to the leader, and returns when that was accepted. One thread.
+ * Prepares operator commands for the group of a {@link TrialCluster}. Running a prepared command
+ * sends one request to the leader, and returns when the request has been accepted. Not thread-safe.
  */
 public final class TrialOperator {
   private final LocalCluster cluster;
   private final LongSupplier revision;
 
   /**
-   * Of one cluster.
+   * Creates an operator for the given cluster.
    *
-   * @param revision the cluster's, now
+   * @param revision supplies the cluster's current revision
    */
   TrialOperator(LocalCluster cluster, LongSupplier revision) {
     this.cluster = cluster;
@@ -38,7 +38,7 @@ public final class TrialOperator {
         });
   }
 
-  /** To the best candidate. */
+  /** Prepares a failover to the best candidate. */
   public Runnable failover() throws InterruptedException {
     FailoverRequest.Builder request = FailoverRequest.newBuilder().setGroup(TrialCluster.GROUP);
     return order(
@@ -47,14 +47,14 @@ public final class TrialOperator {
         });
   }
 
-  /** What is drained: a member. */
+  /** Returns a request to drain the given member. */
   public static DrainRequest member(TrialMember member) {
     return DrainRequest.newBuilder()
         .setMember(MemberName.newBuilder().setGroup(TrialCluster.GROUP).setMember(member.id()))
         .build();
   }
 
-  /** What is drained: the host that a member says is its own. */
+  /** Returns a request to drain the host of the given member. */
   public static DrainRequest hostOf(TrialMember member) {
     return DrainRequest.newBuilder().setHost(TrialCluster.hostOf(member.id())).build();
   }

@@ -6,18 +6,18 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * How to try.
+ * The command-line options of an experiment.
  *
- * @param trials how many of each variant
- * @param ttl instead of the experiment's own
+ * @param trials the number of trials per variant
+ * @param ttl the TTL to use instead of the experiment's default
  */
 public record TrialOptions(int trials, Optional<Duration> ttl) {
   private static final Pattern DURATION = Pattern.compile("([0-9]{1,6})(ms|s)");
 
   /**
-   * Reads {@code [-n N] [--ttl DURATION]} from the second argument on.
+   * Parses {@code [-n N] [--ttl DURATION]}, starting at the second argument.
    *
-   * @throws IllegalArgumentException says what is wrong
+   * @throws IllegalArgumentException if an argument is invalid
    */
   static TrialOptions parse(String[] args) {
     int trials = 20;
@@ -45,7 +45,8 @@ public record TrialOptions(int trials, Optional<Duration> ttl) {
   private static Duration duration(String text) {
     Matcher form = DURATION.matcher(text);
     if (!form.matches()) {
-      throw new IllegalArgumentException("--ttl: '" + text + "' is not like 3s or 3500ms");
+      throw new IllegalArgumentException(
+          "--ttl: '" + text + "' is not a duration such as 3s or 3500ms");
     }
     long number = Long.parseLong(form.group(1));
     return form.group(2).equals("s") ? Duration.ofSeconds(number) : Duration.ofMillis(number);

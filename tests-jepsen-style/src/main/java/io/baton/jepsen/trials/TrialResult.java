@@ -3,11 +3,11 @@ package io.baton.jepsen.trials;
 import java.util.List;
 
 /**
- * What one trial found.
+ * The result of one trial.
  *
- * @param millis the time that was measured
- * @param note whatever else is worth a word
- * @param broken promises that did not hold, in words
+ * @param millis the measured time
+ * @param note additional information to print, or an empty string
+ * @param broken descriptions of the guarantee violations
  */
 public record TrialResult(double millis, String note, List<String> broken) {
   public TrialResult {

@@ -37,7 +37,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 
-/** {@code scripts/trials EXPERIMENT [-n N] [--ttl DURATION]}. */
+/** The entry point of {@code scripts/trials EXPERIMENT [-n N] [--ttl DURATION]}. */
 public final class TrialsMain {
   private static final int USAGE = 2;
 
@@ -80,8 +80,8 @@ public final class TrialsMain {
   private TrialsMain() {}
 
   /**
-   * Runs one experiment. Exits 0 if all was well, 1 if a promise was broken or a bound passed, 75
-   * if the machine was too busy to judge, 2 on wrong usage.
+   * Runs one experiment. Exits with 0 if it passed, 1 if a guarantee was violated or a time bound
+   * exceeded, 75 if the machine was too busy to check the bounds, and 2 on a usage error.
    */
   public static void main(String[] args) throws InterruptedException {
     Supplier<Experiment> experiment = args.length == 0 ? null : EXPERIMENTS.get(args[0]);

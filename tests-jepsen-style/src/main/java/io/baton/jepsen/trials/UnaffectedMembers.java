@@ -7,7 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Members whose roles are not to change from now on. */
+/** Watches members whose roles must not change after this object is created. */
 public final class UnaffectedMembers {
   private final Map<TrialMember, Integer> positions = new LinkedHashMap<>();
 
@@ -15,7 +15,7 @@ public final class UnaffectedMembers {
     members.forEach(member -> positions.put(member, member.process().position()));
   }
 
-  /** What they were told all the same, in words. */
+  /** Returns a description of each role change that happened nevertheless. */
   public List<String> disturbed() {
     return positions.entrySet().stream()
         .flatMap(
@@ -31,6 +31,6 @@ public final class UnaffectedMembers {
   }
 
   private static String words(TrialMember member, AgentEvent event) {
-    return member.id() + " was told " + event.kind() + " " + event.details();
+    return member.id() + " changed its role: " + event.kind() + " " + event.details();
   }
 }

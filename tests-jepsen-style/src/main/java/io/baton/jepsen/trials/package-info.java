@@ -1,4 +1,7 @@
-/** {@code scripts/trials}: one fault at a time against real processes, measured and judged. */
+/**
+ * The experiments of {@code scripts/trials}. Each injects one kind of fault into real processes,
+ * measures the recovery, and checks the guarantees.
+ */
 @NullMarked
 package io.baton.jepsen.trials;
 

@@ -18,7 +18,7 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** Each changes a setting of its group, by way of the leader. */
+/** Load clients for Baton. Each client updates a setting of its own group through the leader. */
 final class BatonClients implements LoadClients {
   private static final int PROMOTE_MILLIS = 30_000;
 
@@ -26,7 +26,7 @@ final class BatonClients implements LoadClients {
   private final EndpointRotation turns;
   private final List<Client> clients;
 
-  /** What one client knows; it has one request at a time. */
+  /** The state of one client, which has at most one request in flight. */
   private static final class Client {
     private final String group;
     private final String id = UUID.randomUUID().toString();

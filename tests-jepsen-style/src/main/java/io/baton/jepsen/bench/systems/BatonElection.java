@@ -14,7 +14,7 @@ import java.util.Objects;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 
-/** Two members of an active-passive group; the agent of the active one is closed. */
+/** Two members of an active-passive group. A handover closes the agent of the active member. */
 final class BatonElection implements ElectionPair {
   private final BatonNodes nodes;
   private final String group;

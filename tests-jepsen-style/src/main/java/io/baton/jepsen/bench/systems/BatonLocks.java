@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 
-/** Three coordinators, and an agent for each client. */
+/** Baton's locks, with three coordinators and one agent per client. */
 public final class BatonLocks implements LockService {
   private static final int TTL_MILLIS = 30_000;
 

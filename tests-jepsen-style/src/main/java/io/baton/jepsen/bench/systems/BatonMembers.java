@@ -9,7 +9,7 @@ import io.baton.proto.v1.ListEventsResponse;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Agents of one group, on shared threads and connections. */
+/** Idle agents in one group that share their threads and connections. */
 final class BatonMembers implements IdleMembers {
   private static final int PAGE = 1_000;
 
@@ -19,7 +19,7 @@ final class BatonMembers implements IdleMembers {
   private final String group;
   private final long joinedRevision;
 
-  /** Blocks until all have joined. */
+  /** Starts the agents, and blocks until all have joined. */
   BatonMembers(BatonNodes nodes, int members) throws InterruptedException {
     this.nodes = nodes;
     this.group = nodes.group();

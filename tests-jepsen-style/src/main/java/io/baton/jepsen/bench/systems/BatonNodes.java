@@ -36,7 +36,7 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
-/** Baton, from an unpacked distribution. */
+/** A Baton cluster that runs from an unpacked distribution. */
 public final class BatonNodes implements SystemUnderTest {
   static final Duration PATIENCE = Duration.ofSeconds(30);
   private static final Duration ATTEMPT = Duration.ofSeconds(10);
@@ -48,7 +48,10 @@ public final class BatonNodes implements SystemUnderTest {
 
   private final Path home;
 
-  /** Nothing runs yet. BATON_JAVA_OPTS counts for all three. */
+  /**
+   * Prepares the cluster without starting it. {@code BATON_JAVA_OPTS} applies to all three
+   * coordinators.
+   */
   public BatonNodes(String name, Path home) {
     this(name, new ClusterPlan(3, home, List.of(), options(), CoordinatorPlacement.LOOPBACK));
   }
@@ -108,7 +111,7 @@ public final class BatonNodes implements SystemUnderTest {
         .anyMatch(node -> takesWrites(cluster.admin(node, ATTEMPT)));
   }
 
-  /** Whether a coordinator creates a group. */
+  /** Tries to create a group on the given coordinator, and returns whether that succeeded. */
   public static boolean takesWrites(AdminServiceBlockingStub admin) {
     try {
       long base = admin.hello(HelloRequest.getDefaultInstance()).getRevision();
@@ -125,7 +128,7 @@ public final class BatonNodes implements SystemUnderTest {
     return List.of(name, String.join(",", cluster.harnessEndpoints()), group);
   }
 
-  /** A group that was not there before. */
+  /** Creates a group with the default spec, and returns its name. */
   String group() throws InterruptedException {
     return group(GroupSpec.getDefaultInstance());
   }
@@ -140,7 +143,7 @@ public final class BatonNodes implements SystemUnderTest {
     return request.getName();
   }
 
-  /** Of a name that was not there before. */
+  /** Returns a request to create a group with a unique name. */
   static CreateGroupRequest newGroup(long baseRevision, GroupSpec spec) {
     return CreateGroupRequest.newBuilder()
         .setId(request(baseRevision))

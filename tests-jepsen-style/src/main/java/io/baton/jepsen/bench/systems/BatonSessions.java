@@ -20,8 +20,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Members that are never ready: a stream each, on some connections to one server that speaks
- * Baton's protocol.
+ * Sessions of members that never become ready. Each has its own stream, and the streams share a few
+ * connections to one server that implements Baton's protocol.
  */
 final class BatonSessions implements SessionSet {
   private static final int CONNECTIONS = 16;
@@ -32,7 +32,7 @@ final class BatonSessions implements SessionSet {
   private final List<ManagedChannel> channels;
   private final List<SessionCall> members;
 
-  /** Of how many the servers know. */
+  /** Counts the sessions that are alive on the servers. */
   interface Count {
     int now() throws InterruptedException;
   }
@@ -108,7 +108,7 @@ final class BatonSessions implements SessionSet {
       } else if (message.hasAck() && message.getAck().getNumber() == keepalives.get()) {
         renewed.complete(null);
       } else if (message.hasSessionGone()) {
-        onError(new IllegalStateException("the session has lapsed"));
+        onError(new IllegalStateException("the session has expired"));
       }
     }
 
@@ -123,7 +123,7 @@ final class BatonSessions implements SessionSet {
     public void onCompleted() {}
   }
 
-  /** So that a member always has a stream. */
+  /** A no-op placeholder, so that a session's stream is never null. */
   private static final class Unopened implements StreamObserver<AgentMessage> {
     @Override
     public void onNext(AgentMessage message) {}

@@ -13,8 +13,8 @@ import java.util.List;
 import java.util.concurrent.CountDownLatch;
 
 /**
- * Watches of events in Baton's protocol, each over a connection of its own, spread over the
- * servers.
+ * Event watches that use Baton's protocol. Each has its own connection, and the connections are
+ * spread over the servers.
  */
 final class BatonWatchers implements WatcherSet {
   private final List<ManagedChannel> channels = new ArrayList<>();
@@ -23,15 +23,15 @@ final class BatonWatchers implements WatcherSet {
   private volatile EventArrivals arrivals;
 
   /**
-   * Blocks until all of them watch.
+   * Opens the watches, and blocks until all are established.
    *
-   * @param change of what they watch; returns when it is made
+   * @param change changes the watched value, and returns when the change is done
    */
   BatonWatchers(List<String> addresses, WatchRequest request, int watchers, Runnable change)
       throws InterruptedException {
     this.unready = new CountDownLatch(watchers);
     this.change = change;
-    // What is not of their making is none of theirs.
+    // Absorbs the events that arrive before the first call to change().
     this.arrivals = new EventArrivals(watchers);
     for (int i = 0; i < watchers; i++) {
       ManagedChannel channel = GrpcCalls.channel(addresses.get(i % addresses.size()));
@@ -51,7 +51,7 @@ final class BatonWatchers implements WatcherSet {
     @Override
     public void onNext(WatchResponse response) {
       if (response.getEventsCount() == 0) {
-        unready.countDown(); // a heartbeat: it is there
+        unready.countDown(); // A heartbeat shows that the watch is established.
       } else {
         arrivals.heard(number);
       }

@@ -12,8 +12,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Baton with mutual TLS on every connection, through the loads only. Meanwhile this process has
- * credentials.
+ * Runs only the client workloads against Baton with mutual TLS on every connection. The credentials
+ * of this process are set for the duration of the run.
  */
 public final class BatonWithTls {
   public static final String NAME = "Baton with TLS";

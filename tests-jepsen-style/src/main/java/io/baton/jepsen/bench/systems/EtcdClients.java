@@ -17,7 +17,10 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Each has a key; connections are spread over the nodes, as etcd's own clients do it. */
+/**
+ * Load clients for etcd, each with its own key. The connections are spread over the nodes, as
+ * etcd's own clients do.
+ */
 final class EtcdClients implements LoadClients {
   private final List<ManagedChannel> channels;
   private final List<ByteString> keys;

@@ -10,7 +10,7 @@ import io.etcd.jetcd.api.ResignRequest;
 import io.grpc.ManagedChannel;
 import java.util.concurrent.CompletableFuture;
 
-/** Two candidates in an election of etcd's; the elected one resigns. */
+/** Two candidates in an etcd election. In a handover, the elected candidate resigns. */
 final class EtcdElection implements ElectionPair {
   private final ByteString name = EtcdNodes.key();
   private Candidacy elected;
@@ -23,7 +23,7 @@ final class EtcdElection implements ElectionPair {
 
     Candidacy(String address) {
       channel = GrpcCalls.channel(address);
-      // Kept alive by nobody: it is gone soon after the measurement.
+      // The lease is never renewed. It outlasts the measurement, and then expires.
       lease = EtcdNodes.lease(channel, 600).join();
       campaign = campaign();
     }

@@ -33,9 +33,9 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/** etcd, from the program on the path, with its own defaults. */
+/** An etcd cluster with default settings that runs the {@code etcd} binary on the path. */
 public final class EtcdNodes implements SystemUnderTest {
-  /** What a member's session lasts without a keepalive: Baton's default. */
+  /** The TTL of a member's session, equal to Baton's default. */
   static final long TTL_SECONDS = 5;
 
   private static final int ATTEMPT_SECONDS = 10;
@@ -67,7 +67,7 @@ public final class EtcdNodes implements SystemUnderTest {
     return "http://127.0.0.1:" + ports.get(ServerProcesses.COUNT + node);
   }
 
-  /** Where clients reach one of them. */
+  /** Returns the client address of the given node. */
   String address(int node) {
     return "127.0.0.1:" + ports.get(node % ServerProcesses.COUNT);
   }
@@ -186,7 +186,7 @@ public final class EtcdNodes implements SystemUnderTest {
     return new EtcdElection(this);
   }
 
-  /** Each with a connection, a lease, and a key that lasts as long. */
+  /** Joins members that each have a connection, a lease, and a key attached to that lease. */
   @Override
   public IdleMembers join(int members) {
     List<EtcdSession> sessions = new ArrayList<>();
@@ -215,7 +215,7 @@ public final class EtcdNodes implements SystemUnderTest {
     return new EtcdSessions(this, size);
   }
 
-  /** A new lease. */
+  /** Grants a new lease. */
   static CompletableFuture<Long> lease(ManagedChannel channel, long ttlSeconds) {
     return GrpcCalls.answer(
             LeaseGrpc.newFutureStub(channel)

@@ -14,7 +14,10 @@ import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** A lease that is kept alive, three times in its life as etcd's own clients do, and its key. */
+/**
+ * An etcd lease with an attached key. The lease is renewed three times per TTL, as etcd's own
+ * clients do.
+ */
 public final class EtcdSession implements AutoCloseable {
   private static final ScheduledExecutorService TIMER =
       Executors.newScheduledThreadPool(
@@ -35,7 +38,7 @@ public final class EtcdSession implements AutoCloseable {
     this.ttlSeconds = ttlSeconds;
   }
 
-  /** The lease, from now on kept alive. */
+  /** Grants the lease, and starts renewing it. */
   public CompletableFuture<Long> open() {
     return EtcdNodes.lease(channel, ttlSeconds)
         .thenApply(
@@ -67,7 +70,7 @@ public final class EtcdSession implements AutoCloseable {
             () -> stream.onNext(request), pause, pause, TimeUnit.MILLISECONDS);
   }
 
-  /** The lease has run out. */
+  /** Returns whether the lease has expired. */
   boolean isLost() {
     return lost;
   }

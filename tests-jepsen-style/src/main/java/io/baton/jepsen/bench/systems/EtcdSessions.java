@@ -20,7 +20,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLongArray;
 import java.util.stream.IntStream;
 
-/** Leases with a key each, on some connections that are spread over the nodes. */
+/**
+ * A set of etcd leases with one key each. They share a few connections that are spread over the
+ * nodes.
+ */
 final class EtcdSessions implements SessionSet {
   private static final int CONNECTIONS = 15;
   private static final long TTL_SECONDS = 3;
@@ -28,10 +31,10 @@ final class EtcdSessions implements SessionSet {
   private final String prefix = "crowd-" + UUID.randomUUID() + "/";
   private final List<Connection> connections;
 
-  /** 0 until it is there. */
+  /** The lease id of each session, or 0 until the lease is granted. */
   private final AtomicLongArray leases;
 
-  /** One with its stream of keepalives. */
+  /** A connection and its keepalive stream. */
   private static final class Connection implements StreamObserver<LeaseKeepAliveResponse> {
     private final ManagedChannel channel;
     private final StreamObserver<LeaseKeepAliveRequest> keepalives;
@@ -57,7 +60,7 @@ final class EtcdSessions implements SessionSet {
       if (answer != null && response.getTTL() > 0) {
         answer.complete(null);
       } else if (answer != null) {
-        answer.completeExceptionally(new IllegalStateException("the lease has run out"));
+        answer.completeExceptionally(new IllegalStateException("the lease has expired"));
       }
     }
 

@@ -15,7 +15,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
 
-/** Watches of one key, each over a connection of its own, spread over the nodes. */
+/**
+ * Watches of one etcd key. Each has its own connection, and the connections are spread over the
+ * nodes.
+ */
 final class EtcdWatchers implements WatcherSet {
   private final ByteString key = EtcdNodes.key();
   private final List<ManagedChannel> channels = new ArrayList<>();

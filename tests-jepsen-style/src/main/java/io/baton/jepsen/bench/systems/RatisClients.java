@@ -18,7 +18,7 @@ import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.retry.RetryPolicies;
 import org.apache.ratis.util.TimeDuration;
 
-/** Clients of {@link RatisMain}'s servers, by way of Ratis's own. */
+/** A client for the {@link RatisMain} servers, based on the Ratis client library. */
 final class RatisClients implements AutoCloseable {
   private static final UUID GROUP = new UUID(1, 1);
   private static final int MOST_WAITING = 1_000;
@@ -51,7 +51,7 @@ final class RatisClients implements AutoCloseable {
             .toList());
   }
 
-  /** One more entry of the log. */
+  /** Appends one entry to the log. */
   CompletableFuture<?> write() {
     return client
         .async()
@@ -64,7 +64,7 @@ final class RatisClients implements AutoCloseable {
             });
   }
 
-  /** The number of the one that has answered last, as their leader. */
+  /** Returns the number of the node that last responded as the leader. */
   int leader() {
     return Integer.parseInt(client.getLeaderId().toString().substring(1));
   }

@@ -5,14 +5,17 @@ import io.baton.jepsen.bench.LockService;
 import io.baton.jepsen.cluster.Await;
 import java.util.Optional;
 
-/** The floor: one write to Ratis for a grant and one for its release, and nothing is decided. */
+/**
+ * The lower bound for the cost of a lock on Ratis: one write to acquire and one to release, without
+ * any lock logic.
+ */
 public final class RatisLocks implements LockService {
   private final RatisNodes nodes = new RatisNodes();
   private final LoadClients clients;
 
   public RatisLocks(int count) throws InterruptedException {
     nodes.start();
-    Await.until("Ratis to take writes", BatonNodes.PATIENCE, nodes::takesWrites);
+    Await.until("Ratis to accept writes", BatonNodes.PATIENCE, nodes::takesWrites);
     clients = nodes.connect(count, BatonNodes.PATIENCE);
   }
 

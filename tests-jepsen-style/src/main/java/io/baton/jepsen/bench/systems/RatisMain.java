@@ -18,14 +18,17 @@ import org.apache.ratis.statemachine.impl.BaseStateMachine;
 import org.apache.ratis.util.TimeDuration;
 
 /**
- * A server of Ratis alone: it agrees on what clients send, on disk, and does nothing with it but
- * tell whoever waits ({@link RatisServices}). Its settings are the quickest of those that lose
- * nothing, so what it takes nothing built on it can save.
+ * A bare Ratis server. It replicates writes durably, and only notifies the watchers in {@link
+ * RatisServices}. It uses the fastest settings that lose no data, so its cost is a lower bound for
+ * any system that is built on Ratis.
  */
 public final class RatisMain {
   private RatisMain() {}
 
-  /** Its number, all ports of Ratis with commas between them, its port for clients, a directory. */
+  /**
+   * Runs the server. The arguments are its number, the comma-separated Raft ports of all servers,
+   * its client port, and its data directory.
+   */
   public static void main(String[] arguments) throws Exception {
     int number = Integer.parseInt(arguments[0]);
     List<Integer> ports = List.of(arguments[1].split(",")).stream().map(Integer::valueOf).toList();
@@ -36,7 +39,7 @@ public final class RatisMain {
     RaftServerConfigKeys.setStorageDir(properties, List.of(storage));
     RaftServerConfigKeys.Log.setLogMetadataEnabled(properties, false);
     RaftServerConfigKeys.Log.setAppendEntriesComposeEnabled(properties, false);
-    // Those of Baton's coordinators.
+    // Use the same election timeouts as Baton's coordinators.
     RaftServerConfigKeys.Rpc.setTimeoutMin(properties, TimeDuration.valueOf(300, MILLISECONDS));
     RaftServerConfigKeys.Rpc.setTimeoutMax(properties, TimeDuration.valueOf(600, MILLISECONDS));
     RaftGroup group = RatisClients.group(ports);

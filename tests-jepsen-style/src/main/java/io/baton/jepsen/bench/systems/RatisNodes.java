@@ -31,8 +31,8 @@ import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
 
 /**
- * What Baton stands on, Ratis and gRPC, with nothing in between, in JVMs with the sizes and the
- * compiler of Baton's coordinators; a class-data archive they have not.
+ * A cluster of bare Ratis and gRPC, the libraries that Baton is built on. The JVMs have the same
+ * heap sizes and JIT settings as Baton's coordinators, but no AppCDS archive.
  */
 public final class RatisNodes implements SystemUnderTest {
   public static final String NAME = "Ratis alone";
@@ -165,7 +165,10 @@ public final class RatisNodes implements SystemUnderTest {
     };
   }
 
-  /** All of the leader: to others Ratis says only with the next heartbeat what is committed. */
+  /**
+   * Connects all watchers to the leader, because Ratis reports commits to followers only with the
+   * next heartbeat.
+   */
   @Override
   public WatcherSet gather(int watchers) throws InterruptedException {
     RatisClients writer = new RatisClients(peers);
@@ -191,10 +194,10 @@ public final class RatisNodes implements SystemUnderTest {
 
   @Override
   public List<String> role() {
-    throw new IllegalStateException("it grants nothing");
+    throw new IllegalStateException("bare Ratis has no elections for clients");
   }
 
-  /** An entry, and a message to one who waits for it. */
+  /** Approximates a handover with one log entry and one notification to a watcher. */
   @Override
   public ElectionPair contest() throws InterruptedException {
     WatcherSet next = gather(1);

@@ -31,8 +31,8 @@ import org.apache.ratis.protocol.RaftGroup;
 import org.apache.ratis.protocol.RaftPeerId;
 
 /**
- * What gRPC alone takes to answer reads and keepalives, to let sessions join by an entry of the log
- * each, and to tell watchers that there was an entry. It speaks Baton's protocol and knows nothing.
+ * A stateless stub of Baton's gRPC API that measures the cost of gRPC alone. It responds to reads
+ * and keepalives, appends one log entry for each join, and notifies watchers of every entry.
  */
 final class RatisServices {
   private final RaftPeerId self;
@@ -61,7 +61,7 @@ final class RatisServices {
             .start();
   }
 
-  /** There is another entry; on the thread that applies them. */
+  /** Notifies all watchers of a new log entry. Called on the thread that applies entries. */
   void changed() {
     WatchResponse news = WatchResponse.newBuilder().addEvents(Event.newBuilder()).build();
     synchronized (watchers) {
@@ -80,7 +80,7 @@ final class RatisServices {
   private final class Watches extends WatchServiceGrpc.WatchServiceImplBase {
     @Override
     public void watch(WatchRequest request, StreamObserver<WatchResponse> watcher) {
-      // Without this a call that was cancelled would throw.
+      // Without a cancel handler, writing to a cancelled call would throw.
       ((ServerCallStreamObserver<WatchResponse>) watcher).setOnCancelHandler(() -> leave(watcher));
       synchronized (watchers) {
         watchers.add(watcher);

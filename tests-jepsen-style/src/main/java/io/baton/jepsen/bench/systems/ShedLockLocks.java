@@ -11,7 +11,7 @@ import net.javacrumbs.shedlock.core.LockProvider;
 import net.javacrumbs.shedlock.provider.jdbctemplate.JdbcTemplateLockProvider;
 import org.springframework.jdbc.core.JdbcTemplate;
 
-/** ShedLock's JDBC provider, on one PostgreSQL without a replica. */
+/** ShedLock's JDBC provider on a single PostgreSQL server without a replica. */
 public final class ShedLockLocks implements LockService {
   private static final int CONNECTIONS = 20;
 
@@ -27,7 +27,8 @@ public final class ShedLockLocks implements LockService {
     database.execute(
         "create table shedlock (name varchar(64) primary key, lock_until timestamp not null,"
             + " locked_at timestamp not null, locked_by varchar(255) not null)");
-    // One for all: it remembers which rows there are, and so saves each client its inserts.
+    // All clients share one provider. It caches which rows exist, which saves each client the
+    // inserts.
     provider =
         new JdbcTemplateLockProvider(
             JdbcTemplateLockProvider.Configuration.builder()

@@ -11,7 +11,10 @@ import java.util.stream.IntStream;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.ZooKeeper;
 
-/** Each has a node; connections are spread over the servers, as ZooKeeper's own clients do it. */
+/**
+ * Load clients for ZooKeeper, each with its own znode. The connections are spread over the servers,
+ * as ZooKeeper's own clients do.
+ */
 final class ZooKeeperClients implements LoadClients {
   private final List<ZooKeeperSession> sessions;
   private final List<String> paths;
@@ -55,7 +58,7 @@ final class ZooKeeperClients implements LoadClients {
     return turns.ask(client, node -> read(client, handle(node)));
   }
 
-  /** A read alone may be stale; behind a sync, on the same connection, it is not. */
+  /** Reads after a sync on the same connection, because a read alone may be stale. */
   private CompletableFuture<Object> read(int client, ZooKeeper handle) {
     CompletableFuture<Object> answer = new CompletableFuture<>();
     handle.sync(paths.get(client), (code, path, context) -> {}, null);

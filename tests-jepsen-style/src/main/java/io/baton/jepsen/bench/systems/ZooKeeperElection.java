@@ -12,7 +12,7 @@ import org.apache.curator.framework.recipes.leader.LeaderLatch;
 import org.apache.curator.framework.recipes.leader.LeaderLatchListener;
 import org.apache.curator.retry.RetryForever;
 
-/** Two of Curator's leader latches; the one that leads is closed. */
+/** Two Curator leader latches. A handover closes the latch that is the leader. */
 final class ZooKeeperElection implements ElectionPair {
   private static final int TIMEOUT_MILLIS = 5_000;
 

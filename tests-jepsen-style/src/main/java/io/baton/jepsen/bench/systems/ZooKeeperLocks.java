@@ -10,7 +10,7 @@ import org.apache.curator.framework.CuratorFrameworkFactory;
 import org.apache.curator.framework.recipes.locks.InterProcessMutex;
 import org.apache.curator.retry.RetryForever;
 
-/** Curator's mutex on three servers of ZooKeeper, with a session for each client. */
+/** Curator's mutex on three ZooKeeper servers, with one session per client. */
 public final class ZooKeeperLocks implements LockService {
   private static final int TIMEOUT_MILLIS = 30_000;
 
@@ -21,7 +21,7 @@ public final class ZooKeeperLocks implements LockService {
     nodes.start();
     int leader = nodes.leader();
     for (int i = 0; i < clients; i++) {
-      // Each asks the leader, as an agent does.
+      // Every client connects to the leader, as a Baton agent does.
       CuratorFramework session =
           CuratorFrameworkFactory.builder()
               .connectString(nodes.address(leader))

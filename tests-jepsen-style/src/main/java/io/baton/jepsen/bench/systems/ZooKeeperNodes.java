@@ -33,7 +33,10 @@ import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.ZooDefs;
 import org.apache.zookeeper.ZooKeeper;
 
-/** ZooKeeper, from this program's own class path, with the heap that its scripts give it. */
+/**
+ * A ZooKeeper cluster that runs from this program's class path, with the heap size that ZooKeeper's
+ * start scripts use.
+ */
 public final class ZooKeeperNodes implements SystemUnderTest {
   private static final int OTHER_FILES = 1_000;
   private static final int PORTS = 3;
@@ -97,18 +100,18 @@ public final class ZooKeeperNodes implements SystemUnderTest {
         settings(node).toString());
   }
 
-  /** Where clients reach one of them. */
+  /** Returns the client address of the given node. */
   String address(int node) {
     return "127.0.0.1:" + port(node % ServerProcesses.COUNT, 0);
   }
 
-  /** The same as a socket's address. */
+  /** Returns the client address of the given node as a socket address. */
   InetSocketAddress socket(int node) {
     return new InetSocketAddress(
         InetAddress.getLoopbackAddress(), port(node % ServerProcesses.COUNT, 0));
   }
 
-  /** All of them, as clients are told; they choose one at random. */
+  /** Returns the connect string with all nodes, from which a client picks one at random. */
   private String addresses() {
     return IntStream.range(0, ServerProcesses.COUNT)
         .mapToObj(this::address)
@@ -182,7 +185,7 @@ public final class ZooKeeperNodes implements SystemUnderTest {
     }
   }
 
-  /** A node that was not there before. */
+  /** Creates a znode with a unique name, and returns its path. */
   static String create(ZooKeeper handle, CreateMode mode) {
     try {
       return handle.create("/k-" + UUID.randomUUID(), value(0), ZooDefs.Ids.OPEN_ACL_UNSAFE, mode);
@@ -218,7 +221,7 @@ public final class ZooKeeperNodes implements SystemUnderTest {
     return new ZooKeeperElection(this);
   }
 
-  /** Each with a connection, and a node that lasts as long as its session. */
+  /** Joins members that each have a connection and an ephemeral znode. */
   @Override
   public IdleMembers join(int members) {
     List<ZooKeeperSession> sessions = new ArrayList<>();
@@ -247,7 +250,7 @@ public final class ZooKeeperNodes implements SystemUnderTest {
     return new ZooKeeperSessions(this, size);
   }
 
-  /** Each takes a file descriptor. */
+  /** Checks the file descriptor limit, because each session needs its own connection. */
   @Override
   public boolean holds(int sessions) {
     return ManagementFactory.getOperatingSystemMXBean() instanceof UnixOperatingSystemMXBean system

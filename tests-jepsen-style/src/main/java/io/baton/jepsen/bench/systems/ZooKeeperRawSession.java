@@ -18,9 +18,11 @@ import org.apache.zookeeper.proto.CreateRequest;
 import org.apache.zookeeper.proto.RequestHeader;
 
 /**
- * One session of ZooKeeper's by its protocol, since its own client takes two threads for each. A
- * frame is a length and records: the first answer is to the connecting, the second to the creating
- * of the session's node, all others to pings.
+ * A ZooKeeper session that uses the wire protocol directly, because the ZooKeeper client needs two
+ * threads per session.
+ *
+ * <p>A frame consists of a length and records. The first response belongs to the connect request,
+ * the second to the creation of the session's znode, and all later ones to pings.
  */
 final class ZooKeeperRawSession {
   private static final int PING = -2;
@@ -33,7 +35,7 @@ final class ZooKeeperRawSession {
   private final Queue<CompletableFuture<Void>> pings = new ArrayDeque<>();
   private int answers;
 
-  /** Connects; the session is there when {@link #joined} is done. */
+  /** Sends the connect request. The session is established when {@link #joined} completes. */
   ZooKeeperRawSession(SocketChannel channel, int timeoutMillis, String path) {
     this.channel = channel;
     this.path = path;
@@ -44,7 +46,7 @@ final class ZooKeeperRawSession {
     return joined;
   }
 
-  /** Any thread. */
+  /** Sends a ping. May be called from any thread. */
   CompletableFuture<Void> ping() {
     CompletableFuture<Void> answer = new CompletableFuture<>();
     synchronized (this) {
@@ -87,11 +89,11 @@ final class ZooKeeperRawSession {
     pings.clear();
   }
 
-  /** Reads what has come; false: the connection has ended. */
+  /** Reads the available responses, and returns false if the connection is closed. */
   boolean read() {
     try {
       if (channel.read(heard) < 0) {
-        throw new EOFException("the server has ended the connection");
+        throw new EOFException("the server closed the connection");
       }
     } catch (IOException e) {
       fail(e);

@@ -15,12 +15,15 @@ import org.apache.zookeeper.Watcher.Event.KeeperState;
 import org.apache.zookeeper.ZooDefs;
 import org.apache.zookeeper.ZooKeeper;
 
-/** One of ZooKeeper's own clients. */
+/** A session that uses the standard ZooKeeper client. */
 final class ZooKeeperSession implements AutoCloseable {
-  /** Baton's default TTL. */
+  /** The session timeout, equal to Baton's default TTL. */
   static final int TIMEOUT_MILLIS = 5_000;
 
-  /** Its client waits for up to a second before it tries again. */
+  /**
+   * The time to wait for the first connection attempt. The client waits up to a second before it
+   * retries.
+   */
   private static final int AT_ONCE_MILLIS = 200;
 
   private static final int CLOSERS = 100;
@@ -46,7 +49,7 @@ final class ZooKeeperSession implements AutoCloseable {
     }
   }
 
-  /** It was told that it has run out. */
+  /** Returns whether the client was notified that the session has expired. */
   boolean isLost() {
     return lost;
   }
@@ -64,7 +67,7 @@ final class ZooKeeperSession implements AutoCloseable {
     }
   }
 
-  /** Its client sends this as soon as it is connected. */
+  /** Creates an ephemeral znode. The client sends the request as soon as it is connected. */
   CompletableFuture<?> join() {
     CompletableFuture<String> joined = new CompletableFuture<>();
     handle.create(
@@ -85,14 +88,14 @@ final class ZooKeeperSession implements AutoCloseable {
     }
   }
 
-  /** At once: each close takes its client a tenth of a second. */
+  /** Closes the sessions in parallel, because each close takes the client a tenth of a second. */
   static void closeAll(List<ZooKeeperSession> sessions) {
     ExecutorService threads = Executors.newFixedThreadPool(CLOSERS);
     sessions.forEach(session -> threads.execute(session::close));
     threads.shutdown();
     try {
       if (!threads.awaitTermination(1, TimeUnit.MINUTES)) {
-        throw new IllegalStateException("sessions don't end");
+        throw new IllegalStateException("timed out closing the ZooKeeper sessions");
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();

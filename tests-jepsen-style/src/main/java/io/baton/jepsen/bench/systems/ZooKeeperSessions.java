@@ -13,9 +13,9 @@ import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.KeeperException;
 import org.jspecify.annotations.Nullable;
 
-/** Sessions with a node each; ZooKeeper's are connections. */
+/** A set of ZooKeeper sessions with one znode each. Every session needs its own connection. */
 final class ZooKeeperSessions implements SessionSet {
-  /** The least that ZooKeeper allows with its default tick. */
+  /** The minimum session timeout of ZooKeeper with its default tick. */
   private static final int TTL_MILLIS = 4_000;
 
   private final ZooKeeperNodes nodes;
@@ -69,7 +69,7 @@ final class ZooKeeperSessions implements SessionSet {
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     } catch (ClosedSelectorException closed) {
-      // As it is meant to end.
+      // This is the normal way for the thread to stop.
     }
   }
 
@@ -100,7 +100,7 @@ final class ZooKeeperSessions implements SessionSet {
     }
   }
 
-  /** A session whose connection ends lives on for its timeout. */
+  /** Closes the connections. Each session stays alive until its timeout. */
   @Override
   public void close() {
     try {

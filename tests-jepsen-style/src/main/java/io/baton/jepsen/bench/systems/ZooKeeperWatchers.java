@@ -9,8 +9,9 @@ import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.KeeperException;
 
 /**
- * Lasting watches of one node, each over a connection of its own, spread over the servers. They
- * hear that it has changed, and would have to ask for what it is now.
+ * Persistent watches of one znode. Each has its own connection, and the connections are spread over
+ * the servers. A notification does not carry the new value, and the read that would fetch it is not
+ * measured.
  */
 final class ZooKeeperWatchers implements WatcherSet {
   private final List<ZooKeeperSession> sessions = new ArrayList<>();

@@ -20,9 +20,12 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * All coordinators start, each held to a fifth of a core; then the leader is killed, and the others
- * before the next trial. Either time one that stays must lead within ten seconds: of the leader's
- * death, and of the moment when two can be reached, before which there is nobody to elect.
+ * Tests elections while each coordinator is limited to a fifth of a core. A trial starts all
+ * coordinators, waits for a leader, and kills it. The other coordinators are killed before the next
+ * trial.
+ *
+ * <p>A stable leader must be elected within ten seconds after two coordinators are reachable, since
+ * no election is possible before that, and again within ten seconds after the leader is killed.
  */
 public final class CpuStarvationTrial {
   private static final int PERCENT = 20;
@@ -32,7 +35,10 @@ public final class CpuStarvationTrial {
   private static final Duration PATIENCE = Duration.ofMinutes(2);
   private static final int SKIPPED = 77;
 
-  /** What a coordinator says when its own term's first entry has been committed, and at its end. */
+  /**
+   * Matches the lines that a coordinator logs when the first entry of its own term is committed,
+   * and when it loses the leadership.
+   */
   private static final Pattern LEADS = Pattern.compile("leads( no more|): term=([0-9]+)");
 
   private final TrialLog transcript;
@@ -45,7 +51,7 @@ public final class CpuStarvationTrial {
     this.cluster = cluster;
   }
 
-  /** Who leads in which term, since when. */
+  /** The leader of a term, and the time at which it was observed. */
   private record Reign(int index, long term, long sinceNanos) {}
 
   public static Experiment experiment() {
@@ -56,8 +62,7 @@ public final class CpuStarvationTrial {
         for (int i = 0; i < COORDINATORS; i++) {
           Optional<CpuShare> share = CpuShare.of(PERCENT);
           if (share.isEmpty()) {
-            out.println(
-                "skipped: \"starved\" needs root, and control groups that limit processors");
+            out.println("skipped: \"starved\" needs root and the cgroup CPU controller");
             return SKIPPED;
           }
           shares.add(share.get());
@@ -91,7 +96,7 @@ public final class CpuStarvationTrial {
       cluster.start(i);
       shares.get(i).hold(cluster.pid(i));
     }
-    Await.until("two that can be reached", PATIENCE, () -> reachable() >= 2);
+    Await.until("two coordinators to be reachable", PATIENCE, () -> reachable() >= 2);
     long reached = System.nanoTime();
     Reign first = awaitLeaderThatStays(before);
     double elected = seconds(reached, first.sinceNanos());
@@ -102,8 +107,8 @@ public final class CpuStarvationTrial {
     double replaced = seconds(killed, second.sinceNanos());
 
     transcript.say(
-        "trial %d: a leader %.1f s after two were there (%.1f s after the start, %d terms on),"
-            + " another %.1f s after its death (%d terms on)",
+        "trial %d: leader elected %.1f s after two coordinators were reachable (%.1f s after the"
+            + " start, %d terms later), next leader %.1f s after the kill (%d terms later)",
         trial,
         elected,
         seconds(started, first.sinceNanos()),
@@ -141,7 +146,7 @@ public final class CpuStarvationTrial {
   private Reign awaitLeaderThatStays(long before) throws InterruptedException {
     Reign[] last = {leading()};
     return Await.value(
-        "a leader that stays; the logs are in " + cluster.directory(),
+        "a stable leader; the logs are in " + cluster.directory(),
         PATIENCE,
         () -> {
           Reign now = leading();
@@ -154,8 +159,9 @@ public final class CpuStarvationTrial {
   }
 
   /**
-   * The newest term whose leader has not said that it leads no more, as those that are killed never
-   * do. From the logs: questions would take from what the coordinators have.
+   * Returns the leader of the newest term that has not logged the loss of its leadership. A killed
+   * leader never logs that. This method reads the logs, because requests would use up the
+   * coordinators' CPU share.
    */
   private Reign leading() {
     Reign newest = new Reign(-1, 0, System.nanoTime());

@@ -28,8 +28,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 
 /**
- * The leader is cut off from its peers, but not from its clients. It must confirm nothing that was
- * sent to it from then on, and nobody may read a past that was over (rules 1 to 3).
+ * Partitions the leader from its peers, but not from its clients. The deposed leader must not
+ * acknowledge any request that was sent after the partition, and no client may read stale state.
+ * This tests protocol rules 1 to 3, by which every response waits for a committed round.
  */
 public final class DeposedLeaderTrial implements Experiment {
   private static final String GROUP = "trials";
@@ -42,13 +43,13 @@ public final class DeposedLeaderTrial implements Experiment {
   private static final int IDLE_SECONDS = 5;
   private static final int WATCHED_SECONDS = 2;
 
-  /** What goes on before the cut. */
+  /** The load before the partition. */
   private enum Before {
     /** Reads, commands and keepalives. */
     BUSY,
-    /** A session with one keepalive a second. */
+    /** One session with one keepalive per second. */
     QUIET,
-    /** Nothing at all: not even empty rounds. */
+    /** No load at all, so that there are not even empty rounds. */
     SILENT;
 
     static Before of(int trial) {
@@ -66,7 +67,10 @@ public final class DeposedLeaderTrial implements Experiment {
     return new DeposedLeaderTrial(false);
   }
 
-  /** The same with reads that may be stale, to see that the trial would tell. */
+  /**
+   * Returns the experiment with local reads, which may be stale. It passes only if the trial
+   * detects the stale reads.
+   */
   public static Experiment selfCheck() {
     return (options, out) ->
         new DeposedLeaderTrial(true).run(options, out) == BROKEN ? KEPT : BROKEN;
@@ -117,7 +121,7 @@ public final class DeposedLeaderTrial implements Experiment {
       if (before != Before.SILENT) {
         RawSession session = new RawSession(id, cluster.channel(leader), acknowledgements);
         load.every(before == Before.BUSY ? KEEPALIVE_MILLIS : 1_000, session::keepAlive);
-        Await.until("a session", RECOVERY, session::isOpen);
+        Await.until("the session to open", RECOVERY, session::isOpen);
       }
       TimeUnit.SECONDS.sleep(before == Before.BUSY ? BUSY_SECONDS : IDLE_SECONDS);
 
@@ -150,7 +154,8 @@ public final class DeposedLeaderTrial implements Experiment {
   }
 
   /**
-   * Until somebody else has confirmed a command, and a while more: the old leader is still asked.
+   * Waits until another coordinator has acknowledged a command, and then a little longer, while
+   * clients keep sending requests to the old leader.
    */
   private static DeposedLeaderChecker watch(
       String id, long cutNanos, Acknowledgements acknowledgements, TrialLog transcript)
@@ -159,11 +164,11 @@ public final class DeposedLeaderTrial implements Experiment {
         new DeposedLeaderChecker(id, cutNanos, cutNanos + ELECTION.multipliedBy(2).toNanos());
     try {
       Await.until(
-          "a successor of " + id + " to confirm a command",
+          "a successor of " + id + " to acknowledge a command",
           ELECTION,
           () -> open.firstCommandElsewhere(acknowledgements.answers()).isPresent());
     } catch (IllegalStateException nobody) {
-      transcript.broken("no successor of %s confirmed a command within %s", id, ELECTION);
+      transcript.broken("no successor of %s acknowledged a command within %s", id, ELECTION);
     }
     TimeUnit.SECONDS.sleep(WATCHED_SECONDS);
     return new DeposedLeaderChecker(id, cutNanos, System.nanoTime());
@@ -183,12 +188,13 @@ public final class DeposedLeaderTrial implements Experiment {
     long commands = judge.sentMeanwhile(requests, Kind.COMMAND);
     long keepalives = judge.sentMeanwhile(requests, Kind.KEEPALIVE);
     transcript.say(
-        "trial %2d %-6s %s cut off; %s confirmed a command after %.0f ms; sent to %s meanwhile:"
-            + " %d reads, %d commands, %d on sessions; %d answers judged, %d wrong",
+        "trial %2d %-6s %s partitioned; %s acknowledged a command after %.0f ms; sent to %s"
+            + " meanwhile: %d reads, %d commands, %d session messages; %d responses checked, %d"
+            + " violations",
         trial + 1,
         before,
         judge.leader(),
-        elsewhere.map(AcknowledgedResponse::node).orElse("nobody"),
+        elsewhere.map(AcknowledgedResponse::node).orElse("no coordinator"),
         elsewhere.map(a -> judge.sinceCut(a.answeredNanos())).orElse(Double.NaN),
         judge.leader(),
         reads,
@@ -198,14 +204,17 @@ public final class DeposedLeaderTrial implements Experiment {
         violations.size());
     transcript.broken(violations);
     if (reads < 50 || commands < 20 || keepalives < 1) {
-      transcript.broken("trial %d proves nothing: too little was sent", trial + 1);
+      transcript.broken("trial %d is inconclusive: too few requests were sent", trial + 1);
     }
   }
 
-  /** All three name the same leader, and it confirms a read. */
+  /**
+   * Blocks until all three coordinators report the same leader and that leader serves a read.
+   * Returns the leader's index.
+   */
   private static int awaitAgreement(LocalCluster cluster) throws InterruptedException {
     return Await.value(
-        "all three to name one leader",
+        "all three coordinators to report the same leader",
         RECOVERY,
         () -> {
           OptionalInt leader = cluster.leader();

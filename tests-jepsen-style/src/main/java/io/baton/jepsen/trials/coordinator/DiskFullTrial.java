@@ -23,8 +23,8 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A coordinator's disk runs full: first a follower's, then the leader's, slowly and at once. The
- * process must serve or be dead, and start again when there is space.
+ * Fills the disk of a follower and then of the leader, each once gradually and once suddenly. The
+ * coordinator must either keep serving or exit, and must start again when there is free space.
  */
 public final class DiskFullTrial {
   private static final int DISK_MEGABYTES = 160;
@@ -84,7 +84,7 @@ public final class DiskFullTrial {
       throws InterruptedException {
     int node = (cluster.awaitLeader(PATIENCE) + (leader ? 0 : 1)) % 3;
     String what = cluster.id(node) + (leader ? ", the leader," : ", a follower,");
-    transcript.say("the disk of %s runs full %s", what, slowly ? "slowly" : "at once");
+    transcript.say("the disk of %s fills up %s", what, slowly ? "gradually" : "suddenly");
     SmallDisk disk = disks.get(node);
     Map<String, Long> acknowledged;
     try (GroupWriter writer =
@@ -105,15 +105,17 @@ public final class DiskFullTrial {
       try {
         cluster.awaitServing(node, PATIENCE);
       } catch (IllegalStateException dead) {
-        transcript.broken(
-            "%s does not start again: %s", what, LogFiles.lastLine(cluster.log(node)));
+        transcript.broken("%s does not restart: %s", what, LogFiles.lastLine(cluster.log(node)));
         throw dead;
       }
       int before = writer.acknowledged().size();
-      Await.until("commands", PATIENCE, () -> writer.acknowledged().size() > before);
+      Await.until(
+          "commands to be acknowledged again",
+          PATIENCE,
+          () -> writer.acknowledged().size() > before);
       acknowledged = writer.acknowledged();
     }
-    transcript.say("  %s is back", cluster.id(node));
+    transcript.say("  %s is serving again", cluster.id(node));
     ReplicaComparison.compare(cluster, ALL, PATIENCE, transcript);
     check(cluster, acknowledged);
   }
@@ -129,13 +131,18 @@ public final class DiskFullTrial {
     }
     int status = cluster.terminate(node);
     String lastLine = LogFiles.lastLine(cluster.log(node));
-    transcript.say("  %s ended with status %d: %s", cluster.id(node), status, lastLine);
+    transcript.say("  %s exited with status %d: %s", cluster.id(node), status, lastLine);
     if (status == 0 || !lastLine.startsWith("baton: ")) {
-      transcript.broken("%s ended without saying why: %d, %s", cluster.id(node), status, lastLine);
+      transcript.broken(
+          "%s exited without a proper error: status %d, last line: %s",
+          cluster.id(node), status, lastLine);
     }
   }
 
-  /** Alive is not enough: it must answer, and lead if it says so. */
+  /**
+   * Checks that a running coordinator responds, and that it serves a linearizable read if it
+   * reports itself as the leader.
+   */
   private void requireServing(LocalCluster cluster, int node, String when)
       throws InterruptedException {
     String id = cluster.id(node);
@@ -154,14 +161,14 @@ public final class DiskFullTrial {
         cluster.admin(node, GLANCE).getStatus(GetStatusRequest.getDefaultInstance());
       }
       transcript.say(
-          "  %s (%s): /health %d, a local read%s",
+          "  %s (%s): /health returned %d; served a local read%s",
           id, when, status, leads ? " and, as the leader, a linearizable one" : "");
       if (status != 200) {
-        transcript.broken("%s is alive (%s) and not healthy: %d", id, when, status);
+        transcript.broken("%s is running (%s) but is not healthy: HTTP %d", id, when, status);
       }
     } catch (IOException | StatusRuntimeException silent) {
       if (cluster.isRunning(node)) {
-        transcript.broken("%s is alive (%s) and does not serve: %s", id, when, silent);
+        transcript.broken("%s is running (%s) but does not serve requests: %s", id, when, silent);
       }
     }
   }
@@ -170,7 +177,7 @@ public final class DiskFullTrial {
     long begun = System.nanoTime();
     int leader = cluster.awaitLeader(PATIENCE);
     transcript.say(
-        "  the cluster answers, led by %s (waited %.1f s)",
+        "  the cluster responds, with leader %s (waited %.1f s)",
         cluster.id(leader), (System.nanoTime() - begun) / 1e9);
   }
 
@@ -179,8 +186,12 @@ public final class DiskFullTrial {
       var present = commands.groups().keySet();
       acknowledged.keySet().stream()
           .filter(group -> !present.contains(group))
-          .forEach(group -> transcript.broken("%s was acknowledged and is missing", group));
+          .forEach(
+              group ->
+                  transcript.broken(
+                      "the creation of group %s was acknowledged, but the group is missing",
+                      group));
     }
-    transcript.say("  %d acknowledged commands looked up", acknowledged.size());
+    transcript.say("  %d acknowledged commands checked", acknowledged.size());
   }
 }

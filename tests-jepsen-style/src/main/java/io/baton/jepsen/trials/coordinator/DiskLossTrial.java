@@ -19,8 +19,8 @@ import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A coordinator loses its disk. It must never vote again under its id, not even where its vote
- * would make a majority; removed, and added under another, it catches up.
+ * Wipes the disk of a coordinator. The coordinator must never vote again under its id, even if its
+ * vote would complete a majority. After it is removed and added under a new id, it must catch up.
  */
 public final class DiskLossTrial {
   private static final Duration PATIENCE = Duration.ofSeconds(60);
@@ -62,7 +62,7 @@ public final class DiskLossTrial {
       awaitRefusal(cluster, wiped);
       TimeUnit.SECONDS.sleep(WATCHED_SECONDS);
       if (cluster.leader().isPresent()) {
-        transcript.broken("%s leads without a majority", cluster.id(witness));
+        transcript.broken("%s became the leader without a majority", cluster.id(witness));
       }
       cluster.start(absent);
       cluster.awaitServing(witness, PATIENCE);
@@ -80,7 +80,7 @@ public final class DiskLossTrial {
       cluster.kill9(absent);
       create(commands, "with", acknowledged);
       transcript.say(
-          "with %s down, %s votes and commands go on", cluster.id(absent), cluster.id(added));
+          "with %s down, %s votes and commands succeed", cluster.id(absent), cluster.id(added));
       checkAll(commands, acknowledged);
       if (transcript.count() > 0) {
         cluster.keepFiles();
@@ -97,19 +97,20 @@ public final class DiskLossTrial {
 
   private void awaitRefusal(LocalCluster cluster, int wiped) throws InterruptedException {
     Await.until(
-        cluster.id(wiped) + " to refuse its empty directory",
+        cluster.id(wiped) + " to refuse to start with its empty directory",
         PATIENCE,
         () -> !cluster.isRunning(wiped));
     int status = cluster.terminate(wiped);
     String lastLine = LogFiles.lastLine(cluster.log(wiped));
-    transcript.say("  %s ended with status %d: %s", cluster.id(wiped), status, lastLine);
+    transcript.say("  %s exited with status %d: %s", cluster.id(wiped), status, lastLine);
     if (status == 0 || !lastLine.contains("coordinator " + cluster.id(wiped))) {
       transcript.broken(
-          "%s did not say why it refuses: %d, %s", cluster.id(wiped), status, lastLine);
+          "%s did not report why it refuses to start: status %d, last line: %s",
+          cluster.id(wiped), status, lastLine);
     }
   }
 
-  /** Returns the index of the new one. */
+  /** Replaces the wiped coordinator, and returns the index of the new one. */
   private int replace(LocalCluster cluster, RetryingAdminClient commands, int wiped)
       throws InterruptedException {
     var left =
@@ -122,7 +123,8 @@ public final class DiskLossTrial {
                             .setId(cluster.id(wiped))
                             .setAllowShrink(true)
                             .build()));
-    transcript.say("%s is removed; %d are left", cluster.id(wiped), left.getCoordinatorsCount());
+    transcript.say(
+        "%s was removed; %d coordinators remain", cluster.id(wiped), left.getCoordinatorsCount());
     int added = cluster.plan();
     cluster.start(added);
     AddCoordinatorRequest request =
@@ -136,12 +138,15 @@ public final class DiskLossTrial {
     Await.until(cluster.id(added) + " to be added", PATIENCE, () -> isAdded(commands, request));
     cluster.awaitServing(added, PATIENCE);
     transcript.say(
-        "%s is added and serves after %.1f s",
+        "%s was added and is serving after %.1f s",
         cluster.id(added), (System.nanoTime() - begun) / 1e9);
     return added;
   }
 
-  /** It is refused, with a clear word, until the new one can be asked for its directory. */
+  /**
+   * Tries to add the coordinator. The request fails with a precondition error until the new
+   * coordinator can report its data directory.
+   */
   private boolean isAdded(RetryingAdminClient commands, AddCoordinatorRequest request) {
     try {
       commands.client().once(stub -> stub.addCoordinator(request));
@@ -160,9 +165,9 @@ public final class DiskLossTrial {
         (group, revision) -> {
           if (!present.containsKey(group)
               || present.get(group).getCreatedRevision() != revision.longValue()) {
-            transcript.broken("%s, acknowledged at revision %d, is missing", group, revision);
+            transcript.broken("group %s, acknowledged at revision %d, is missing", group, revision);
           }
         });
-    transcript.say("%d acknowledged commands looked up", acknowledged.size());
+    transcript.say("%d acknowledged commands checked", acknowledged.size());
   }
 }

@@ -22,8 +22,8 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * All coordinators are killed at the same moment under load, and started again. Nothing that was
- * acknowledged may be missing, no epoch may go back, and the agents must return by themselves.
+ * Kills all coordinators at the same moment under load, and restarts them. No acknowledged write
+ * may be lost, no epoch may decrease, and the agents must reconnect by themselves.
  */
 public final class KillAllTrial {
   private static final int ROUNDS = 5;
@@ -100,26 +100,26 @@ public final class KillAllTrial {
     Await.until(
         "commands after the restart", RETURN, () -> acknowledged(writers).size() >= back + WRITERS);
     transcript.say(
-        "round %d: killed after %d acknowledged commands; serves after %.1f s, %d agents and"
-            + " %d actives are back after %.1f s",
+        "round %d: killed after %d acknowledged commands; serving after %.1f s; %d agents connected"
+            + " and %d active after %.1f s",
         round, before, served, crowd.connected(), crowd.active(), (System.nanoTime() - dead) / 1e9);
   }
 
   private static void awaitEverybody(AgentFleet crowd) throws InterruptedException {
     try {
       Await.until(
-          "every agent connected and every group active",
+          "every agent to connect and every group to have an active member",
           RETURN,
           () -> crowd.connected() == crowd.size() && crowd.active() == GROUPS);
     } catch (IllegalStateException inVain) {
       throw new IllegalStateException(
-          "%d of %d agents are connected, %d of %d groups active; they say %s"
+          "%d of %d agents are connected, %d of %d groups are active; the agents report: %s"
               .formatted(crowd.connected(), crowd.size(), crowd.active(), GROUPS, crowd.problems()),
           inVain);
     }
   }
 
-  /** What was acknowledged before the question must be in the answer. */
+  /** Checks that a read returns everything that was acknowledged before it. */
   private void check(
       int round, RetryingAdminClient commands, FleetListener listener, List<GroupWriter> writers) {
     Map<String, Long> acknowledged = acknowledged(writers);
@@ -131,16 +131,16 @@ public final class KillAllTrial {
       if (group == null || group.getCreatedRevision() != created.getValue()) {
         missing++;
         transcript.broken(
-            "round %d: %s, acknowledged at revision %d, is %s",
+            "round %d: group %s, acknowledged at revision %d, is %s",
             round,
             created.getKey(),
             created.getValue(),
-            group == null ? "missing" : "of revision " + group.getCreatedRevision());
+            group == null ? "missing" : "at creation revision " + group.getCreatedRevision());
       }
     }
     epochs.forEach((group, epoch) -> checkEpoch(round, present.get(group), epoch));
     transcript.say(
-        "  %d acknowledged commands looked up, %d missing; epochs %s",
+        "  %d acknowledged commands checked, %d missing; epochs %s",
         acknowledged.size(), missing, new TreeMap<>(epochs));
   }
 
@@ -151,7 +151,7 @@ public final class KillAllTrial {
     for (Lease lease : group.getLeasesList()) {
       if (lease.getEpoch() < epoch) {
         transcript.broken(
-            "round %d: group %s is at epoch %d, %d was granted before",
+            "round %d: group %s is at epoch %d, but epoch %d was granted earlier",
             round, group.getName(), lease.getEpoch(), epoch);
       }
     }

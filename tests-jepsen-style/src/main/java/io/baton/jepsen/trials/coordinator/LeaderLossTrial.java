@@ -16,11 +16,14 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The coordinator leader is killed, or frozen. With the safe TTL no role changes, and writes go on
- * soon.
+ * Kills or freezes the coordinator leader. With the safe TTL, no member may change its role, and
+ * writes must resume quickly.
  */
 public final class LeaderLossTrial {
-  /** Beyond the TTL: what the change of leader may delay. */
+  /**
+   * The time for which members are watched beyond the TTL, because a leader change can delay an
+   * expiry.
+   */
   private static final long WATCHED_NANOS = TimeUnit.MILLISECONDS.toNanos(1_500);
 
   private static final Duration CALM = Duration.ofSeconds(1);
@@ -41,7 +44,7 @@ public final class LeaderLossTrial {
                 stage -> trial(stage, stage.cluster()::hold, stage.cluster()::releaseAll))));
   }
 
-  /** Something done to a coordinator. */
+  /** An action on one coordinator. */
   private interface Deed {
     void to(int coordinator);
   }
@@ -62,12 +65,15 @@ public final class LeaderLossTrial {
       long watched = lost + TimeUnit.MILLISECONDS.toNanos(stage.ttlMillis()) + WATCHED_NANOS;
       Await.until("the TTL to pass", TrialCluster.PATIENCE, () -> System.nanoTime() - watched >= 0);
       Await.until(
-          "writes after the loss",
+          "writes after the loss of the leader",
           TrialCluster.PATIENCE,
           () -> writes.anySince(lost + CALM.toNanos()));
       bringBack.to(leader);
       long back = System.nanoTime();
-      Await.until("calm", TrialCluster.PATIENCE, () -> System.nanoTime() - back >= CALM.toNanos());
+      Await.until(
+          "the cluster to settle",
+          TrialCluster.PATIENCE,
+          () -> System.nanoTime() - back >= CALM.toNanos());
       List<String> broken = new ArrayList<>(stage.broken());
       broken.addAll(everybody.disturbed());
       return TrialResult.of(writes.longestGapNanos(lost), writes.count() + " writes", broken);

@@ -10,13 +10,16 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** What the files of a coordinator tell from outside. */
+/** Reads a coordinator's Raft log segments and output from outside its process. */
 public final class LogFiles {
   private static final Pattern SEGMENT = Pattern.compile("log_(?:inprogress_)?([0-9]+).*");
 
   private LogFiles() {}
 
-  /** The first entry of its Raft log that is still there; empty where there is no segment. */
+  /**
+   * Returns the index of the first entry that remains in the Raft log, or empty if there is no
+   * segment.
+   */
   static OptionalLong firstEntry(Path dataDirectory) {
     try (Stream<Path> files = Files.walk(dataDirectory)) {
       return files
@@ -29,7 +32,7 @@ public final class LogFiles {
     }
   }
 
-  /** What a process printed last. */
+  /** Returns the last line of a process's output. */
   public static String lastLine(Path log) {
     try {
       List<String> lines = Files.readAllLines(log);

@@ -17,8 +17,8 @@ import java.util.Deque;
 import java.util.List;
 
 /**
- * Every coordinator is replaced, each while it leads if it can be, under agents that know only the
- * first three.
+ * Replaces every coordinator, if possible while it is the leader. The agents are configured with
+ * the original three endpoints only.
  */
 public final class ReplacementTrial implements Experiment {
   private static final int AGENTS = 1_000;
@@ -47,7 +47,7 @@ public final class ReplacementTrial implements Experiment {
     return transcript.conclude("replaced");
   }
 
-  /** As the manual says. */
+  /** Replaces one coordinator with the commands from the manual. */
   static void replace(LocalCluster cluster, int old, int fresh) throws InterruptedException {
     cluster.start(fresh);
     Await.until(

@@ -14,8 +14,8 @@ import java.util.List;
 import java.util.function.BooleanSupplier;
 
 /**
- * Coordinators that restart after a snapshot and a purge of the log, and one that was away for
- * longer than the log reaches back, come up with the same state as the others.
+ * Restarts coordinators after a snapshot and a log purge, and keeps one down until the others have
+ * purged the entries that it needs. Each must recover the same state as the others.
  */
 public final class RestartTrial {
   private static final Duration PATIENCE = Duration.ofMinutes(2);
@@ -55,7 +55,7 @@ public final class RestartTrial {
       for (int i : ALL) {
         cluster.kill9(i);
       }
-      transcript.say("all three are killed after snapshot and purge");
+      transcript.say("all three coordinators were killed after a snapshot and a log purge");
       cluster.startAll();
       cluster.awaitServing();
       ReplicaComparison.compare(cluster, ALL, PATIENCE, transcript);
@@ -71,7 +71,7 @@ public final class RestartTrial {
     cluster.kill9(node);
     cluster.start(node);
     cluster.awaitServing(node, PATIENCE);
-    transcript.say("%s is killed and back", cluster.id(node));
+    transcript.say("%s was killed and restarted", cluster.id(node));
     ReplicaComparison.compare(cluster, ALL, PATIENCE, transcript);
   }
 
@@ -81,7 +81,7 @@ public final class RestartTrial {
     List<Integer> others = ALL.stream().filter(i -> i != node).toList();
     write(cluster, () -> others.stream().allMatch(i -> first(cluster, i) > applied + 1));
     transcript.say(
-        "%s was away; it had applied %d, and the others' logs begin at %d and %d",
+        "%s was down; it had applied entry %d, and the other logs begin at %d and %d",
         cluster.id(node), applied, first(cluster, others.get(0)), first(cluster, others.get(1)));
     cluster.start(node);
     cluster.awaitServing(node, PATIENCE);
@@ -93,7 +93,7 @@ public final class RestartTrial {
     }
   }
 
-  /** Commands until that holds. */
+  /** Sends commands until the condition holds. */
   private void write(LocalCluster cluster, BooleanSupplier enough) throws InterruptedException {
     List<GroupWriter> writers = new ArrayList<>();
     try {
@@ -104,7 +104,7 @@ public final class RestartTrial {
                 cluster.endpoints(),
                 transcript));
       }
-      Await.until("snapshots, and logs that are purged", PATIENCE, enough);
+      Await.until("snapshots and log purges", PATIENCE, enough);
     } finally {
       writers.forEach(GroupWriter::close);
     }

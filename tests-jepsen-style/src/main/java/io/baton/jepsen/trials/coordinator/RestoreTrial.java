@@ -17,7 +17,10 @@ import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 
-/** Disks are lost and copied back under members that run on, and write to a fenced register. */
+/**
+ * Deletes and rolls back the coordinators' data directories, and recovers the cluster as the manual
+ * describes. The members keep running throughout, and write to a fenced register.
+ */
 public final class RestoreTrial {
   private static final String PAGE = "operations/disaster-recovery.md";
   private static final long MAX_TTL_MILLIS = 8_000;
@@ -58,7 +61,7 @@ public final class RestoreTrial {
       ReplacementTrial.replace(cluster, 0, cluster.plan());
       Set<String> groups = groups();
       Await.until(
-          "a coordinator that came later to have all groups",
+          "the new coordinator to have all groups",
           TrialCluster.PATIENCE,
           () ->
               cluster
@@ -87,11 +90,16 @@ public final class RestoreTrial {
   private void twoAreLost() throws InterruptedException {
     GroupWriter writer = new GroupWriter("w", cluster.endpoints(), transcript);
     try (writer) {
-      Await.until("some groups", TrialCluster.PATIENCE, () -> writer.acknowledged().size() > 50);
+      Await.until(
+          "50 groups to be created",
+          TrialCluster.PATIENCE,
+          () -> writer.acknowledged().size() > 50);
       cluster.kill9(0);
       int before = writer.acknowledged().size();
       Await.until(
-          "more groups", TrialCluster.PATIENCE, () -> writer.acknowledged().size() > before + 20);
+          "20 more groups to be created",
+          TrialCluster.PATIENCE,
+          () -> writer.acknowledged().size() > before + 20);
     }
     long highest = stage.status().getRevision();
     killAll();
@@ -109,7 +117,8 @@ public final class RestoreTrial {
             });
     expect(promised);
     transcript.say(
-        "of %d new groups the dry run left %d", writer.acknowledged().size(), promised.size() - 1);
+        "of %d new groups, the dry run predicted that %d survive",
+        writer.acknowledged().size(), promised.size() - 1);
   }
 
   private void allAreCopiedBack() throws InterruptedException {
@@ -121,14 +130,16 @@ public final class RestoreTrial {
     console.type("rm -r n1 n2 n3 recovered.backup; mv copy/* .");
     cluster.startAll();
     Await.until(
-        "the agents to tell", TrialCluster.PATIENCE, () -> stage.status().getGroupsOfOldCopy() > 0);
+        "the agents to reveal the rollback",
+        TrialCluster.PATIENCE,
+        () -> stage.status().getGroupsOfOldCopy() > 0);
     transcript.say("%s", console.type("baton status | grep 'older copy'"));
     killAll();
     var unused = recover();
-    comeBack("all directories copied back", highest);
+    comeBack("all directories rolled back", highest);
   }
 
-  /** No agent is left to tell. */
+  /** Rolls back two data directories when no agent is left that could reveal the rollback. */
   private void twoAreCopiedBack() throws InterruptedException {
     stage.members().forEach(TrialMember::kill9);
     killAll();
@@ -137,7 +148,7 @@ public final class RestoreTrial {
     IntStream.range(0, 50).forEach(i -> stage.createGroup("later-" + i));
     long revision = stage.status().getRevision();
     Await.until(
-        "n4 to know them",
+        "n4 to apply the new groups",
         TrialCluster.PATIENCE,
         () ->
             cluster.localStatus(3).filter(status -> status.getRevision() >= revision).isPresent());
@@ -148,17 +159,20 @@ public final class RestoreTrial {
     cluster.awaitLeader(TrialCluster.PATIENCE);
     away.release();
     Await.until(
-        "n4 to tell, or to bring back what it has",
+        "n4 to reveal the rollback, or to restore the lost changes",
         TrialCluster.PATIENCE,
         () -> stage.status().getGroupsOfOldCopy() > 0 || groups().contains("later-49"));
     transcript.say(
-        "two directories copied back: %s",
+        "two directories rolled back: %s",
         stage.status().getGroupsOfOldCopy() > 0
-            ? "the third has told"
-            : "the third leads, and has brought everything back");
+            ? "the third coordinator revealed the rollback"
+            : "the third coordinator became the leader and restored all changes");
   }
 
-  /** Has epochs granted that no copy knows; returns the revision. */
+  /**
+   * Runs switchovers to grant epochs that are in no backup or copy, and returns the resulting
+   * revision.
+   */
   private long moveOn() throws InterruptedException {
     for (int i = 0; i < 3; i++) {
       stage.operator().switchover(0, stage.standbys().get(0)).run();
@@ -168,20 +182,20 @@ public final class RestoreTrial {
   }
 
   /**
-   * From the first coordinator's disk; the revision up to which its dry run says that nothing is
-   * lost.
+   * Recovers the cluster from the first coordinator's disk. Returns the revision up to which the
+   * dry run reports that nothing is lost.
    */
   private long recover() throws InterruptedException {
-    String said = OperatorShell.at(cluster, 0).follow(PAGE, "One disk is left");
+    String said = OperatorShell.at(cluster, 0).follow(PAGE, "Recovering from the last disk");
     transcript.say("%s", said.substring(0, said.indexOf("Nothing was changed")));
     restore("recovered.backup", 1, 2);
-    return Long.parseLong(said.replaceFirst("(?s).*?every change after revision (\\d+).*", "$1"));
+    return Long.parseLong(said.replaceFirst("(?s).*?all changes after revision (\\d+).*", "$1"));
   }
 
   private void restore(String file, int... indices) throws InterruptedException {
     for (int index : indices) {
       OperatorShell.at(cluster, index)
-          .type(console.lines(PAGE, "All disks are lost").replace("prod.backup", file));
+          .type(console.lines(PAGE, "Restoring from a backup").replace("prod.backup", file));
     }
   }
 
@@ -193,11 +207,12 @@ public final class RestoreTrial {
     stage.settle();
     long epoch = stage.group().getLeases(0).getEpoch();
     transcript.say(
-        "%s: active %d ms after the coordinators' processes were started (longest TTL %d ms), epoch"
-            + " %d after revision %d",
+        "%s: a member was active %d ms after the coordinators were started (maximum TTL %d ms),"
+            + " with epoch %d after revision %d",
         after, millis, MAX_TTL_MILLIS, epoch, highest);
     if (epoch <= highest || millis < MAX_TTL_MILLIS || millis > ALLOWED_MILLIS) {
-      transcript.broken("%s: the epoch is too low, or it came too early or too late", after);
+      transcript.broken(
+          "%s: the epoch is too low, or the lease was granted too early or too late", after);
     }
   }
 

@@ -22,7 +22,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * A cluster gets TLS, roles and then another authority, while agents work that are never restarted.
+ * Enables TLS and authorization on a running cluster, and then rotates the CA. The agents keep
+ * working, and are never restarted.
  */
 public final class SecurityRolloutTrial implements Experiment {
   private static final String PAGE = "operations/security.md";
@@ -41,7 +42,7 @@ public final class SecurityRolloutTrial implements Experiment {
       try (SteadyFleet crowd = new SteadyFleet(AGENTS, cluster.endpoints(), transcript)) {
         try (WriteGapProbe writes = new WriteGapProbe(cluster.endpoints(), "plain", transcript)) {
           console.type(
-              console.lines(PAGE, "Certificates").replaceAll("10\\.0\\.0\\.\\d", "127.0.0.1"));
+              console.lines(PAGE, "Setting up mTLS").replaceAll("10\\.0\\.0\\.\\d", "127.0.0.1"));
           restartAll(cluster, "accept");
           crowd.judge("TLS is accepted", writes);
         }
@@ -62,17 +63,17 @@ public final class SecurityRolloutTrial implements Experiment {
       restartAll(cluster, "prefer");
       restartAll(cluster, "require");
       admin.type("baton access grant crowd agent --groups 'web-*' --members 'm*'");
-      transcript.say("%s", admin.follow(PAGE, "Roles"));
-      admin.follow(PAGE, "Tokens");
+      transcript.say("%s", admin.follow(PAGE, "Authorization (RBAC)"));
+      admin.follow(PAGE, "Token authentication");
       admin.type("! BATON_CREDENTIALS= baton groups && ! BATON_CREDENTIALS=dashboard baton groups");
-      crowd.judge("TLS is required, and roles count", writes);
-      admin.follow(PAGE, "Renewing");
+      crowd.judge("TLS is required, and authorization is enabled", writes);
+      admin.follow(PAGE, "Certificate rotation");
       changeAuthority(cluster, admin);
-      crowd.judge("all certificates are of another authority", writes);
+      crowd.judge("all certificates are from the new CA", writes);
     }
   }
 
-  /** All coordinators have read each step's files before the next. */
+  /** Rotates the CA. Waits after each step until all coordinators have reloaded their files. */
   private static void changeAuthority(LocalCluster cluster, OperatorShell admin)
       throws InterruptedException {
     admin.type(
@@ -86,7 +87,7 @@ public final class SecurityRolloutTrial implements Experiment {
           IntStream.range(0, cluster.size()).mapToLong(i -> renewals(cluster, i)).toArray();
       admin.type(FOR_ALL + step + "; done");
       Await.until(
-          "all coordinators to read their files",
+          "all coordinators to reload their credentials",
           TrialCluster.PATIENCE,
           () -> IntStream.range(0, cluster.size()).allMatch(i -> renewals(cluster, i) > before[i]));
     }
@@ -100,15 +101,18 @@ public final class SecurityRolloutTrial implements Experiment {
     }
   }
 
-  /** New connections work only if those that were not restarted have read their files. */
+  /**
+   * Forces new connections, which succeed only if the processes that were not restarted have
+   * reloaded their credentials.
+   */
   private static void renew(
       LocalCluster cluster, SteadyFleet crowd, OperatorShell console, TrialLog transcript)
       throws InterruptedException {
     cluster.reconnect();
     try (WriteGapProbe writes = new WriteGapProbe(cluster.endpoints(), "renewed", transcript)) {
       console.type(
-          "cp next.crt web-1/ca.crt; BATON_CREDENTIALS=web-1 baton groups 2>&1 | grep 'authority"
-              + " that is trusted'");
+          "cp next.crt web-1/ca.crt; BATON_CREDENTIALS=web-1 baton groups 2>&1 | grep 'not a client"
+              + " certificate from a trusted CA'");
       restartAll(cluster, "require");
       crowd.judge("all connections are new", writes);
     }

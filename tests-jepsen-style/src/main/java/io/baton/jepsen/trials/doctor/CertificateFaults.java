@@ -8,7 +8,7 @@ import io.baton.jepsen.trials.doctor.DoctorRunner.Expected;
 import io.baton.tls.Credentials;
 import java.util.List;
 
-/** What is wrong with certificates and roles, in a cluster that requires TLS. */
+/** Injects certificate and role faults into a cluster that requires TLS. */
 final class CertificateFaults {
   private final LocalCluster cluster;
   private final DoctorRunner doctor;
@@ -46,26 +46,30 @@ final class CertificateFaults {
     cluster.start(0);
     cluster.start(1);
     doctor.fault(
-        "the first start waits for n3",
+        "the bootstrap waits for n3",
         admin,
         4,
-        new Expected("coordinator-starting", cluster.apiAddress(0), "for whom it waits"),
-        new Expected("coordinator-starting", cluster.apiAddress(1), "for whom it waits"),
-        new Expected("api-unreachable", cluster.apiAddress(2), "see that it runs"),
-        new Expected("peer-unreachable", "n3", "see that it runs"));
+        new Expected("coordinator-starting", cluster.apiAddress(0), "what it is waiting for"),
+        new Expected("coordinator-starting", cluster.apiAddress(1), "what it is waiting for"),
+        new Expected(
+            "api-unreachable", cluster.apiAddress(2), "check that the coordinator is running"),
+        new Expected("peer-unreachable", "n3", "check that it is running"));
     cluster.start(2);
     cluster.awaitServing();
     doctor.healthy("a healthy cluster with TLS", admin);
   }
 
-  /** Connections between coordinators that were made in time go on. */
+  /**
+   * Injects faults into a follower's certificate. Connections that coordinators established earlier
+   * keep working.
+   */
   private void ofCoordinator() throws InterruptedException {
     String id = cluster.id((cluster.awaitLeader(TrialCluster.PATIENCE) + 1) % cluster.size());
     String name = "coordinator-" + id;
     String renewal = "baton certs issue " + name;
     issue(name + " --valid 1d");
     doctor.fault(
-        "a certificate ends tomorrow",
+        "a certificate expires tomorrow",
         admin,
         10,
         new Expected("certificate-ending", name, renewal));
@@ -86,17 +90,17 @@ final class CertificateFaults {
 
   private void ofCommand() throws InterruptedException {
     Expected refused = new Expected("credentials-refused", "", Credentials.VARIABLE);
-    doctor.fault("the command has no credentials", as(""), 8, refused);
+    doctor.fault("the CLI has no credentials", as(""), 8, refused);
     issue("late --valid 1s");
     doctor.fault(
-        "the command's certificate has expired",
+        "the CLI's certificate has expired",
         as("late"),
         8,
         new Expected("certificate-expired", "late", "baton certs issue late"),
         refused);
     admin.type("baton certs init --ca other; baton certs issue stranger --ca other");
     doctor.fault(
-        "the command trusts another authority",
+        "the CLI trusts another CA",
         as("stranger").with("BATON_ENDPOINTS", cluster.apiAddress(0)),
         3,
         new Expected("certificate-untrusted", cluster.apiAddress(0), "ca.crt"));
@@ -113,8 +117,12 @@ final class CertificateFaults {
             "enable")) {
       admin.type("baton access " + change + " --timeout 1m");
     }
-    doctor.fault("an agent's role", as("web-1"), 8, new Expected("role-missing", "", "viewer"));
-    doctor.healthy("a viewer's role is enough", as("monitor"));
+    doctor.fault(
+        "the CLI has only the agent role",
+        as("web-1"),
+        8,
+        new Expected("role-missing", "", "viewer"));
+    doctor.healthy("the viewer role is sufficient", as("monitor"));
   }
 
   private void issue(String arguments) throws InterruptedException {

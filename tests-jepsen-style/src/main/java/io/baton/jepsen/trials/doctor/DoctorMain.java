@@ -4,13 +4,19 @@ import io.baton.jepsen.shim.ShimUnavailableException;
 import io.baton.jepsen.trials.TrialLog;
 import java.nio.file.Path;
 
-/** {@code scripts/doctor-faults}: real clusters get one fault after another, for the doctor. */
+/**
+ * The entry point of {@code scripts/doctor-faults}. Injects one fault after another into real
+ * clusters, and checks that {@code baton doctor} diagnoses each.
+ */
 public final class DoctorMain {
   private static final int SKIPPED = 77;
 
   private DoctorMain() {}
 
-  /** Takes the distribution of an earlier release. Exits 0 if every fault was found, else 1. */
+  /**
+   * Runs all faults. The only argument is the distribution of an earlier release. Exits with 0 if
+   * every fault was diagnosed, and with 1 if not.
+   */
   public static void main(String[] args) throws InterruptedException {
     TrialLog transcript = new TrialLog(System.out);
     DoctorRunner doctor = new DoctorRunner(transcript);
@@ -23,7 +29,9 @@ public final class DoctorMain {
       System.exit(SKIPPED);
     }
     CertificateFaults.run(doctor);
-    transcript.say("%d of %d faults were found, and nothing else", doctor.found(), doctor.faults());
+    transcript.say(
+        "%d of %d faults were diagnosed with exactly the expected findings",
+        doctor.found(), doctor.faults());
     System.exit(transcript.conclude("doctor"));
   }
 }

@@ -9,12 +9,18 @@ import io.baton.jepsen.trials.TrialLog;
 import java.time.Duration;
 import java.util.List;
 
-/** Runs {@code baton doctor} as an operator would, and judges what it says. One thread. */
+/** Runs {@code baton doctor} as an operator would, and checks its findings. Not thread-safe. */
 final class DoctorRunner {
-  /** A fault takes a while to show, and so does the repair of the one before. */
+  /**
+   * It takes time for a fault to become visible, and for the previous fault's repair to take
+   * effect.
+   */
   private static final Duration PATIENCE = Duration.ofMinutes(2);
 
-  /** One right answer may be luck. */
+  /**
+   * The number of consecutive correct diagnoses that are required, because a single one may be
+   * luck.
+   */
   private static final int IN_A_ROW = 2;
 
   private final TrialLog transcript;
@@ -22,10 +28,10 @@ final class DoctorRunner {
   private int found;
 
   /**
-   * A finding that has to be there.
+   * An expected finding.
    *
-   * @param about whom it has to blame
-   * @param advice a part of what it has to advise
+   * @param about the subject that the finding must name
+   * @param advice text that the finding's advice must contain
    */
   record Expected(String id, String about, String advice) {
     boolean is(JsonObject finding) {
@@ -55,12 +61,12 @@ final class DoctorRunner {
     return found;
   }
 
-  /** Faults and repairs, one after the other. */
+  /** A sequence of faults and repairs. */
   interface Series {
     void run() throws InterruptedException;
   }
 
-  /** Runs it, and leaves the cluster's logs behind unless all was well. */
+  /** Runs the series, and keeps the cluster's logs if it fails. */
   void during(LocalCluster cluster, Series series) throws InterruptedException {
     int before = transcript.count();
     boolean well = false;
@@ -75,7 +81,7 @@ final class DoctorRunner {
     }
   }
 
-  /** It has to come to find nothing. */
+  /** Checks that {@code baton doctor} eventually reports no findings. */
   void healthy(String what, OperatorShell console) throws InterruptedException {
     if (comesTo(what, console, 0, List.of())) {
       transcript.say(
@@ -83,7 +89,10 @@ final class DoctorRunner {
     }
   }
 
-  /** It has to come to find just that, and to end with that code. */
+  /**
+   * Checks that {@code baton doctor} eventually reports exactly the expected findings, with the
+   * given exit code.
+   */
   void fault(String what, OperatorShell console, int code, Expected... expected)
       throws InterruptedException {
     faults++;
@@ -101,14 +110,14 @@ final class DoctorRunner {
       calls++;
       rightInARow = said.is(code, expected) ? rightInARow + 1 : 0;
     } while (rightInARow < IN_A_ROW && System.nanoTime() - begun < PATIENCE.toNanos());
-    transcript.say("%s: exit code %d, at call %d", what, said.code(), calls);
+    transcript.say("%s: exit code %d after %d runs", what, said.code(), calls);
     for (JsonObject each : said.findings()) {
       transcript.say(
           "    %s %s: %s%n      Try: %s",
           text(each, "severity"), text(each, "id"), text(each, "text"), text(each, "advice"));
     }
     if (rightInARow < IN_A_ROW) {
-      transcript.broken("%s: expected were exit code %d and %s", what, code, expected);
+      transcript.broken("%s: expected exit code %d and findings %s", what, code, expected);
     }
     return rightInARow == IN_A_ROW;
   }

@@ -21,8 +21,9 @@ import java.util.Map;
 import java.util.Objects;
 
 /**
- * Three coordinators whose clocks and disks can be lied about, and each of whose ports is behind a
- * link that can be slowed or closed. None is started yet. Linux only. One thread.
+ * Three coordinators whose clocks and disks can be faked, and whose ports are each behind a proxy
+ * link that can be delayed or closed. The coordinators are not started yet. Linux only, and not
+ * thread-safe.
  */
 final class FaultyCluster implements AutoCloseable {
   private static final String BOUND = "127.0.0.1";
@@ -84,7 +85,7 @@ final class FaultyCluster implements AutoCloseable {
     return sites.get(index);
   }
 
-  /** As a firewall would that rejects. */
+  /** Blocks a port, like a firewall that rejects connections. */
   void shut(int port) {
     Objects.requireNonNull(links.remove(port)).close();
   }
@@ -101,7 +102,7 @@ final class FaultyCluster implements AutoCloseable {
     }
   }
 
-  /** Of every API port, each way. */
+  /** Delays the traffic of every API port in each direction. */
   void delay(long millis) {
     for (ProcessLocation site : sites) {
       Objects.requireNonNull(links.get(site.apiPort()))

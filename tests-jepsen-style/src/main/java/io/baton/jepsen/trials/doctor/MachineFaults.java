@@ -13,7 +13,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 
-/** What is wrong with processes, machines and the network, in the life of one cluster. */
+/** Injects process, machine and network faults into one cluster. */
 final class MachineFaults {
   private static final String ENDPOINTS = "BATON_ENDPOINTS";
   private static final long MB = 1 << 20;
@@ -32,7 +32,9 @@ final class MachineFaults {
     this.console = OperatorShell.of(cluster);
   }
 
-  /** Each fault is mended before the next, which would otherwise get a finding too many. */
+  /**
+   * Runs all faults. Each is repaired before the next, which would otherwise have an extra finding.
+   */
   void run(Path oldHome) throws InterruptedException {
     upgrade(oldHome);
     SteadyFleet crowd = new SteadyFleet(10, cluster.endpoints(), transcript);
@@ -45,7 +47,7 @@ final class MachineFaults {
       endpoints();
       settings();
       losses();
-      doctor.healthy("all is mended", console);
+      doctor.healthy("all faults are repaired", console);
     }
     shrink();
   }
@@ -83,7 +85,8 @@ final class MachineFaults {
     faulty.shim(1).reset();
     faulty.shim(0).rate(0.97);
     doctor.fault(
-        "a monotonic clock is 3 % slow", console, 10, new Expected("clock-rate", "n1", "slews"));
+        "a monotonic clock is 3 % slow",
+        console, 10, new Expected("clock-rate", "n1", "limit the slew rate"));
     faulty.shim(0).reset();
   }
 
@@ -95,9 +98,11 @@ final class MachineFaults {
     doctor.fault("an fsync takes 120 ms", console, 10, new Expected("disk-slow", id, "local SSD"));
     disk.reset();
     disk.freeSpace(400 * MB);
-    doctor.fault("400 MB are free", console, 10, new Expected("disk-low", id, "make room"));
+    doctor.fault(
+        "400 MB are free", console, 10, new Expected("disk-low", id, "free up disk space"));
     disk.freeSpace(200 * MB);
-    doctor.fault("200 MB are free", console, 10, new Expected("disk-full", id, "make room"));
+    doctor.fault(
+        "200 MB are free", console, 10, new Expected("disk-full", id, "free up disk space"));
     disk.reset();
   }
 
@@ -107,7 +112,7 @@ final class MachineFaults {
     ProcessLocation site = faulty.site(index);
     faulty.shut(site.raftPort());
     doctor.fault(
-        "a Raft port is shut",
+        "a Raft port is blocked",
         console,
         10,
         new Expected("raft-unreachable", id, "open the port"),
@@ -119,7 +124,7 @@ final class MachineFaults {
     site = faulty.site(index);
     faulty.shut(site.apiPort());
     doctor.fault(
-        "an API port is shut",
+        "an API port is blocked",
         console,
         10,
         new Expected("api-unreachable", id, "open the port"),
@@ -127,7 +132,10 @@ final class MachineFaults {
     faulty.open(site.apiPort());
     faulty.shut(site.httpPort());
     doctor.fault(
-        "an HTTP port is shut", console, 0, new Expected("http-unreachable", id, "open it"));
+        "an HTTP port is blocked",
+        console,
+        0,
+        new Expected("http-unreachable", id, "open the port if probes"));
     faulty.open(site.httpPort());
   }
 
@@ -163,13 +171,13 @@ final class MachineFaults {
     try (LocalCluster foreign = LocalCluster.started(ClusterPlan.of(1))) {
       other = foreign.apiAddress(0);
       doctor.fault(
-          "an endpoint is of another cluster",
+          "an endpoint belongs to another cluster",
           console.with(ENDPOINTS, other + "," + all),
           10,
           new Expected("endpoint-foreign", other, mend));
     }
     doctor.fault(
-        "an endpoint is gone",
+        "an endpoint no longer exists",
         console.with(ENDPOINTS, other + "," + all),
         10,
         new Expected("endpoint-stale", other, mend));
@@ -179,31 +187,34 @@ final class MachineFaults {
         console.with(ENDPOINTS, http),
         3,
         new Expected("nobody-answers", "", ENDPOINTS),
-        new Expected("api-unreachable", http, "name the API port"));
+        new Expected("api-unreachable", http, "use the API port"));
   }
 
   private void settings() throws InterruptedException {
     cluster.configure(2, List.of("--timing.election-timeout=400ms..800ms"));
     restart(2);
     doctor.fault(
-        "one has other election timeouts",
+        "one coordinator has different election timeouts",
         console,
         10,
-        new Expected("settings-differ", "timing.election-timeout", "give all the same"));
+        new Expected(
+            "settings-differ",
+            "timing.election-timeout",
+            "set the same value on all coordinators"));
     cluster.configure(2, List.of());
   }
 
   private void losses() throws InterruptedException {
-    Expected third = new Expected("coordinator-down", "n3", "start it again");
+    Expected third = new Expected("coordinator-down", "n3", "restart it");
     cluster.kill9(2);
     doctor.fault("a coordinator is killed", console, 10, third);
     cluster.kill9(1);
     doctor.fault(
-        "a second one is killed",
+        "a second coordinator is killed",
         console,
         4,
-        new Expected("no-quorum", "", "start the others again"),
-        new Expected("coordinator-down", "n2", "start it again"),
+        new Expected("no-quorum", "", "restart the other coordinators"),
+        new Expected("coordinator-down", "n2", "restart it"),
         third);
     cluster.startAll();
     cluster.awaitServing();
@@ -214,7 +225,7 @@ final class MachineFaults {
     type("baton group delete web-0 --yes");
     type("baton coordinator remove " + cluster.id(index) + " --allow-shrink");
     doctor.fault(
-        "one of three was removed, and is among the endpoints still",
+        "one of three coordinators was removed, but is still among the endpoints",
         console,
         10,
         new Expected("even-number", "", "baton coordinator add"),

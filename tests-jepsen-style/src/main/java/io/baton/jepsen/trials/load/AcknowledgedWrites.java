@@ -16,9 +16,9 @@ import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A client that writes to the cluster without a pause, on a thread of its own, and notes when each
- * write was acknowledged. It follows the leader at once, and gives up on a silent coordinator after
- * a quarter of a second.
+ * A client that writes to the cluster continuously on its own thread, and records when each write
+ * is acknowledged. It follows a leader hint immediately, and gives up on an unresponsive
+ * coordinator after 250 ms.
  */
 public final class AcknowledgedWrites implements AutoCloseable {
   public static final String GROUP = "ledger";
@@ -42,9 +42,9 @@ public final class AcknowledgedWrites implements AutoCloseable {
   }
 
   /**
-   * Starts to write, to the group {@code ledger}, which must be there.
+   * Starts writing to the group {@code ledger}, which must exist.
    *
-   * @param revision of the cluster, or an older one
+   * @param revision the cluster's current revision, or an older one
    */
   public static AcknowledgedWrites start(LocalCluster cluster, int leader, long revision) {
     AcknowledgedWrites writes = new AcknowledgedWrites(cluster, leader, revision);
@@ -53,12 +53,15 @@ public final class AcknowledgedWrites implements AutoCloseable {
     return writes;
   }
 
-  /** How many were acknowledged. */
+  /** Returns the number of acknowledged writes. */
   public synchronized int count() {
     return acknowledged.size();
   }
 
-  /** The longest time between two acknowledgements of which the later came after that time. */
+  /**
+   * Returns the longest gap between two consecutive acknowledgements that ended after the given
+   * time.
+   */
   public synchronized long longestGapNanos(long sinceNanos) {
     long longest = 0;
     for (int i = 1; i < acknowledged.size(); i++) {
@@ -69,7 +72,7 @@ public final class AcknowledgedWrites implements AutoCloseable {
     return longest;
   }
 
-  /** Whether one was acknowledged after that time. */
+  /** Returns whether a write was acknowledged after the given time. */
   public synchronized boolean anySince(long nanos) {
     return !acknowledged.isEmpty() && acknowledged.get(acknowledged.size() - 1) > nanos;
   }
@@ -118,7 +121,7 @@ public final class AcknowledgedWrites implements AutoCloseable {
     }
   }
 
-  /** Whoever was named as the leader, else the next one round. */
+  /** Returns the leader that the error names, or otherwise the next coordinator in turn. */
   private int next(StatusRuntimeException failure) {
     Metadata trailers = failure.getTrailers();
     ErrorDetail detail = trailers == null ? null : trailers.get(DETAIL);
@@ -126,7 +129,7 @@ public final class AcknowledgedWrites implements AutoCloseable {
     return named >= 0 && named != target ? named : (target + 1) % cluster.size();
   }
 
-  /** Stops to write; blocks until it has. */
+  /** Stops writing, and waits for the thread to exit. */
   @Override
   public void close() {
     thread.interrupt();

@@ -8,7 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/** Many agents in this process, on shared threads and connections. One thread drives it. */
+/** Runs many agents in this process, with shared threads and connections. Not thread-safe. */
 public final class AgentFleet implements AutoCloseable {
   private static final int STARTED_AT_ONCE = 20;
   private static final long BREATH_MILLIS = 50;
@@ -16,7 +16,7 @@ public final class AgentFleet implements AutoCloseable {
   private final AgentRuntime runtime = new AgentRuntime();
   private final List<Agent> agents = new ArrayList<>();
 
-  /** Starts agents, m0, m1, ..., each a member of one group, in turn. */
+  /** Starts agents with the ids m0, m1, and so on, and assigns them to the groups round-robin. */
   public void start(int count, List<String> groups, List<String> endpoints, FleetListener listener)
       throws InterruptedException {
     for (int i = 0; i < count; i++) {
@@ -40,23 +40,23 @@ public final class AgentFleet implements AutoCloseable {
     return agents.size();
   }
 
-  /** How many are in touch with the cluster. */
+  /** Returns the number of agents that are connected to the cluster. */
   public int connected() {
     return (int) agents.stream().filter(Agent::isConnected).count();
   }
 
-  /** How many are active. */
+  /** Returns the number of active agents. */
   public int active() {
     return (int)
         agents.stream().filter(a -> a.lease(a.groups().iterator().next()).isPresent()).count();
   }
 
-  /** What keeps agents from working, the first few. */
+  /** Returns the first few distinct problems that the agents report. */
   public List<String> problems() {
     return agents.stream().flatMap(a -> a.problem().stream()).distinct().limit(5).toList();
   }
 
-  /** The threads of this process that the agents brought. */
+  /** Returns the number of agent threads in this process. */
   public static long threads() {
     return Thread.getAllStackTraces().keySet().stream()
         .filter(thread -> thread.getName().startsWith("baton-"))

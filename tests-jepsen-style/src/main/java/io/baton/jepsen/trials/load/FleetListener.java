@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** What a crowd of agents was told by its listeners. Thread-safe; shared by all of them. */
+/** Records the role callbacks of a fleet of agents, which all share one instance. Thread-safe. */
 public final class FleetListener implements RoleListener {
   private final Map<String, Long> newestEpochs = new ConcurrentHashMap<>();
   private final Map<Cause, AtomicInteger> losses = new ConcurrentHashMap<>();
@@ -37,17 +37,17 @@ public final class FleetListener implements RoleListener {
     losses.computeIfAbsent(cause, c -> new AtomicInteger()).incrementAndGet();
   }
 
-  /** The newest epoch granted in each group. */
+  /** Returns the newest epoch that was granted in each group. */
   public Map<String, Long> newestEpochs() {
     return Map.copyOf(newestEpochs);
   }
 
-  /** Counts losses from now on. */
+  /** Resets the counts of {@code onPassive} calls. */
   public void forgetLosses() {
     losses.clear();
   }
 
-  /** How often onPassive was called, by cause. */
+  /** Returns the number of {@code onPassive} calls by cause. */
   public Map<Cause, AtomicInteger> losses() {
     return Map.copyOf(losses);
   }

@@ -8,7 +8,8 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * A thread that creates one group after the other, and remembers what was acknowledged, and where.
+ * Creates one group after another on its own thread, and records the revision of each acknowledged
+ * creation.
  */
 public final class GroupWriter implements AutoCloseable {
   private final String name;
@@ -19,12 +20,12 @@ public final class GroupWriter implements AutoCloseable {
   private final Thread thread;
   private volatile boolean ended;
 
-  /** Whose every command has to succeed in the end. */
+  /** Starts a writer that reports every failed command as a violation. */
   public GroupWriter(String name, List<String> endpoints, TrialLog transcript) {
     this(name, endpoints, transcript, false);
   }
 
-  /** Whose commands may be refused. */
+  /** Starts a writer whose commands are allowed to fail. */
   public static GroupWriter tolerant(String name, List<String> endpoints, TrialLog transcript) {
     return new GroupWriter(name, endpoints, transcript, true);
   }
@@ -45,18 +46,18 @@ public final class GroupWriter implements AutoCloseable {
         acknowledged.put(group, commands.create(group, 5_000));
       } catch (CommandFailure failure) {
         if (!ended && !tolerant) {
-          transcript.broken("creating %s: %s", group, failure.lines());
+          transcript.broken("could not create group %s: %s", group, failure.lines());
         }
       }
     }
   }
 
-  /** The revision at which each group was created, as it was acknowledged. */
+  /** Returns the acknowledged creation revision of each group. */
   public Map<String, Long> acknowledged() {
     return Map.copyOf(acknowledged);
   }
 
-  /** Ends after the command that is on its way. */
+  /** Stops the writer after the command that is in flight. */
   @Override
   public void close() {
     ended = true;

@@ -5,24 +5,24 @@ import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Requests that go out by the clock, whether or not there were answers. One thread; the work must
- * not block, and whoever is late catches up.
+ * Sends requests at a fixed rate, without waiting for responses. All tasks share one thread, so
+ * they must not block. A task that runs late catches up.
  */
 public final class OpenLoopLoad implements AutoCloseable {
   private final ScheduledExecutorService thread = new ScheduledThreadPoolExecutor(1);
 
-  /** Does that from now on, once in so many milliseconds. */
+  /** Runs the task at the given interval, starting now. */
   public void every(long millis, Runnable work) {
     var unused = thread.scheduleAtFixedRate(work, 0, millis, TimeUnit.MILLISECONDS);
   }
 
-  /** Ends; what was sent is on its way. */
+  /** Stops sending. Requests that were already sent stay in flight. */
   @Override
   public void close() {
     thread.shutdownNow();
     try {
       if (!thread.awaitTermination(5, TimeUnit.SECONDS)) {
-        throw new IllegalStateException("a request blocked its sender");
+        throw new IllegalStateException("a request blocked the sending thread");
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();

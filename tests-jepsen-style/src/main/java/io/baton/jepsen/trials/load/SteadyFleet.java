@@ -9,7 +9,10 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 
-/** Agents in groups of ten, web-0, web-1, ..., none of whose roles is to change. */
+/**
+ * A fleet of agents whose roles must not change. The agents form groups of ten, named web-0, web-1,
+ * and so on.
+ */
 public final class SteadyFleet implements AutoCloseable {
   private static final int A_GROUP = 10;
   private static final int TTL_MILLIS = 5_000;
@@ -19,7 +22,7 @@ public final class SteadyFleet implements AutoCloseable {
   private final FleetListener listener;
   private final Map<String, Long> epochs;
 
-  /** Blocks until each group has its active. */
+  /** Starts the agents, and blocks until each group has an active member. */
   public SteadyFleet(int agents, List<String> endpoints, TrialLog transcript)
       throws InterruptedException {
     this.transcript = transcript;
@@ -30,13 +33,16 @@ public final class SteadyFleet implements AutoCloseable {
     }
     crowd.start(agents, groups, endpoints, listener);
     Await.until(
-        "an active in each group",
+        "an active member in each group",
         TrialCluster.PATIENCE,
         () -> crowd.connected() == agents && listener.newestEpochs().size() == groups.size());
     this.epochs = listener.newestEpochs();
   }
 
-  /** Lets a TTL pass, after which a lease that is not renewed would be gone, and judges. */
+  /**
+   * Waits for one TTL, after which a lease that was not renewed would have expired, and then checks
+   * that no role has changed.
+   */
   public void judge(String after, WriteGapProbe writes) throws InterruptedException {
     TimeUnit.MILLISECONDS.sleep(TTL_MILLIS);
     Await.until(

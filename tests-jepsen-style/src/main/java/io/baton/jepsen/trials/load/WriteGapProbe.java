@@ -9,7 +9,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 
-/** A thread that changes a group again and again, and notes how long it ever waited. */
+/** Updates a group continuously on its own thread, and records the highest write latency. */
 public final class WriteGapProbe implements AutoCloseable {
   private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
 
@@ -38,7 +38,7 @@ public final class WriteGapProbe implements AutoCloseable {
     }
   }
 
-  /** Since it was last asked. */
+  /** Returns the highest write latency since the previous call. */
   long longestMillis() {
     return TimeUnit.NANOSECONDS.toMillis(longestNanos.getAndSet(0));
   }

@@ -13,9 +13,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 
 /**
- * Clients that change a group of their own again and again, and remember at which revision each
- * change was acknowledged. Every command has to succeed in the end. They are slow enough for
- * history to keep all of it for minutes.
+ * Runs clients that each update their own group repeatedly, and records the revision of each
+ * acknowledged change. Every command must eventually succeed. The write rate is low enough for the
+ * history to retain all changes for minutes.
  */
 public final class WriteLedger implements AutoCloseable {
   private static final int CLIENTS = 2;
@@ -29,7 +29,7 @@ public final class WriteLedger implements AutoCloseable {
 
   private WriteLedger() {}
 
-  /** Starts them. */
+  /** Starts the clients. */
   public static WriteLedger start(Collection<String> endpoints) {
     WriteLedger ledger = new WriteLedger();
     for (int i = 1; i <= CLIENTS; i++) {
@@ -69,23 +69,23 @@ public final class WriteLedger implements AutoCloseable {
     return acknowledged.values().stream().filter(each -> each.size() >= 30).count() == CLIENTS;
   }
 
-  /** By group: the revision of each change that was acknowledged, in order. */
+  /** Returns the revisions of the acknowledged changes of each group, in order. */
   public synchronized Map<String, List<Long>> acknowledged() {
     Map<String, List<Long>> copy = new TreeMap<>();
     acknowledged.forEach((group, revisions) -> copy.put(group, List.copyOf(revisions)));
     return copy;
   }
 
-  /** Commands that failed, in words. */
+  /** Returns a description of each failed command. */
   public synchronized List<String> refused() {
     return List.copyOf(refused);
   }
 
   /**
-   * What was acknowledged and is lost, in words. Pure.
+   * Returns a description of each acknowledged change that is lost. This is a pure function.
    *
-   * @param history every event
-   * @param present every group, by name, since no change is on its way any more
+   * @param history all events
+   * @param present all groups by name, read when no change was in flight anymore
    */
   public static List<String> lost(
       Map<String, List<Long>> acknowledged, Collection<Event> history, Map<String, Group> present) {
@@ -96,21 +96,26 @@ public final class WriteLedger implements AutoCloseable {
         (group, revisions) -> {
           for (long revision : revisions) {
             if (!group.equals(told.get(revision))) {
-              lost.add("history lacks the change of " + group + " at revision " + revision);
+              lost.add(
+                  "the change of "
+                      + group
+                      + " at revision "
+                      + revision
+                      + " is missing from the history");
             }
           }
           long last = revisions.get(revisions.size() - 1);
           Group now = present.getOrDefault(group, Group.getDefaultInstance());
           if (now.getSpecRevision() != last) {
             lost.add(
-                "%s was changed at revision %d last, and is of revision %d"
+                "%s was last changed at revision %d, but its spec is at revision %d"
                     .formatted(group, last, now.getSpecRevision()));
           }
         });
     return lost;
   }
 
-  /** Ends them, each after the command that is on its way. */
+  /** Stops each client after its command in flight. */
   @Override
   public void close() {
     ended = true;

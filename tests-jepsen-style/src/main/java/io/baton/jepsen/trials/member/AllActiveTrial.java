@@ -22,7 +22,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** All four are active: one of them is killed, or drained and taken back; the others go on. */
+/**
+ * Kills, drains or undrains one member of an all-active group of four. The other members must stay
+ * active.
+ */
 public final class AllActiveTrial {
   private static final Duration TTL = Duration.ofSeconds(2);
   private static final GroupSpec SPEC =
@@ -35,7 +38,7 @@ public final class AllActiveTrial {
         new ClusterSetup(Optional.of(TTL), SPEC, 4, false),
         List.of(
             new TimedExperiment.Variant(
-                "all-active, crash: from kill -9 of one until a watch of the group knows",
+                "all-active, crash: from kill -9 of a member until a group watch reports it",
                 CrashTrial::bounds,
                 AllActiveTrial::crash),
             SwitchoverTrial.variant(
@@ -46,7 +49,10 @@ public final class AllActiveTrial {
 
   // ------------------------------------------------------------------ crash
 
-  /** When somebody was no longer told to be active, as who routes requests is told. */
+  /**
+   * Records when a group watch, such as a request router would use, stops reporting a member as
+   * active.
+   */
   private static final class Departure implements GroupListener {
     private final String member;
     private volatile boolean seen;
@@ -84,10 +90,15 @@ public final class AllActiveTrial {
             .listener(departure)
             .open();
     try {
-      Await.until("the watch to know the group", TrialCluster.PATIENCE, departure::isSeen);
+      Await.until(
+          "the watch to report the active member", TrialCluster.PATIENCE, departure::isSeen);
       UnaffectedMembers others = allBut(stage, victim);
       long killed = victim.kill9();
-      long gone = Await.value("its role to end", TrialCluster.PATIENCE, departure::at);
+      long gone =
+          Await.value(
+              "the watch to report that the member is no longer active",
+              TrialCluster.PATIENCE,
+              departure::at);
       return finding(stage, gone - killed, others);
     } finally {
       watch.close();
@@ -119,7 +130,7 @@ public final class AllActiveTrial {
     DrainRequest what = TrialOperator.member(drained);
     stage.operator().drain(what).run();
     Await.until(
-        "its role to end",
+        "the drained member's lease to end",
         TrialCluster.PATIENCE,
         () ->
             stage.group().getLeasesList().stream()

@@ -3,7 +3,10 @@ package io.baton.jepsen.trials.member;
 import io.baton.jepsen.trials.Experiment;
 import java.util.List;
 
-/** Every switch of every mode but those that have been there from the beginning. */
+/**
+ * Runs the trials of the n-active, all-active and sharded modes, and of drains, health checks,
+ * manual failover and peer agreement, one after the other.
+ */
 public final class AllModesTrial {
   private AllModesTrial() {}
 

@@ -11,7 +11,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/** The active is killed; a standby takes over when its lease has run out. */
+/** Kills the active member. A standby must take over when the lease has expired. */
 public final class CrashTrial {
   private static final Duration TTL = Duration.ofSeconds(1);
 
@@ -22,12 +22,12 @@ public final class CrashTrial {
         ClusterSetup.activePassive(Optional.of(TTL)),
         List.of(
             new TimedExperiment.Variant(
-                "crash: from kill -9 of the active to the standby's onActive",
+                "crash: from kill -9 of the active member to the standby's onActive",
                 CrashTrial::bounds,
                 CrashTrial::trial)));
   }
 
-  /** Of the time from a holder's death until its slot has another one. */
+  /** Returns the bounds for the time from a holder's death until its slot has a new holder. */
   static TimeBounds bounds(long ttlMillis) {
     return new TimeBounds(ttlMillis + 100, ttlMillis + 500);
   }

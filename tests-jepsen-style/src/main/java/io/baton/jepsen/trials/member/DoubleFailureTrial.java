@@ -12,7 +12,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/** The active and the coordinator leader die, together or one 2 s after the other. */
+/** Kills the active member and the coordinator leader, either together or 2 s apart. */
 public final class DoubleFailureTrial {
   private static final Duration TTL = Duration.ofSeconds(3);
   private static final Duration SILENCE = Duration.ofSeconds(2);
@@ -24,12 +24,13 @@ public final class DoubleFailureTrial {
         ClusterSetup.activePassive(Optional.of(TTL)),
         List.of(
             new TimedExperiment.Variant(
-                "both at once: from kill -9 of the active and of the coordinator leader to"
+                "both at once: from kill -9 of the active member and the coordinator leader to"
                     + " onActive",
                 ttl -> TimeBounds.median(ttl + 500),
                 DoubleFailureTrial::together),
             new TimedExperiment.Variant(
-                "both, the active 2 s before: from kill -9 of the coordinator leader to onActive",
+                "both, the active member 2 s earlier: from kill -9 of the coordinator leader to"
+                    + " onActive",
                 ttl -> TimeBounds.maximum(ttl + 300),
                 DoubleFailureTrial::oneAfterTheOther)));
   }
@@ -47,7 +48,7 @@ public final class DoubleFailureTrial {
     int leader = stage.cluster().awaitLeader(TrialCluster.PATIENCE);
     long silent = stage.active().kill9();
     Await.until(
-        "the silence",
+        "the delay between the two kills",
         TrialCluster.PATIENCE,
         () -> System.nanoTime() - silent >= SILENCE.toNanos());
     long killed = System.nanoTime();

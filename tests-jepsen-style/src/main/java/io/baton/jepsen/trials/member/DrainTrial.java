@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 
-/** An operator drains the active, or its host. */
+/** Drains the active member or its host, and measures the handover. */
 public final class DrainTrial {
   private static final Duration TTL = Duration.ofSeconds(5);
 
@@ -24,14 +24,14 @@ public final class DrainTrial {
     return new TimedExperiment(
         ClusterSetup.activePassive(Optional.of(TTL)),
         List.of(
-            variant("drain of the active", TrialOperator::member),
-            variant("drain of the active's host", TrialOperator::hostOf)));
+            variant("drain of the active member", TrialOperator::member),
+            variant("drain of the active member's host", TrialOperator::hostOf)));
   }
 
   private static TimedExperiment.Variant variant(
       String title, Function<TrialMember, DrainRequest> what) {
     return SwitchoverTrial.variant(
-        title + ": from the command to the new active's onActive",
+        title + ": from the command to the successor's onActive",
         stage -> trial(stage, what.apply(stage.active())));
   }
 

@@ -13,9 +13,9 @@ import java.sql.SQLException;
 import java.util.List;
 
 /**
- * Writers are frozen in the midst of transactions, on each database that the fence knows. Nothing
- * that they write afterwards is kept, and their successors don't wait for them. Without the fence
- * the same shows what it is good for.
+ * Freezes writers in the middle of transactions, on each database that the fence supports. Nothing
+ * that a writer writes afterwards may be committed, and its successor must not wait for it. A
+ * control run without the fence shows what the fence prevents.
  */
 public final class FenceTrial implements Experiment {
   private static final long CLAIM_MILLIS = 1_000;
@@ -40,7 +40,7 @@ public final class FenceTrial implements Experiment {
       DatabaseServer.Kind kind, int trials, SchedulingDelayProbe canary, PrintStream out)
       throws InterruptedException {
     try (DatabaseServer database = DatabaseServer.start(kind)) {
-      out.println(kind + ": a writer is frozen, until its successor has the fence");
+      out.println(kind + ": a writer is frozen until its successor has claimed the fence");
       TrialEvaluation judgement = new TrialEvaluation(TimeBounds.maximum(CLAIM_MILLIS));
       try (FrozenWriter writer = FrozenWriter.open(database, true)) {
         for (int i = 0; i < trials; i++) {
@@ -49,7 +49,7 @@ public final class FenceTrial implements Experiment {
           List<String> broken =
               outcome.late() == 0
                   ? List.of()
-                  : List.of(outcome.late() + " writes of an old epoch were kept");
+                  : List.of(outcome.late() + " writes with a stale epoch were committed");
           String line =
               judgement.add(
                   new TrialResult(outcome.claimMillis(), "", broken), canary.worstMillis());
@@ -59,7 +59,7 @@ public final class FenceTrial implements Experiment {
         }
       }
       judgement.summary().forEach(out::println);
-      out.println("without the fence: " + damage(database) + " late writes are kept");
+      out.println("without the fence: " + damage(database) + " stale writes were committed");
       out.println();
       return judgement.verdict();
     } catch (SQLException e) {

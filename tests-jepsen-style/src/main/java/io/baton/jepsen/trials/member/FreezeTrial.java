@@ -16,11 +16,17 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
-/** The active is frozen until another one has taken over, and then goes on as if nothing was. */
+/**
+ * Freezes the active member until another member has taken over, and then resumes it. The resumed
+ * member must detect that it has lost its lease, and the fence must reject its write.
+ */
 public final class FreezeTrial {
   private static final Duration TTL = Duration.ofSeconds(2);
 
-  /** The freeze lasts longer than the TTL, even if the lease was not renewed for a while before. */
+  /**
+   * The time by which the freeze outlasts the TTL. The takeover alone can come sooner, if the last
+   * renewal was some time before the freeze.
+   */
   private static final long BEYOND_NANOS = TimeUnit.MILLISECONDS.toNanos(300);
 
   private FreezeTrial() {}
@@ -30,7 +36,7 @@ public final class FreezeTrial {
         ClusterSetup.activePassive(Optional.of(TTL)),
         List.of(
             new TimedExperiment.Variant(
-                "freeze: from SIGSTOP of the active to the standby's onActive; then SIGCONT",
+                "freeze: from SIGSTOP of the active member to the standby's onActive; then SIGCONT",
                 ttl -> TimeBounds.NONE,
                 FreezeTrial::trial)));
   }
@@ -45,18 +51,18 @@ public final class FreezeTrial {
     long stopped = frozen.freeze();
     long activated = stage.awaitActivation(standbys, stopped);
     TrialMember successor = stage.awaitActive(standbys);
-    expect(broken, epochOf(successor) > epoch, "the epoch did not grow");
+    expect(broken, epochOf(successor) > epoch, "the epoch did not increase");
 
     long outlasted = stopped + TimeUnit.MILLISECONDS.toNanos(stage.ttlMillis()) + BEYOND_NANOS;
-    Await.until("the TTL", TrialCluster.PATIENCE, () -> System.nanoTime() - outlasted >= 0);
+    Await.until("the TTL to pass", TrialCluster.PATIENCE, () -> System.nanoTime() - outlasted >= 0);
     long continued = System.nanoTime();
     frozen.process().releaseAll();
     AgentEvent woken = frozen.process().await(Kind.PAUSED, TrialCluster.PATIENCE, position);
-    expect(broken, woken.detail("assert").equals("threw"), "assertActive() said nothing");
+    expect(broken, woken.detail("assert").equals("threw"), "assertActive() did not throw");
     expect(broken, woken.detail("write").equals("refused"), "a stale write was accepted");
     AgentEvent told = frozen.process().await(Kind.PASSIVATING, TrialCluster.PATIENCE, position);
     AgentEvent passive = frozen.process().await(Kind.PASSIVE, TrialCluster.PATIENCE, position);
-    expect(broken, passive.epoch() == epoch, "onPassive was about another epoch");
+    expect(broken, passive.epoch() == epoch, "onPassive was called for another epoch");
 
     promoteAgain(stage, frozen, successor, broken);
     broken.addAll(stage.broken());
@@ -76,8 +82,11 @@ public final class FreezeTrial {
     int position = frozen.process().position();
     stage.operator().switchover(0, frozen).run();
     AgentEvent active = frozen.process().await(Kind.ACTIVE, TrialCluster.PATIENCE, position);
-    expect(broken, active.epoch() > before, "the epoch did not grow with the later promotion");
-    expect(broken, active.detail("write").equals("accepted"), "its new epoch was refused");
+    expect(broken, active.epoch() > before, "the epoch did not increase with the later promotion");
+    expect(
+        broken,
+        active.detail("write").equals("accepted"),
+        "a write with the new epoch was rejected");
   }
 
   private static long epochOf(TrialMember member) {

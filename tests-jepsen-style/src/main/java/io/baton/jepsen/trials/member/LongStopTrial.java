@@ -33,7 +33,7 @@ public final class LongStopTrial implements Experiment {
   private static final Duration DEMOTE_DEADLINE = Duration.ofMinutes(5);
   private static final Duration MARGIN = Duration.ofSeconds(1);
 
-  /** What happens to the holder in the middle of its stop. */
+  /** The fault that is injected into the holder in the middle of its stop. */
   private enum Fault {
     UNDISTURBED,
     KILLED,
@@ -67,11 +67,11 @@ public final class LongStopTrial implements Experiment {
           }
         }
         if (!Concurrently.run(cases).contains(false)) {
-          out.println("kept");
+          out.println("passed");
           return KEPT;
         }
         stage.keepFiles();
-        out.println("a promise is broken; logs are in " + stage.directory());
+        out.println("a guarantee was violated; logs are in " + stage.directory());
         return BROKEN;
       } finally {
         pairs.forEach(MemberPair::close);
@@ -144,7 +144,7 @@ public final class LongStopTrial implements Experiment {
         pair.admin().name(),
         finding.millis(),
         finding.note(),
-        broken.isEmpty() ? ", no overlap" : "  BROKEN: " + String.join("; ", broken));
+        broken.isEmpty() ? ", no overlap" : "  VIOLATION: " + String.join("; ", broken));
     return broken.isEmpty();
   }
 }

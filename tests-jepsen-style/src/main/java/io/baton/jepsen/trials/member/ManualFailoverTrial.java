@@ -16,7 +16,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** The active is killed where an operator decides: nobody takes over until he says so. */
+/**
+ * Kills the active member of a group with manual failover. No member may take over until an
+ * operator requests the failover.
+ */
 public final class ManualFailoverTrial {
   private static final Duration TTL = Duration.ofSeconds(2);
   private static final GroupSpec SPEC =

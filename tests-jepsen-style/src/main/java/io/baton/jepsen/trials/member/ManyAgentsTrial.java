@@ -25,8 +25,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 
 /**
- * Two thousand agents against three coordinators for a minute: no session may be lost. The lateness
- * of a thread is printed, to read a loss by; it excuses none.
+ * Runs 2,000 agents against three coordinators for a minute. No session may be lost. The scheduling
+ * delay is printed to help explain a loss, but it does not excuse one.
  */
 public final class ManyAgentsTrial {
   private static final int AGENTS = 2_000;
@@ -65,12 +65,12 @@ public final class ManyAgentsTrial {
       try (SchedulingDelayProbe canary = SchedulingDelayProbe.start()) {
         crowd.start(AGENTS, groups, cluster.endpoints(), listener);
         Await.until(
-            AGENTS + " sessions and " + GROUPS + " actives",
+            AGENTS + " sessions and " + GROUPS + " active members",
             GATHERING,
             () -> crowd.active() == GROUPS && status(commands).getSessions() == AGENTS);
         transcript.say(
-            "%d agents in %d groups joined in %.1f s; TTL %d ms; onPassive meanwhile %s; a thread"
-                + " was up to %.0f ms late",
+            "%d agents in %d groups joined in %.1f s; TTL %d ms; onPassive calls meanwhile: %s;"
+                + " highest scheduling delay %.0f ms",
             AGENTS,
             GROUPS,
             (System.nanoTime() - begun) / 1e9,
@@ -105,7 +105,7 @@ public final class ManyAgentsTrial {
       worstMillis = canary.worstMillis();
     }
     transcript.say(
-        "for %d s; a thread was up to %.0f ms late; the leader's term went from %d to %d",
+        "ran for %d s; highest scheduling delay %.0f ms; the leader's term went from %d to %d",
         SECONDS, worstMillis, at.getTerm(), status(commands).getTerm());
     pids.forEach((name, pid) -> print(name, before.getOrDefault(name, ProcessUsage.of(pid)), pid));
     judge(commands, crowd, listener, at.getRevision(), threads);
@@ -131,7 +131,8 @@ public final class ManyAgentsTrial {
             .filter(e -> e.getType().equals("SESSION_ENDED") || e.getType().equals("MEMBER_GONE"))
             .toList();
     transcript.say(
-        "%d of %d sessions live, %d agents connected, %d ended; %d onPassive; %d threads",
+        "%d of %d sessions alive, %d agents connected, %d sessions or members lost; %d onPassive"
+            + " calls; %d threads",
         sessions,
         AGENTS,
         crowd.connected(),
@@ -140,7 +141,7 @@ public final class ManyAgentsTrial {
         threads);
     if (sessions != AGENTS || !lost.isEmpty()) {
       transcript.broken(
-          "%d sessions of %d; ended: %s",
+          "%d of %d sessions are alive; lost: %s",
           sessions, AGENTS, lost.stream().limit(3).map(Event::getText).toList());
     }
     if (!listener.losses().isEmpty()) {

@@ -17,9 +17,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 
 /**
- * A hundred clients take ten thousand locks. Each trial lasts half a minute, harms a coordinator,
- * and then a process of clients. Only that process may lose a lock. The first coordinator and the
- * first process are never killed, so that a leak would show in them.
+ * Runs 100 clients that acquire 10,000 locks. Each trial lasts half a minute, and injects a fault
+ * first into a coordinator and then into one client process. Only that process may lose a lock. The
+ * first coordinator and the first client process are never killed, so that a memory leak would show
+ * in them.
  */
 public final class ManyLocksTrial {
   private static final Duration TTL = Duration.ofSeconds(8);
@@ -28,7 +29,10 @@ public final class ManyLocksTrial {
   private static final long HARM_SECONDS = 3;
   private static final int CLIENTS = SharedLockBoard.PROCESSES * SharedLockBoard.CLIENTS_EACH;
 
-  /** A heap swings with Raft's log, so the least of several looks counts. */
+  /**
+   * The number of heap samples whose minimum is compared, because the heap size varies with the
+   * Raft log.
+   */
   private static final int LOOKS = 5;
 
   private static final double MOST_GROWTH_MEGABYTES = 3;
@@ -67,7 +71,7 @@ public final class ManyLocksTrial {
     stage.createGroup(ttl);
     IntStream.range(0, SharedLockBoard.PROCESSES).forEach(stage::start);
     Await.until(
-        "most locks to be taken",
+        "most locks to be acquired",
         PATIENCE,
         () -> board.count(Count.GRANTED) > SharedLockBoard.LOCKS * 3 / 4);
     for (int trial = 0; trial < trials; trial++) {
@@ -77,13 +81,13 @@ public final class ManyLocksTrial {
     judgeMemory("the coordinator", coordinatorHeap);
     judgeMemory("the clients", clientHeap);
     transcript.say(
-        "%d grants; %d held twice; %d ended with their harmed holders; %d tries had no answer",
+        "%d grants; %d held twice; %d lost by their holders; %d attempts without a response",
         board.count(Count.GRANTED),
         board.count(Count.HELD_TWICE),
         board.count(Count.LOST),
         board.count(Count.UNANSWERED));
     if (board.count(Count.HELD_TWICE) > 0) {
-      transcript.broken("a lock was held twice, or its epoch has not grown");
+      transcript.broken("a lock was held twice, or its epoch did not increase");
     }
   }
 
@@ -123,7 +127,7 @@ public final class ManyLocksTrial {
                 () -> cluster.start(mortal),
                 HARM_SECONDS);
           }
-          case 2 -> endure("leader cut from peers", stage.isolate(leader), HARM_SECONDS);
+          case 2 -> endure("leader partitioned", stage.isolate(leader), HARM_SECONDS);
           default -> endure("connections reset", stage.reset(leader), 0);
         };
     cluster.awaitServing();
@@ -168,40 +172,49 @@ public final class ManyLocksTrial {
       long lost = board.count(process, Count.LOST);
       if (process != harmed && lost > excused[process]) {
         transcript.broken(
-            "process %d has lost %d locks unharmed", process, lost - excused[process]);
+            "process %d lost %d locks although it had no fault", process, lost - excused[process]);
       }
       excused[process] = lost;
     }
   }
 
-  /** No claim is left behind, and every lock can be had. */
+  /**
+   * Checks that no claim remains after all locks are released, and that every lock can then be
+   * acquired.
+   */
   private void gather() throws InterruptedException {
     board.enter(SharedLockBoard.Stage.RELEASE);
-    Await.until("all to release", PATIENCE, () -> board.count(Count.EMPTY) == CLIENTS);
-    Await.until("no claim to be left", PATIENCE, () -> stage.countClaims().equals(Optional.of(0)));
+    Await.until(
+        "all clients to release their locks", PATIENCE, () -> board.count(Count.EMPTY) == CLIENTS);
+    Await.until(
+        "all claims to be removed", PATIENCE, () -> stage.countClaims().equals(Optional.of(0)));
     board.enter(SharedLockBoard.Stage.GATHER);
     Await.until(
-        "every lock to be had",
+        "every lock to be acquired",
         PATIENCE,
         () -> board.count(Count.GATHERED) == SharedLockBoard.LOCKS);
     judgeLosses(-1);
     int claims = stage.claims();
-    transcript.say("all were released and none was left; then %d were held at once", claims);
+    transcript.say(
+        "all locks were released and no claim remained; then %d locks were held at once", claims);
     if (claims != SharedLockBoard.LOCKS) {
-      transcript.broken("the clients hold %d", SharedLockBoard.LOCKS);
+      transcript.broken(
+          "the number of claims differs from the %d locks that the clients hold",
+          SharedLockBoard.LOCKS);
     }
   }
 
   private void judgeMemory(String whose, List<Double> looks) {
     if (looks.size() < 3 * LOOKS) {
-      transcript.say("skipped: the memory of %s, which takes %d trials", whose, 3 * LOOKS);
+      transcript.say("skipped: the memory check of %s, which needs %d trials", whose, 3 * LOOKS);
       return;
     }
     double early = Collections.min(looks.subList(LOOKS, 2 * LOOKS));
     double late = Collections.min(looks.subList(looks.size() - LOOKS, looks.size()));
-    transcript.say("the heap of %s: %.1f MB early, %.1f MB late", whose, early, late);
+    transcript.say(
+        "the heap of %s: %.1f MB early in the run, %.1f MB at the end", whose, early, late);
     if (late > early + MOST_GROWTH_MEGABYTES) {
-      transcript.broken("the heap of %s grows", whose);
+      transcript.broken("the heap of %s is growing", whose);
     }
   }
 }

@@ -14,7 +14,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Three of five are active: one of them is killed, or switched over; the others go on. */
+/**
+ * Kills or switches over one active member of a group in which three of five members are active.
+ * The other active members must stay active.
+ */
 public final class NActiveTrial {
   private static final Duration TTL = Duration.ofSeconds(2);
   private static final GroupSpec SPEC =
@@ -27,11 +30,11 @@ public final class NActiveTrial {
         new ClusterSetup(Optional.of(TTL), SPEC, 5, false),
         List.of(
             new TimedExperiment.Variant(
-                "n-active, crash: from kill -9 of one active to the standby's onActive",
+                "n-active, crash: from kill -9 of one active member to the standby's onActive",
                 CrashTrial::bounds,
                 NActiveTrial::crash),
             SwitchoverTrial.variant(
-                "n-active, switchover: from the command to the new active's onActive",
+                "n-active, switchover: from the command to the successor's onActive",
                 SwitchoverTrial::trial)));
   }
 

@@ -12,14 +12,14 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The active of a group that would work on without coordinators is killed while they are well.
- * Whatever the others promised it was asked for before its death, so that it is over by the time
- * when the lease has run out, unless the TTL is shorter than a promise.
+ * Kills the active member of a {@code hold-if-peers-agree} group while the coordinators are
+ * healthy. The member requested all of its peers' promises before it died, so they have expired by
+ * the time that its lease expires, unless the TTL is shorter than a promise.
  */
 public final class PeerAgreementTrial {
   private static final Duration TTL = Duration.ofSeconds(3);
 
-  /** 2 s, by a clock that is as slow as it may be. */
+  /** The duration of a peer's promise: 2 s on the slowest clock that the drift bound allows. */
   private static final long PROMISE_MILLIS = 2_020;
 
   private static final GroupSpec SPEC =
@@ -36,7 +36,8 @@ public final class PeerAgreementTrial {
         new ClusterSetup(Optional.of(TTL), SPEC, 3, false),
         List.of(
             new TimedExperiment.Variant(
-                "hold-if-peers-agree, crash: from kill -9 of the active to the standby's onActive",
+                "hold-if-peers-agree, crash: from kill -9 of the active member to the standby's"
+                    + " onActive",
                 PeerAgreementTrial::bounds,
                 CrashTrial::trial)));
   }

@@ -88,8 +88,8 @@ public final class QuickHandoverTrial implements Experiment {
     MedianRatio ratio = MedianRatio.of(currentMillis, baselineMillis);
     out.printf(
         Locale.ROOT,
-        "%-9s median %.1f ms, baseline %.1f ms, ratio %.2f (95 %% interval %.2f to %.2f) of %d"
-            + " each%n",
+        "%-9s median %.1f ms, baseline %.1f ms, ratio %.2f (95 %% interval %.2f to %.2f), %d"
+            + " switchovers each%n",
         current.admin().name(),
         ratio.median(),
         ratio.baselineMedian(),
@@ -98,7 +98,7 @@ public final class QuickHandoverTrial implements Experiment {
         ratio.high(),
         switchovers);
     if (!current.overlaps().isEmpty()) {
-      out.println("BROKEN: " + String.join("; ", current.overlaps()));
+      out.println("VIOLATION: " + String.join("; ", current.overlaps()));
       return BROKEN;
     }
     if (quiet * 4 < switchovers * 3) {
@@ -106,7 +106,7 @@ public final class QuickHandoverTrial implements Experiment {
       return TOO_BUSY;
     }
     boolean slower = ratio.low() > TOLERATED_RATIO;
-    out.println(slower ? "slower than the baseline" : "kept");
+    out.println(slower ? "slower than the baseline" : "passed");
     return slower ? BROKEN : KEPT;
   }
 

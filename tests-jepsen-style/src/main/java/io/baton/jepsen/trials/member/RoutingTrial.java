@@ -17,14 +17,14 @@ import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 
 /**
- * 500 requests a second to one address while the active changes, in each way in which it can be
- * kept. A switchover through {@code baton proxy} fails none of them.
+ * Sends 500 requests per second to one stable address while the active member changes, with each
+ * {@link RoutingMethod}. No request may fail in a switchover through {@code baton proxy}.
  */
 public final class RoutingTrial implements Experiment {
   private static final long BEFORE_MILLIS = 1_000;
   private static final long AFTER_MILLIS = 3_000;
 
-  /** What happens to the active. */
+  /** The cause of the change of the active member. */
   private enum Move {
     SWITCHOVER,
     KILL
@@ -33,7 +33,8 @@ public final class RoutingTrial implements Experiment {
   @Override
   public int run(TrialOptions options, PrintStream out) throws InterruptedException {
     TrialEvaluation judgement = new TrialEvaluation(TimeBounds.NONE);
-    out.println("| way | change | failed requests | within, ms | longest answer, ms |");
+    out.println(
+        "| routing | change | failed requests | failure window, ms | highest latency, ms |");
     out.println("| --- | --- | --- | --- | --- |");
     try (SchedulingDelayProbe canary = SchedulingDelayProbe.start();
         RoutingCluster stage = RoutingCluster.open(SwitchableServiceMain::supervised)) {
@@ -102,7 +103,7 @@ public final class RoutingTrial implements Experiment {
         range(outcomes.stream().map(TimedRequests.Totals::slowestMillis).toList()));
   }
 
-  /** The median, and the most. */
+  /** Formats the median, followed by the maximum in parentheses. */
   private static String range(List<Double> values) {
     List<Double> sorted = values.stream().sorted().toList();
     return String.format(

@@ -12,21 +12,23 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 
-/** Who serves which slots, by what the members told. Pure. */
+/**
+ * Derives the owner of each slot from the events that the members reported. All methods are pure.
+ */
 final class ShardMap {
   /**
    * One process of a member.
    *
-   * @param endNanos when it was killed; {@code Long.MAX_VALUE}: it lives
+   * @param endNanos the time at which it was killed, or {@code Long.MAX_VALUE} if it is running
    */
   record Run(String member, List<AgentEvent> events, long endNanos) {}
 
-  /** From when to when a process served a slot. */
+  /** The period in which a process served a slot. */
   private record Term(String member, int slot, long from, long until) {}
 
   private ShardMap() {}
 
-  /** The owner of each slot that a living process serves now, and since when. */
+  /** Returns the owner of each slot that a running process currently serves. */
   static Map<Integer, Owner> owners(List<Run> runs) {
     Map<Integer, Owner> owners = new TreeMap<>();
     for (Term term : terms(runs)) {
@@ -37,17 +39,17 @@ final class ShardMap {
     return owners;
   }
 
-  /** Who serves a slot, and since when. */
+  /** The member that serves a slot, and the time at which it started to. */
   record Owner(String member, long sinceNanos) {}
 
-  /** How many slots each member serves. */
+  /** Returns the number of slots that each member serves. */
   static Map<String, Integer> counts(Map<Integer, Owner> owners) {
     Map<String, Integer> counts = new HashMap<>();
     owners.values().forEach(owner -> counts.merge(owner.member(), 1, Integer::sum));
     return counts;
   }
 
-  /** The furthest that anybody is from its share by weight. */
+  /** Returns the largest difference between a member's slot count and its weighted share. */
   static double imbalance(Map<Integer, Owner> owners, Map<String, Integer> weights) {
     double total = weights.values().stream().mapToInt(Integer::intValue).sum();
     Map<String, Integer> counts = counts(owners);
@@ -59,7 +61,7 @@ final class ShardMap {
     return worst;
   }
 
-  /** The slots that another member serves than before. */
+  /** Returns the slots whose owner has changed. */
   static Set<Integer> moved(Map<Integer, Owner> before, Map<Integer, Owner> now) {
     Set<Integer> moved = new HashSet<>();
     before.forEach(
@@ -72,7 +74,7 @@ final class ShardMap {
     return moved;
   }
 
-  /** Slots that two processes served at a time, in words. */
+  /** Returns a description of each period in which two processes served the same slot. */
   static List<String> overlaps(List<Run> runs) {
     List<Term> terms = new ArrayList<>(terms(runs));
     terms.sort(Comparator.comparingInt(Term::slot).thenComparingLong(Term::from));

@@ -25,8 +25,8 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * 64 slots on four members, one of which is drained: its slots move, four at a time, and no others;
- * undrained it gets its share back, and no more.
+ * Drains one of four members that share 64 slots. Only its slots may move, four at a time. After
+ * the undrain, it must not get back more than its share.
  */
 public final class ShardsDrainTrial {
   private static final Duration TTL = Duration.ofSeconds(5);
@@ -36,8 +36,8 @@ public final class ShardsDrainTrial {
   private static final int MAX_MOVES = 4;
 
   /**
-   * Each move is a switchover of its own, and a place on the move is free again when the next
-   * holder has said that it is active: so many switchovers, one after the other.
+   * The number of consecutive switchovers that a drain takes. Each move is a switchover, and counts
+   * against the limit on concurrent moves until the new holder reports that it is active.
    */
   private static final int WAVES = SHARE / MAX_MOVES;
 
@@ -81,13 +81,14 @@ public final class ShardsDrainTrial {
     long served;
     try {
       Await.until(
-          "every slot to be served by another",
+          "every slot to be served by another member",
           TrialCluster.PATIENCE,
           () -> owners(others).size() == SLOTS);
       served = lastAssigned(others, asked);
       without = owners(stage.members());
       if (!moved(before, without).equals(its)) {
-        broken.add("%s moved, and %s had %s".formatted(moved(before, without), drained.id(), its));
+        broken.add(
+            "slots %s moved, but %s had %s".formatted(moved(before, without), drained.id(), its));
       }
     } finally {
       undrain.run();
@@ -101,7 +102,7 @@ public final class ShardsDrainTrial {
     broken.addAll(HandoverOrderCheck.brokenIn(stage.lives(), asked));
     broken.addAll(stage.broken());
     return TrialResult.of(
-        served - asked, "%d slots moved, %d back".formatted(its.size(), back), broken);
+        served - asked, "%d slots moved, %d moved back".formatted(its.size(), back), broken);
   }
 
   private static long lastAssigned(List<TrialMember> members, long sinceNanos) {

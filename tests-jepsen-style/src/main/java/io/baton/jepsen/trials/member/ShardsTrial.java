@@ -28,10 +28,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 /**
- * 1,024 slots on ten members of three weights, each a process. One is killed: its slots move and no
- * others, and all are served again in time. It comes back: no more move than its fair share. Nobody
- * is ever more than one slot off its share by weight once things have settled, and no slot is ever
- * served by two.
+ * Kills and restarts one of ten member processes that share 1,024 slots by three different weights.
+ *
+ * <p>After the kill, only that member's slots may move, and all must be served again in time. After
+ * the restart, no more slots than its fair share may move. Once the group has settled, every member
+ * must be within one slot of its weighted share. No slot may ever be served by two members.
  */
 public final class ShardsTrial {
   private static final String GROUP = "shards";
@@ -94,7 +95,7 @@ public final class ShardsTrial {
     }
     awaitFair("ten members");
     out.println(
-        "shards: from kill -9 of a member to the last of its slots served by another (TTL "
+        "shards: from kill -9 of a member until all of its slots are served by others (TTL "
             + ttlMillis
             + " ms)");
     TrialEvaluation judgement =
@@ -128,15 +129,15 @@ public final class ShardsTrial {
     Await.until("every slot to be served again", PATIENCE, () -> owners().size() == SLOTS);
     long served = owners().values().stream().mapToLong(Owner::sinceNanos).max().orElse(killed);
     TimeUnit.MILLISECONDS.sleep(COOL_DOWN_MILLIS);
-    Map<Integer, Owner> without = awaitFair(victim + " gone");
+    Map<Integer, Owner> without = awaitFair(victim + " killed");
     Set<Integer> moved = ShardMap.moved(before, without);
     if (moved.size() != lost) {
-      broken.add("%d slots moved, and %s had %d".formatted(moved.size(), victim, lost));
+      broken.add("%d slots moved, but %s had %d".formatted(moved.size(), victim, lost));
     }
 
     weights.put(victim, weight);
     members.put(victim, start(victim));
-    Map<Integer, Owner> with = awaitFair(victim + " back");
+    Map<Integer, Owner> with = awaitFair(victim + " restarted");
     int came = ShardMap.moved(without, with).size();
     int total = weights.values().stream().mapToInt(Integer::intValue).sum();
     double share = (double) SLOTS * weight / total;
@@ -145,7 +146,7 @@ public final class ShardsTrial {
     }
     broken.addAll(ShardMap.overlaps(lives()));
     String note =
-        "%s (weight %d): its %d slots moved; back: %d moved, its share is %.1f; off by %.2f at most"
+        "%s (weight %d): %d slots moved, %d on restart (share %.1f); largest imbalance %.2f"
             .formatted(victim, weight, lost, came, share, ShardMap.imbalance(with, weights));
     return TrialResult.of(served - killed, note, broken);
   }
@@ -161,14 +162,17 @@ public final class ShardsTrial {
     return now;
   }
 
-  /** Blocks until every slot is served, everybody ready, and nobody more than a slot off. */
+  /**
+   * Blocks until all members are ready, every slot is served, and every member is within one slot
+   * of its share.
+   */
   private Map<Integer, Owner> awaitFair(String what) throws InterruptedException {
     for (AgentProcess each : members.values()) {
       each.await(Kind.READY, PATIENCE, 0);
     }
     Supplier<Map<Integer, Owner>> look = this::owners;
     Await.until(
-        what + ": all slots shared out fairly",
+        "all slots to be distributed fairly (" + what + ")",
         PATIENCE,
         () -> {
           Map<Integer, Owner> owners = look.get();

@@ -90,7 +90,7 @@ final class SupervisedFaults {
       boolean kept = !Concurrently.run(tasks).contains(false);
       out.printf(
           "%d of %d trials ran: %s%n%n",
-          finished.get(), trials, kept ? "never two instances" : "a promise is broken");
+          finished.get(), trials, kept ? "never two instances" : "a guarantee was violated");
       return kept ? Experiment.KEPT : Experiment.BROKEN;
     } catch (IllegalStateException failure) {
       failure.printStackTrace(out);
@@ -164,7 +164,7 @@ final class SupervisedFaults {
         finished.incrementAndGet(),
         group.admin().name(),
         plan,
-        broken.isEmpty() ? "" : "  BROKEN: " + String.join("; ", broken));
+        broken.isEmpty() ? "" : "  VIOLATION: " + String.join("; ", broken));
     return broken.isEmpty();
   }
 

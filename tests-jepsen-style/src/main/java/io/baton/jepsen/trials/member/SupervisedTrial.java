@@ -29,7 +29,10 @@ import java.util.concurrent.TimeUnit;
 public record SupervisedTrial(Containment level) implements Experiment {
   private static final Duration TTL = Duration.ofSeconds(4);
 
-  /** Whatever the TTL. */
+  /**
+   * The bound for the median takeover time after the command is killed. It does not depend on the
+   * TTL.
+   */
   private static final long CRASH_MILLIS = 150;
 
   private static final long FROZEN_MILLIS = 300;
@@ -37,7 +40,7 @@ public record SupervisedTrial(Containment level) implements Experiment {
   private static final int LONGEST_STALL_MILLIS = 6_000;
 
   private interface Trial {
-    /** Injects a fault, and returns the time to judge. */
+    /** Injects a fault, and returns the measured time. */
     Duration on(SupervisedGroup group, Running running) throws InterruptedException;
   }
 
@@ -50,7 +53,7 @@ public record SupervisedTrial(Containment level) implements Experiment {
     out.printf("containment: %s, TTL %d ms%n%n", level, ttlMillis);
     try (SupervisedCluster stage = SupervisedCluster.open()) {
       if (!stage.canStall()) {
-        out.println("skipped: disks don't stall here: apt install gcc libc6-dev");
+        out.println("skipped: disk stalls need a C compiler: apt install gcc libc6-dev");
       }
       int worst = runOneAtATime(stage, spec, options.trials(), out);
       SupervisedFaults faults = new SupervisedFaults(stage, level, out);
@@ -80,7 +83,7 @@ public record SupervisedTrial(Containment level) implements Experiment {
                 Math.max(1, trials / 2),
                 SupervisedTrial::freeze),
             new Variant(
-                "the coordinators' disks stall: for how long",
+                "the coordinators' disks stall: duration of the stall",
                 TimeBounds.NONE,
                 Math.max(1, trials / 4),
                 (group, running) -> stall(stage, ttlMillis)));

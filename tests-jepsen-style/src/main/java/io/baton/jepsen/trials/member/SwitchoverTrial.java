@@ -12,12 +12,15 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/** An operator moves the lease to a standby. */
+/** Moves the lease to a standby with a switchover, and measures the handover. */
 public final class SwitchoverTrial {
-  /** Of a handover in good order, without what the last one's onPassive takes. */
+  /**
+   * The bounds for a graceful handover, excluding the duration of the previous holder's {@code
+   * onPassive}.
+   */
   static final TimeBounds BOUNDS = TimeBounds.median(50);
 
-  /** JVMs that have just started interpret what runs in a handover. */
+  /** The number of warm-up trials. A freshly started JVM still interprets the handover code. */
   static final int WARM_UPS = 10;
 
   private static final Duration TTL = Duration.ofSeconds(5);
@@ -29,16 +32,16 @@ public final class SwitchoverTrial {
         ClusterSetup.activePassive(Optional.of(TTL)),
         List.of(
             variant(
-                "switchover: from the command to the new active's onActive",
+                "switchover: from the command to the successor's onActive",
                 SwitchoverTrial::trial)));
   }
 
-  /** A fault that has the bounds of a handover in good order. */
+  /** Returns a variant with the bounds of a graceful handover. */
   static TimedExperiment.Variant variant(String title, TimedExperiment.Trial trial) {
     return new TimedExperiment.Variant(title, ttl -> BOUNDS, WARM_UPS, trial);
   }
 
-  /** Where several are active, it is the first one's slot that goes over. */
+  /** Runs one switchover. If several members are active, the first one's slot is moved. */
   static TrialResult trial(TrialCluster stage) throws InterruptedException {
     TrialMember from = stage.active();
     TrialMember to = stage.standbys().get(0);

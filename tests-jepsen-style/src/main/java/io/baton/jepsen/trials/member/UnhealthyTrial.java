@@ -15,15 +15,24 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/** The active's process lives and renews its lease, but its service is not fit. */
+/**
+ * Makes the active member's service unhealthy while its process keeps running and renewing its
+ * lease.
+ */
 public final class UnhealthyTrial {
   private static final Duration TTL = Duration.ofSeconds(5);
 
-  /** Each trial is a failover; none waits for the one before. */
+  /**
+   * Disables the cool-down, because each trial is a failover and must not be delayed by the
+   * previous one.
+   */
   private static final GroupSpec SPEC =
       GroupSpec.newBuilder().setFailover(FailoverPolicy.newBuilder().setCoolDownMillis(0)).build();
 
-  /** The service's loop may stand still for 3 s, which is looked at every 750 ms. */
+  /**
+   * The longest time until a hang is detected: the service's loop may stall for 3 s, and is checked
+   * every 750 ms.
+   */
   private static final long HUNG_MILLIS = 3_750;
 
   private UnhealthyTrial() {}
@@ -33,10 +42,10 @@ public final class UnhealthyTrial {
         new ClusterSetup(Optional.of(TTL), SPEC, 3, true),
         List.of(
             SwitchoverTrial.variant(
-                "unhealthy: from the check that fails to the new active's onActive",
+                "unhealthy: from the failed check to the successor's onActive",
                 stage -> trial(stage, "ill")),
             new TimedExperiment.Variant(
-                "hung: from the moment when the loop stands still to the new active's onActive",
+                "hung: from the stall of the loop to the successor's onActive",
                 ttl -> TimeBounds.maximum(HUNG_MILLIS + 500),
                 stage -> trial(stage, "hang"))));
   }

@@ -3,10 +3,10 @@ package io.baton.jepsen.trials.upgrade;
 import java.nio.file.Path;
 
 /**
- * What can be installed.
+ * A release that the upgrade trial can install.
  *
- * @param name as people call it
+ * @param name the release's name in the output
  * @param home the unpacked distribution
- * @param memberClasses the class path of a member, with this release's agent
+ * @param memberClasses the class path of a member, including this release's agent
  */
 record InstalledRelease(String name, Path home, String memberClasses) {}

@@ -16,8 +16,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The last step of an upgrade: the cluster's feature level is raised, and coordinators of the old
- * release are refused from then on, without harm to anybody.
+ * The last step of an upgrade: raises the cluster's feature level, and checks that coordinators of
+ * the old release are then rejected without affecting the members.
  */
 final class LevelRaiseStep {
   private final LocalCluster cluster;
@@ -36,7 +36,7 @@ final class LevelRaiseStep {
     this.promises = promises;
   }
 
-  /** Does it to a cluster whose coordinators all run this version. */
+  /** Runs the step on a cluster whose coordinators all run the current version. */
   static void run(
       TrialCluster stage, InstalledRelease old, InstalledRelease today, GuaranteeReport promises)
       throws InterruptedException {
@@ -51,7 +51,7 @@ final class LevelRaiseStep {
   private void raise() throws InterruptedException {
     JsonObject before = status();
     promises.judge(
-        "status says that the level can be raised",
+        "status reports that the feature level can be raised",
         before.has("possible_level") ? List.of() : List.of(before.toString()));
     var unused = command("cluster raise-level --reason upgraded");
     int level = status().get("featureLevel").getAsInt();
@@ -73,15 +73,15 @@ final class LevelRaiseStep {
     var unused = cluster.terminate(node);
     cluster.install(node, old.home());
     cluster.start(node);
-    Await.until(id + " to end by itself", TrialCluster.PATIENCE, () -> !cluster.isRunning(node));
+    Await.until(id + " to exit by itself", TrialCluster.PATIENCE, () -> !cluster.isRunning(node));
     int status = cluster.status(node).orElseThrow();
     promises.judge(
-        "%s of %s refuses to run on data of that level".formatted(id, old.name()),
-        status == 0 ? List.of("it ended with status 0") : List.of());
+        "%s with %s refuses to run on data of the new level".formatted(id, old.name()),
+        status == 0 ? List.of("it exited with status 0") : List.of());
     promises.say(LogFiles.lastLine(cluster.log(node)));
     try (RetryingAdminClient commands = new RetryingAdminClient(cluster.endpoints())) {
       long revision = commands.change(TrialCluster.GROUP, 20_000);
-      promises.say("the others go on: revision " + revision);
+      promises.say("the other coordinators keep serving: revision " + revision);
     }
     cluster.install(node, today.home());
     cluster.start(node);
@@ -100,25 +100,26 @@ final class LevelRaiseStep {
             .setRaftAddress(cluster.raftAddress(stranger))
             .build();
     try (RetryingAdminClient commands = new RetryingAdminClient(cluster.endpoints())) {
-      // It is refused for another reason until it can be asked what it knows.
+      // Until the new coordinator can report its feature level, it is rejected for another reason.
       String refusal =
           Await.value(
-              cluster.id(stranger) + " to be refused for its level",
+              cluster.id(stranger) + " to be rejected because of its feature level",
               TrialCluster.PATIENCE,
               () -> refusal(commands, request).filter(words -> words.contains("level")));
-      promises.judge("a new coordinator of " + old.name() + " is not taken in", List.of());
+      promises.judge("a new coordinator that runs " + old.name() + " is rejected", List.of());
       promises.say(refusal);
     } finally {
       cluster.kill9(stranger);
     }
   }
 
-  /** Why it is not added. */
+  /** Tries to add the coordinator, and returns the reason for the rejection. */
   private static Optional<String> refusal(
       RetryingAdminClient commands, AddCoordinatorRequest request) {
     try {
       var unused = commands.client().once(stub -> stub.addCoordinator(request));
-      throw new IllegalStateException(request.getId() + " was added");
+      throw new IllegalStateException(
+          request.getId() + " was added, but should have been rejected");
     } catch (CommandFailure refused) {
       return Optional.of(String.join(" ", refused.lines()));
     }

@@ -11,8 +11,8 @@ import java.util.List;
 
 /**
  * Moves the lease between an old and a new agent in a cluster at the latest feature level, with
- * {@code switchover} and {@code drain} of both the old and the new command. Each command must wait
- * for the handover. A new agent must get a release request, and an old agent must not.
+ * {@code switchover} and {@code drain} of both the old and the new CLI. Each command must wait for
+ * the handover. A new agent must get a release request, and an old agent must not.
  */
 final class MixedHandovers {
   private static final String RELEASE_REQUESTED = "LEASE_RELEASE_REQUESTED";
@@ -77,7 +77,7 @@ final class MixedHandovers {
         silent.add(query + " printed nothing");
       }
     }
-    promises.judge("the command of " + command.name() + " shows the cluster afterwards", silent);
+    promises.judge("the CLI of " + command.name() + " shows the cluster afterwards", silent);
   }
 
   private void switchoverTo(TrialMember target) throws InterruptedException {

@@ -19,8 +19,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A data directory that an old coordinator wrote, with groups, members, drains, pauses and a
- * history, is opened by a new one, and then by the old one again: the verbs answer what they did.
+ * Tests the compatibility of the data directory. An old coordinator writes groups, members, drains,
+ * pauses and history. A new coordinator then opens the directory, and finally the old one again.
+ * The CLI must return the same results each time.
  */
 final class OldDataDirectory {
   private static final String GROUPS =
@@ -54,7 +55,7 @@ final class OldDataDirectory {
 
   private static final int SLOTS = 9;
 
-  /** As one types them, in this order. */
+  /** The subcommands that change the state, in the order in which they run. */
   private static final List<String> ORDERS =
       List.of(
           "switchover orders --to orders-2 --reason exercise",
@@ -86,7 +87,7 @@ final class OldDataDirectory {
     this.register = register;
   }
 
-  /** Tries it; takes a minute. */
+  /** Runs the test, which takes about a minute. */
   static void run(InstalledRelease old, InstalledRelease today, GuaranteeReport promises)
       throws InterruptedException {
     int broken = promises.broken();
@@ -114,13 +115,14 @@ final class OldDataDirectory {
     CliResponses before = ask(old);
     restart(today);
     promises.judge(
-        "%s opens the data of %s whole: its verbs get the answers they got before"
+        "%s opens the data of %s without loss: the old CLI returns the same results as before"
             .formatted(today.name(), old.name()),
         before.missingIn(ask(old)));
-    promises.judge("so do those of " + today.name(), before.missingIn(ask(today)));
+    promises.judge(
+        "the CLI of " + today.name() + " returns the same results", before.missingIn(ask(today)));
     restart(old);
     promises.judge(
-        "%s opens the data that %s has opened".formatted(old.name(), today.name()),
+        "%s opens the data again after %s has opened it".formatted(old.name(), today.name()),
         before.missingIn(ask(old)));
   }
 
@@ -139,7 +141,7 @@ final class OldDataDirectory {
     var unused = CliResponses.run(old.home(), cluster.apiAddress(0), verb);
   }
 
-  // ------------------------------------------------------------------ what is in it
+  // ------------------------------------------------------------------ test data
 
   private void fill(List<AgentProcess> members) throws InterruptedException {
     Path groups = cluster.directory().resolve("groups.yaml");
@@ -169,9 +171,12 @@ final class OldDataDirectory {
     awaitLeases();
   }
 
-  /** Nothing happens by itself once each slot's holder has started. */
+  /**
+   * Blocks until the holder of each slot has started. After that, the state does not change by
+   * itself.
+   */
   private void awaitLeases() throws InterruptedException {
-    Await.until("a holder of each slot", TrialCluster.PATIENCE, () -> started() == SLOTS);
+    Await.until("each slot to have a holder", TrialCluster.PATIENCE, () -> started() == SLOTS);
   }
 
   private long started() {

@@ -33,22 +33,28 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * Three coordinators and three members of an old release become a new one's under load, one process
- * at a time; two coordinators go back in between, to the data that the new release wrote.
+ * Upgrades three coordinators and three members from an old release under load, one process at a
+ * time. In between, two coordinators are downgraded, and must run on the data that the new release
+ * wrote.
  */
 final class RollingUpgrade {
   private static final ClusterSetup SETTING =
       new ClusterSetup(Optional.of(Duration.ofSeconds(5)), GroupSpec.getDefaultInstance(), 3, true);
 
-  /** A tenth of the TTL; a switchover takes a hundredth. Judged where the machine is quiet. */
+  /**
+   * A tenth of the TTL, while a switchover takes about a hundredth. The bound is only checked if
+   * the machine is quiet.
+   */
   private static final double LONGEST_HANDOVER_MILLIS = 500;
 
-  /** Each release has to read the other's snapshots, and to install them. */
+  /**
+   * Forces frequent snapshots, so that each release has to read and install the other's snapshots.
+   */
   private static final String[] OFTEN_SNAPSHOTS = {
     "--advanced.snapshot-entries=200", "--advanced.kept-entries=100", "--advanced.segment-size=64KB"
   };
 
-  /** Whose lease was waited for. */
+  /** The causes that show that a lease ended by a timeout instead of a graceful handover. */
   private static final Set<Cause> BY_TIME =
       Set.of(Cause.CAUSE_SESSION_EXPIRED, Cause.CAUSE_FORCED, Cause.CAUSE_DISCONNECTED);
 
@@ -76,7 +82,7 @@ final class RollingUpgrade {
     this.canary = canary;
   }
 
-  /** Does it; takes some minutes. */
+  /** Runs the upgrade, which takes several minutes. */
   static void run(InstalledRelease old, InstalledRelease today, GuaranteeReport promises)
       throws InterruptedException {
     int broken = promises.broken();
@@ -86,7 +92,7 @@ final class RollingUpgrade {
       try {
         new RollingUpgrade(old, today, promises, stage, canary).run();
       } catch (RuntimeException inVain) {
-        promises.judge("the upgrade comes to its end", List.of(String.valueOf(inVain)));
+        promises.judge("the upgrade completes", List.of(String.valueOf(inVain)));
       }
       if (promises.broken() > broken) {
         stage.keepFiles();
@@ -101,7 +107,7 @@ final class RollingUpgrade {
     try (ledger) {
       // The first handover is timed, and must not compete with the start of these clients.
       Await.until("the ledger's clients to warm up", TrialCluster.PATIENCE, ledger::isWarm);
-      // Agents and coordinators may come in any order: one agent is the first of all.
+      // Agents and coordinators may be upgraded in any order, so one agent goes first.
       String first = stage.active().id();
       replaceMember(first, today);
       replaceCoordinators(List.of(0, 1, 2), today);
@@ -116,7 +122,7 @@ final class RollingUpgrade {
     judgeWhatIsLeft(ledger);
     judgeStates();
     String downgraded = stage.standbys().get(0).id();
-    promises.say(downgraded + " goes back to the agent of " + old.name());
+    promises.say(downgraded + " is downgraded to the agent of " + old.name());
     replaceMember(downgraded, old);
     LevelRaiseStep.run(stage, old, today, promises);
     MixedHandovers.run(stage, downgraded, old, today, promises);
@@ -131,7 +137,7 @@ final class RollingUpgrade {
       replace(node, release);
     }
     promises.judge(
-        "%s were replaced by %s one by one, and no role changed"
+        "%s were restarted with %s one at a time, and no role changed"
             .formatted(names(nodes), release.name()),
         members.disturbed());
   }
@@ -140,7 +146,10 @@ final class RollingUpgrade {
     return nodes.stream().map(stage.cluster()::id).collect(Collectors.joining(", "));
   }
 
-  /** Returns when it has applied what the cluster had when it served again. */
+  /**
+   * Restarts a coordinator with the given release, and blocks until it has caught up with the
+   * cluster.
+   */
   private void replace(int node, InstalledRelease release) throws InterruptedException {
     LocalCluster cluster = stage.cluster();
     var unused = cluster.terminate(node);
@@ -171,12 +180,12 @@ final class RollingUpgrade {
       broken.addAll(handover.broken());
       boolean quiet = canary.worstMillis() < TrialEvaluation.QUIET_MILLIS;
       if (quiet && handover.millis() > LONGEST_HANDOVER_MILLIS) {
-        broken.add("that took longer than a switchover");
+        broken.add("the handover took longer than a switchover should");
       }
       how =
           String.format(
               Locale.ROOT,
-              "the active, was replaced with one handover after %.0f ms, %s",
+              "the active member, was replaced with one handover after %.0f ms, %s",
               handover.millis(),
               handover.note());
     } else {
@@ -196,10 +205,10 @@ final class RollingUpgrade {
 
   private static void awaitEnd(TrialMember member) throws InterruptedException {
     Await.until(
-        member.id() + " to end", TrialCluster.PATIENCE, () -> !member.process().isRunning());
+        member.id() + " to exit", TrialCluster.PATIENCE, () -> !member.process().isRunning());
   }
 
-  // ------------------------------------------------------------------ afterwards
+  // ------------------------------------------------------------------ final checks
 
   private void judgeWhatIsLeft(WriteLedger ledger) {
     Map<String, List<Long>> acknowledged = ledger.acknowledged();
@@ -210,11 +219,11 @@ final class RollingUpgrade {
       lost.addAll(WriteLedger.lost(acknowledged, history, commands.groups()));
     }
     promises.judge(
-        "%d acknowledged changes are in history, and the last ones in the present state"
+        "%d acknowledged changes are in the history, and the last ones are in the current state"
             .formatted(acknowledged.values().stream().mapToInt(List::size).sum()),
         lost);
     promises.judge(
-        "no lease was waited for",
+        "no lease ended by a timeout",
         history.stream()
             .filter(e -> e.getGroup().equals(TrialCluster.GROUP) && BY_TIME.contains(e.getCause()))
             .map(e -> "revision " + e.getRevision() + ": " + e.getText())
@@ -237,10 +246,10 @@ final class RollingUpgrade {
     }
   }
 
-  /** What an old coordinator makes of the log is what a new one makes of it. */
+  /** Checks that old and new coordinators compute the same state from the same log. */
   private void judgeStates() throws InterruptedException {
     replace(0, old);
-    // While sessions live there are always new entries.
+    // Stop the members, because the log keeps growing while there are sessions.
     for (TrialMember member : stage.members()) {
       close(member);
       awaitEnd(member);
@@ -248,7 +257,7 @@ final class RollingUpgrade {
     List<GetStatusResponse> states =
         ReplicaComparator.atOneEntry(stage.cluster(), List.of(0, 1, 2), TrialCluster.PATIENCE);
     promises.judge(
-        "coordinators of both have the same state after the same entries",
+        "coordinators of both releases have the same state after the same entries",
         ReplicaComparator.areEqual(states) ? List.of() : List.of(ReplicaComparator.words(states)));
     replace(0, today);
     stage.settle();

@@ -3,15 +3,19 @@ package io.baton.jepsen.trials.upgrade;
 import io.baton.jepsen.trials.GuaranteeReport;
 import java.nio.file.Path;
 
-/** What {@code scripts/compat upgrade} runs: a cluster of an old release becomes a new one's. */
+/**
+ * The entry point of {@code scripts/compat upgrade}, which upgrades a cluster from an old release
+ * to a new one.
+ */
 public final class UpgradeMain {
   private static final int USAGE = 2;
 
   private UpgradeMain() {}
 
   /**
-   * Takes name, distribution and members' class path of the old release, then of the new one. Exits
-   * 0 if every promise was kept, else 1.
+   * Runs the upgrade tests. The arguments are the name, the distribution and the members' class
+   * path of the old release, followed by those of the new release. Exits with 0 if all guarantees
+   * held, and with 1 if not.
    */
   public static void main(String[] args) throws InterruptedException {
     if (args.length != 6) {
