@@ -10,13 +10,16 @@ import java.util.Collections;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** What the services have in common: a member that says when it is active. */
+/** The code that all test services share: a group member that prints its role changes. */
 final class Member {
   private static final Pattern JAR = Pattern.compile("([^/!]+\\.jar)!/META-INF/MANIFEST\\.MF$");
 
   private Member() {}
 
-  /** Runs for as long as the process; the arguments are the endpoints, the group and the member. */
+  /**
+   * Joins the group and runs until the process exits. The arguments are the endpoints, the group
+   * and the member id.
+   */
   static void run(String... args) throws IOException, InterruptedException {
     printJars();
     Agent agent =

@@ -4,13 +4,13 @@ import io.baton.agent.Lease;
 import io.baton.agent.RoleListener;
 import io.baton.agent.runtime.AgentRuntime;
 import io.baton.cli.Main;
-import io.baton.cli.output.ProcessStreams;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.CountDownLatch;
 
 /**
- * Members that tell each change of their roles, and a client that makes one group after another.
+ * Generates load: it runs members that print every role change, and a client that creates one group
+ * after another.
  */
 public final class Load {
   private static final int GROUPS = 20;
@@ -19,7 +19,10 @@ public final class Load {
 
   private Load() {}
 
-  /** Writes until there is the file that the argument names. Its members stay. */
+  /**
+   * Creates groups until the file that the first argument names exists. The members keep running
+   * afterwards.
+   */
   public static void main(String[] arguments) throws InterruptedException {
     CountDownLatch active = new CountDownLatch(GROUPS);
     for (int number = 0; number < GROUPS; number++) {

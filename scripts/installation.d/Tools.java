@@ -4,7 +4,10 @@ import io.baton.operator.Operator;
 import io.baton.testkit.TestCluster;
 import java.time.Duration;
 
-/** Has the operators' client look at the test kit's cluster: each brings a gRPC of its own. */
+/**
+ * Queries the test kit's cluster with the operator client. Each of the two libraries brings its own
+ * copy of gRPC.
+ */
 public final class Tools {
   private Tools() {}
 

@@ -1,7 +1,8 @@
 import io.baton.agent.Agent;
 
 /**
- * Members that do nothing. The arguments: endpoints, a group, then an id and an HTTP address each.
+ * Runs idle members. The arguments are the endpoints and the group, followed by an id and an HTTP
+ * address for each member.
  */
 public class Members {
   public static void main(String[] args) throws InterruptedException {

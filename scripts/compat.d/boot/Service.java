@@ -5,7 +5,7 @@ import org.springframework.boot.SpringApplication;
 import org.springframework.boot.autoconfigure.SpringBootApplication;
 import org.springframework.context.annotation.Bean;
 
-/** A Spring Boot application, started from its one jar. */
+/** A Spring Boot application that is started from its executable jar. */
 @SpringBootApplication
 public class Service {
   public static void main(String[] args) {

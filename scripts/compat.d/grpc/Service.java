@@ -11,7 +11,7 @@ import io.grpc.protobuf.services.HealthStatusManager;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 
-/** Serves and calls with a gRPC of its own. */
+/** A service that runs a server and a client with its own version of gRPC. */
 public final class Service {
   private Service() {}
 
@@ -26,7 +26,7 @@ public final class Service {
     HealthCheckRequest whole = HealthCheckRequest.getDefaultInstance();
     ServingStatus status = HealthGrpc.newBlockingStub(channel).check(whole).getStatus();
     if (status != ServingStatus.SERVING) {
-      throw new IllegalStateException("the service's own gRPC says " + status);
+      throw new IllegalStateException("the service's own gRPC health check returned " + status);
     }
     Member.run(args);
   }

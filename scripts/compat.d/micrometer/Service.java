@@ -12,7 +12,8 @@ import java.net.URLConnection;
 import java.nio.charset.StandardCharsets;
 
 /**
- * A service with a Micrometer of its own, which serves for its registry and for the agent's page.
+ * A service with its own version of Micrometer, which backs both the service's registry and the
+ * agent's {@code /metrics} endpoint.
  */
 public final class Service {
   private Service() {}
@@ -22,7 +23,7 @@ public final class Service {
     try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
       http = "127.0.0.1:" + free.getLocalPort();
     }
-    // It never says that it is ready, so it takes no lease from the member.
+    // This agent never reports that it is ready, so it does not compete for the lease.
     try (Agent agent =
             Agent.builder()
                 .endpoints(args[0])
@@ -43,7 +44,10 @@ public final class Service {
     Member.run(args);
   }
 
-  /** Unasked, this client says that it takes HTML, and gets what browsers get. */
+  /**
+   * Requests the metrics in the OpenMetrics format. By default {@code URLConnection} accepts HTML,
+   * and would get the format for browsers.
+   */
   private static InputStream metricsAt(String http) throws IOException {
     URLConnection page = URI.create("http://" + http + "/metrics").toURL().openConnection();
     page.setRequestProperty("Accept", "application/openmetrics-text");

@@ -32,7 +32,7 @@ final class EpochGateTest {
                 gate.run(
                     17,
                     () -> {
-                      throw new AssertionError("it was let in");
+                      throw new AssertionError("the gate admitted a superseded epoch");
                     }));
     assertThat(gate.run(23, () -> "shut")).isEqualTo("shut");
   }
@@ -78,7 +78,7 @@ final class EpochGateTest {
 
     assertThatExceptionOfType(UncheckedIOException.class)
         .isThrownBy(() -> EpochGate.inFile("valve", file))
-        .withMessageContaining("epoch: 'hello' is no epoch");
+        .withMessageContaining("epoch: 'hello' is not a valid epoch");
   }
 
   @Test

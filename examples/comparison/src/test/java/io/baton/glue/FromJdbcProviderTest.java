@@ -25,7 +25,10 @@ import org.springframework.core.env.MapPropertySource;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 
-/** Two instances of a service do the same before and after its one bean is changed. */
+/**
+ * Verifies that two instances of a service behave the same before and after ShedLock's JDBC {@code
+ * LockProvider} bean is replaced with Baton's.
+ */
 @ExtendWith(BatonExtension.class)
 final class FromJdbcProviderTest {
   private final DataSource database =

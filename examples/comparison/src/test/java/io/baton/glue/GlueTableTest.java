@@ -8,7 +8,10 @@ import java.nio.file.Path;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The manual's table says what these programs have. */
+/**
+ * Verifies that the comparison table in the Spring guide has the actual line counts of these
+ * programs.
+ */
 final class GlueTableTest {
   @ParameterizedTest
   @ValueSource(strings = {"WithBaton", "WithShedLock", "WithCurator", "WithSpringIntegration"})

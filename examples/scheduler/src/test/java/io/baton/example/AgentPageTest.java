@@ -17,13 +17,15 @@ import javax.tools.ToolProvider;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What docs/guides/java.md shows to people who embed the agent compiles as it stands there. */
+/**
+ * Verifies that the Java examples in {@code docs/guides/java.md} compile exactly as they are shown.
+ */
 class AgentPageTest {
   // Tests run in the module's directory.
   private static final Path PAGE = Path.of("../../docs/guides/java.md");
   private static final Pattern JAVA = Pattern.compile("```java\n(.*?)```", Pattern.DOTALL);
 
-  /** What the pieces of a service stand in. */
+  /** The class template into which a code snippet is inserted for compilation. */
   private static final String AROUND =
       """
       import io.baton.agent.*;
@@ -52,7 +54,7 @@ class AgentPageTest {
     assertCompiles("Piece", AROUND.formatted(shown("agent.runIfActive(")));
   }
 
-  /** The only block with these words. */
+  /** Returns the page's only Java code block that contains the given text. */
   private static String shown(String words) throws IOException {
     return JAVA.matcher(Files.readString(PAGE))
         .results()
@@ -60,9 +62,9 @@ class AgentPageTest {
         .filter(block -> block.contains(words))
         .reduce(
             (one, another) -> {
-              throw new AssertionError("two blocks with " + words);
+              throw new AssertionError("more than one code block contains " + words);
             })
-        .orElseThrow(() -> new AssertionError("no block with " + words));
+        .orElseThrow(() -> new AssertionError("no code block contains " + words));
   }
 
   private void assertCompiles(String name, String source) {

@@ -92,7 +92,7 @@ class InjectedFaultsTest {
 
     @Override
     public void position(long position) {
-      throw new UnsupportedOperationException("a copy has none");
+      throw new UnsupportedOperationException("the copy does not report a position");
     }
   }
 }

@@ -25,12 +25,15 @@ final class ManualLease implements Lease {
     held = false;
   }
 
-  /** From now on no coordinator confirms it, and the group's policy is to work on. */
+  /**
+   * Simulates a lease that no coordinator confirms any more, in a group whose policy lets the
+   * member continue working.
+   */
   void loseConfirmation() {
     confirmed = false;
   }
 
-  /** From now on a look at it fails in a way that nobody expects. */
+  /** Makes every later check of the lease throw an unexpected exception. */
   void breakLooks() {
     broken = true;
   }
@@ -67,7 +70,7 @@ final class ManualLease implements Lease {
   @Override
   public boolean isHeld() {
     if (broken) {
-      throw new IllegalStateException("a bug");
+      throw new IllegalStateException("injected failure");
     }
     return held;
   }

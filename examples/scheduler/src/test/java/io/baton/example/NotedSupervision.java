@@ -3,7 +3,7 @@ package io.baton.example;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** Counts what it is told. */
+/** A {@link LoopMonitor} that counts heartbeats and failures. */
 final class NotedSupervision implements LoopMonitor {
   private final AtomicLong moves = new AtomicLong();
   private final AtomicInteger failures = new AtomicInteger();

@@ -4,7 +4,7 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.UUID;
 
-/** An empty database of its own for each test, in memory. */
+/** Creates a separate, empty in-memory database for each test. */
 final class TestDatabase {
   private TestDatabase() {}
 

@@ -39,10 +39,10 @@ final class EpochFilterTest {
     assertThat(told)
         .containsExactly(
             "412 epoch 17 of scheduler was superseded by epoch 23",
-            "400 Baton-Epoch: 'soon' is no epoch",
-            "400 Baton-Epoch: '-1' is no epoch",
-            "428 Baton-Epoch has to name the epoch of scheduler",
-            "428 Baton-Epoch has to name the epoch of scheduler");
+            "400 Baton-Epoch: 'soon' is not a valid epoch",
+            "400 Baton-Epoch: '-1' is not a valid epoch",
+            "428 the Baton-Epoch header must contain the epoch of scheduler",
+            "428 the Baton-Epoch header must contain the epoch of scheduler");
   }
 
   @Test

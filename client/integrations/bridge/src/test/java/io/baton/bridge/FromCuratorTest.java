@@ -15,7 +15,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Against a real ZooKeeper. */
+/** Tests the migration from Curator's {@code LeaderLatch}, against a real ZooKeeper server. */
 final class FromCuratorTest extends MigrationTrial {
   private static final String PATH = "/reports/leader";
 

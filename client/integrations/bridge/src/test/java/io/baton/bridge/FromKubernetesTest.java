@@ -8,12 +8,12 @@ import io.fabric8.kubernetes.client.server.mock.EnableKubernetesMockClient;
 import java.time.Duration;
 import java.util.concurrent.Future;
 
-/** Against fabric8's own election, on its model of the API server. */
+/** Tests the migration from fabric8's leader election, against fabric8's mock API server. */
 @EnableKubernetesMockClient(crud = true, https = false)
 final class FromKubernetesTest extends MigrationTrial {
   private static final Duration TERM = Duration.ofSeconds(6);
 
-  /** Given by the extension. */
+  /** Injected by the mock server extension. */
   @SuppressWarnings("NullAway.Init")
   KubernetesClient client;
 

@@ -20,7 +20,10 @@ import org.junit.jupiter.api.Test;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 
-/** Against ShedLock's table, in H2. An old instance's run lasts until the instance is stopped. */
+/**
+ * Tests the migration from ShedLock's JDBC provider, with the lock table in H2. An old instance
+ * holds its lock until the instance is stopped.
+ */
 final class FromShedLockTest extends MigrationTrial {
   private static final String NAME = "Reports_send";
 

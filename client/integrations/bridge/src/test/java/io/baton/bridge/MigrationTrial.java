@@ -18,7 +18,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** Three old instances become bridged ones, and these plain ones, one at a time. */
+/**
+ * Base class for tests of a rolling migration. It replaces three instances that use the old
+ * election with bridged instances, and then those with instances that use only Baton, one at a
+ * time. No two instances may ever work at the same time.
+ */
 @ExtendWith(BatonExtension.class)
 @Timeout(180)
 abstract class MigrationTrial {
@@ -27,7 +31,10 @@ abstract class MigrationTrial {
   final Work work = new Work();
   private final CountDownLatch entered = new CountDownLatch(1);
 
-  /** One that uses the old election as its makers say, and tells {@link #work}. */
+  /**
+   * Starts an instance that uses only the old election, in the way that its library documents. The
+   * instance records its activity in {@link #work}.
+   */
   abstract AutoCloseable startOld(String id) throws Exception;
 
   abstract OldElection election(String id);
@@ -42,7 +49,7 @@ abstract class MigrationTrial {
         instances.put("old-" + i, startOld("old-" + i));
         work.awaitAtWork(id -> true);
       }
-      // The first is the oldest, and mostly at work: the last standby goes before it.
+      // Instance 1 started first, so it is usually the leader. Replace a standby first.
       for (int i : new int[] {3, 1, 2}) {
         String id = "bridged-" + i;
         requireNonNull(instances.remove("old-" + i)).close();
@@ -70,7 +77,10 @@ abstract class MigrationTrial {
     assertThat(work.overlaps()).isEmpty();
   }
 
-  /** The first bridge contends while an old instance is at work. */
+  /**
+   * Wraps an election so that the test can wait until a bridge has entered it. This ensures that
+   * the first bridge competes while an old instance is still working.
+   */
   private OldElection noted(OldElection election) {
     return () -> {
       OldElection.Candidacy candidacy = election.enter();

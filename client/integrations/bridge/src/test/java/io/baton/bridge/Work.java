@@ -9,7 +9,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 
-/** What only one instance may do at a time; notes where two did. Thread-safe. */
+/** Models work that only one instance may do at a time, and records every overlap. Thread-safe. */
 final class Work {
   static final Duration PATIENCE = Duration.ofSeconds(60);
 
@@ -35,7 +35,10 @@ final class Work {
     return List.copyOf(atWork);
   }
 
-  /** Returns the one that is. */
+  /**
+   * Waits until an instance that matches the predicate is working, and returns the first working
+   * instance.
+   */
   String awaitAtWork(Predicate<String> wanted) {
     return await()
         .atMost(PATIENCE)

@@ -32,7 +32,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** Heartbeats are as db-scheduler has them: by these a node is dead after half an hour. */
+/**
+ * Tests how db-scheduler recovers jobs with Baton's locks. The heartbeat settings are
+ * db-scheduler's defaults, with which it would take half an hour to detect a dead node.
+ */
 @ExtendWith(BatonExtension.class)
 @Tag("long")
 final class BatonSchedulerTest {
@@ -85,7 +88,7 @@ final class BatonSchedulerTest {
             .onDeadExecution(
                 (execution, operations) -> {
                   if (failuresToCome.getAndDecrement() > 0) {
-                    throw new IllegalStateException("made up");
+                    throw new IllegalStateException("injected failure");
                   }
                   operations.reschedule(execution, Instant.now());
                 })
@@ -116,7 +119,10 @@ final class BatonSchedulerTest {
     return by.getScheduledExecution(JOB).orElseThrow().getPickedBy();
   }
 
-  /** Counts how often b finds that a lives. */
+  /**
+   * Wraps the locks to count how often the member fails to acquire another node's lock, which means
+   * that it found that node alive. Calls block if the test simulates unreachable coordinators.
+   */
   private Locks counted(String member, Locks locks) {
     return (Locks)
         Proxy.newProxyInstance(

@@ -131,7 +131,8 @@ class ActiveResolverTest {
       CountDownLatch routedAway = new CountDownLatch(1);
       channel.notifyWhenStateChanged(ConnectivityState.READY, routedAway::countDown);
       routedAway.await();
-      assertThatThrownBy(() -> stub.check(request)).hasMessageContaining("nobody is active");
+      assertThatThrownBy(() -> stub.check(request))
+          .hasMessageContaining("no member is active in group orders");
       health.setStatus("", ServingStatus.NOT_SERVING);
       assertThat(running.next().getStatus()).isEqualTo(ServingStatus.NOT_SERVING);
 
@@ -149,7 +150,9 @@ class ActiveResolverTest {
   void whoAdvertisesNoAddressIsNamed() {
     start(0);
     change(active(0, "", true));
-    assertThat(last().getStatus().getDescription()).contains("m is active").contains("no address");
+    assertThat(last().getStatus().getDescription())
+        .contains("active member m ")
+        .contains("does not advertise an address");
   }
 
   @Test
@@ -178,7 +181,7 @@ class ActiveResolverTest {
         .hasMessageContaining("baton:///GROUP");
   }
 
-  /** Gives a real channel a resolver whose group this test controls. */
+  /** Provides a real channel with a resolver whose group updates come from this test. */
   private final class TestProvider extends NameResolverProvider {
     @Override
     public NameResolver newNameResolver(URI target, NameResolver.Args args) {

@@ -20,7 +20,10 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** A service that takes calls from the newest epoch only; here it is gRPC's own health service. */
+/**
+ * Tests the interceptors with a service that accepts calls only from the newest epoch. The service
+ * is gRPC's standard health service.
+ */
 final class EpochsTest {
   private final AtomicReference<OptionalLong> epoch = new AtomicReference<>(OptionalLong.empty());
   private Server server;

@@ -110,7 +110,10 @@ final class BatonLockProviderTest {
     held.close();
   }
 
-  /** As it is when its agent's deadline has passed, and the cluster's has not. */
+  /**
+   * Wraps a lock so that it cannot be extended, as happens when the agent's deadline has passed but
+   * the cluster still considers the lock held.
+   */
   private static HeldLock doubted(HeldLock held) {
     return stub(
         HeldLock.class,

@@ -22,14 +22,14 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Against a server that keeps objects as the API of Kubernetes does. */
+/** Tests the routes against a mock server that stores objects as the Kubernetes API does. */
 @EnableKubernetesMockClient(crud = true)
 @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 @Tag("long")
 final class ActiveRouteTest {
   private static final String SPACE = "prod";
 
-  /** Given by the extension. */
+  /** Injected by the mock server extension. */
   @SuppressWarnings("NullAway.Init")
   KubernetesClient client;
 

@@ -33,13 +33,16 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The manifests that are shipped say nothing that the API doesn't know. */
+/**
+ * Verifies that the shipped manifests are consistent, and use only fields that the Kubernetes API
+ * defines.
+ */
 @EnableKubernetesMockClient(crud = true)
 @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 final class ExamplesTest {
   private static final Path EXAMPLES = Path.of("../../../deploy/src/main/dist/examples");
 
-  /** Given by the extension. */
+  /** Injected by the mock server extension. */
   @SuppressWarnings("NullAway.Init")
   KubernetesClient client;
 
@@ -77,7 +80,7 @@ final class ExamplesTest {
         .hasSize(1);
   }
 
-  /** The schema knows fields, and not that a name in one place has to be one from another. */
+  /** Checks the references between objects, which the schema does not validate. */
   @Test
   void thePartsOfTheCoordinatorsFitTogether() throws IOException {
     List<HasMetadata> objects = load("kubernetes-coordinators.yaml");
@@ -119,7 +122,10 @@ final class ExamplesTest {
     return found.get(0);
   }
 
-  /** What a class of the API has no field for, it keeps apart. */
+  /**
+   * Asserts recursively that an object has no unknown fields. The model classes collect such fields
+   * in {@code additionalProperties}.
+   */
   private static void requireKnown(Object part, String where) throws Exception {
     if (part instanceof Collection<?> all) {
       for (Object each : all) {

@@ -35,7 +35,7 @@ final class ConnectionRouterTest {
     assertThat(seen).containsExactly("x to a");
 
     destination.changed(Optional.of(SECOND));
-    assertThat(seen).containsExactly("x to a", "x cut", "y to b");
+    assertThat(seen).containsExactly("x to a", "x disconnected", "y to b");
   }
 
   @Test
@@ -57,7 +57,7 @@ final class ConnectionRouterTest {
 
     destination.changed(Optional.of(target("a", 42)));
 
-    assertThat(seen).containsExactly("x to a", "x cut");
+    assertThat(seen).containsExactly("x to a", "x disconnected");
   }
 
   @Test
@@ -80,7 +80,7 @@ final class ConnectionRouterTest {
 
       @Override
       public void cut() {
-        seen.add(name + " cut");
+        seen.add(name + " disconnected");
       }
     };
   }

@@ -67,8 +67,8 @@ final class MultiCoordinatorWatchTest {
     watches.get(1).problem = Optional.empty();
     assertThat(news.problem()).isEmpty();
 
-    watches.get(1).problem = Optional.of("there is no group jobs");
-    assertThat(news.problem()).contains("there is no group jobs");
+    watches.get(1).problem = Optional.of("group jobs does not exist");
+    assertThat(news.problem()).contains("group jobs does not exist");
   }
 
   @Test

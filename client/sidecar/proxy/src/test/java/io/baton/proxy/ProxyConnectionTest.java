@@ -25,7 +25,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** A client that has sent its request, and handovers at the worst moments. */
+/** Tests handovers that race with a connection whose client has already sent its request. */
 @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 final class ProxyConnectionTest {
   private static final Duration PATIENCE = Duration.ofSeconds(30);
@@ -95,7 +95,7 @@ final class ProxyConnectionTest {
 
     try (Socket led = next.accept()) {
       assertThat(led.getInputStream().read()).isEqualTo(REQUEST);
-      // The loop runs its timers in order, so the retry has had its turn.
+      // The event loop runs its timers in order, so the retry has run before this task.
       int connections = loop.schedule(port::connections, 200, TimeUnit.MILLISECONDS).get();
       assertThat(connections).isEqualTo(2);
     }
@@ -121,7 +121,8 @@ final class ProxyConnectionTest {
     former.accept().close();
     try (SocketChannel upload = SocketChannel.open(port.address());
         Socket frozen = former.accept()) {
-      // Until something has come through, a handover leads it to the next member instead.
+      // Relay one byte first. Until then, a handover would reroute the connection to the next
+      // member instead of closing it.
       upload.write(ByteBuffer.wrap(new byte[] {REQUEST}));
       assertThat(frozen.getInputStream().read()).isEqualTo(REQUEST);
       frozen.setReceiveBufferSize(1 << 16);

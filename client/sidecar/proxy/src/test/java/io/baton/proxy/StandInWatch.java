@@ -5,7 +5,7 @@ import io.baton.agent.watch.GroupWatch;
 import java.time.Duration;
 import java.util.Optional;
 
-/** A watch that says what a test has put into its fields. */
+/** A stub watch that returns the values that a test has assigned to its fields. */
 class StandInWatch implements GroupWatch {
   volatile GroupSnapshot latest = GroupSnapshot.unknown("jobs");
   Optional<String> problem = Optional.empty();

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Connections through a real port, to services that say who they are. */
+/** Tests connections through a real proxy port, to backends that respond with their names. */
 @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 final class TcpProxyTest {
   private static final Duration PATIENCE = Duration.ofSeconds(30);
@@ -63,7 +63,10 @@ final class TcpProxyTest {
     Objects.requireNonNull(group.get()).changed(watch.latest);
   }
 
-  /** Answers each connection, once it has heard all, with its name and what it heard. */
+  /**
+   * A backend that reads each request to its end, and responds with its name followed by the
+   * request.
+   */
   private record Service(ServerSocket socket, String name) implements AutoCloseable {
     static Service start(String name) throws IOException {
       Service service =

@@ -4,7 +4,7 @@ import java.util.function.BooleanSupplier;
 import org.springframework.boot.actuate.health.Health;
 import org.springframework.boot.actuate.health.HealthIndicator;
 
-/** What the shared tests need of this version of Boot. */
+/** Provides the shared tests with the parts that are specific to Spring Boot 3. */
 final class OwnVersion {
   static final String BEGINS = "3.5.";
 

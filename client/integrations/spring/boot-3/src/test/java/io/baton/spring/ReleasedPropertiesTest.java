@@ -12,13 +12,15 @@ import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
 /**
- * Every released Spring property keeps its name, type and default. Both starters share the
- * properties, so one of them runs this test. {@code scripts/record-release} writes the list.
+ * Verifies that every released Spring property keeps its name, type and default. Both starters
+ * share the properties, so only one of them runs this test. {@code scripts/record-release} writes
+ * the list of released properties.
  */
 class ReleasedPropertiesTest {
   private static final Path METADATA =
       Path.of("../core/target/classes/META-INF/spring-configuration-metadata.json");
-  private static final Path RELEASED = Path.of("../../../../proto/src/recorded/released/spring.txt");
+  private static final Path RELEASED =
+      Path.of("../../../../proto/src/recorded/released/spring.txt");
   private static final Path NOW = Path.of("target/released/spring.txt");
 
   @Test
@@ -38,7 +40,7 @@ class ReleasedPropertiesTest {
 
     assertThat(Files.readAllLines(RELEASED))
         .filteredOn(line -> !properties.contains(line.substring(line.indexOf(' ') + 1)))
-        .as("properties that were removed or changed since the release named first")
+        .as("released properties that were removed or changed (each line starts with the release)")
         .isEmpty();
   }
 }

@@ -4,7 +4,7 @@ import java.util.function.BooleanSupplier;
 import org.springframework.boot.health.contributor.Health;
 import org.springframework.boot.health.contributor.HealthIndicator;
 
-/** What the shared tests need of this version of Boot. */
+/** Provides the shared tests with the parts that are specific to Spring Boot 4. */
 final class OwnVersion {
   static final String BEGINS = "4.";
 

@@ -12,7 +12,10 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.springframework.context.ConfigurableApplicationContext;
 
-/** What the application says of the agent, and the agent of the application. */
+/**
+ * Tests that Actuator reports the agent's state, and that the agent follows the application's
+ * health.
+ */
 final class ActuatorTest {
   private final Instances instances = new Instances();
 

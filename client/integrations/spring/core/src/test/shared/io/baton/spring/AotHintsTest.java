@@ -12,7 +12,10 @@ import org.springframework.aot.hint.predicate.RuntimeHintsPredicates;
 import org.springframework.beans.BeanUtils;
 import org.springframework.context.annotation.ImportRuntimeHints;
 
-/** Ahead-of-time processing keeps what the starter reaches by reflection or through a proxy. */
+/**
+ * Verifies that ahead-of-time processing keeps the methods and interfaces that the starter uses
+ * through reflection or proxies.
+ */
 final class AotHintsTest {
   public static class Job {
     @OnActive

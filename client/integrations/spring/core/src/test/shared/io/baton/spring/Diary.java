@@ -6,7 +6,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 
-/** What the applications of a test did, in order. Thread-safe. */
+/** Records the events of a test's applications, in order. Thread-safe. */
 final class Diary {
   static final Duration PATIENCE = Duration.ofSeconds(30);
 

@@ -95,7 +95,7 @@ final class FencedApplications implements AutoCloseable {
             .toArray(String[]::new));
   }
 
-  /** Lets "b" take over while "a" still believes that its lease is valid, as after a long pause. */
+  /** Makes "b" take over while "a" still considers its lease valid, as after a long pause. */
   void supersede() {
     instances.cluster.freeze("a");
     instances.cluster.turn(Duration.ofSeconds(70));

@@ -34,7 +34,7 @@ import org.springframework.scheduling.annotation.Async;
 import org.springframework.scheduling.annotation.EnableAsync;
 import org.springframework.scheduling.annotation.Scheduled;
 
-/** Two applications, and the role going from one to the other. */
+/** Tests handovers of the active role between two applications. */
 final class HandoverTest {
   private final Instances instances = new Instances();
   private final Diary diary = new Diary();
@@ -63,7 +63,8 @@ final class HandoverTest {
       diary.add(member + " begins");
       mayEnd.await();
       lease.assertActive();
-      diary.add(member + (lease.isReleaseRequested() ? " ends after the order" : " ends"));
+      diary.add(
+          member + (lease.isReleaseRequested() ? " ends after the release request" : " ends"));
     }
 
     @OnlyWhileActive
@@ -108,7 +109,8 @@ final class HandoverTest {
     mayEnd.countDown();
 
     diary.awaitLine("b ends");
-    assertThat(diary.lines()).startsWith("a begins", "a ends after the order", "b begins");
+    assertThat(diary.lines())
+        .startsWith("a begins", "a ends after the release request", "b begins");
     assertThat(diary.lines()).containsOnlyOnce("a begins");
     assertThat(b.getBean(Reports.class).epoch()).isGreaterThan(first);
   }
@@ -128,7 +130,8 @@ final class HandoverTest {
 
     closed.join();
     diary.awaitLine("b ends");
-    assertThat(diary.lines()).startsWith("a begins", "a ends after the order", "b begins");
+    assertThat(diary.lines())
+        .startsWith("a begins", "a ends after the release request", "b begins");
   }
 
   @Test
@@ -169,7 +172,7 @@ final class HandoverTest {
     @OnPassive
     @Order(2)
     void fail() {
-      throw new IllegalStateException("made up");
+      throw new IllegalStateException("injected failure");
     }
 
     @OnPassive

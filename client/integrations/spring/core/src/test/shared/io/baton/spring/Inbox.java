@@ -16,7 +16,7 @@ import java.util.function.Predicate;
 
 /** Records what the listeners of all instances did with their messages. Thread-safe. */
 final class Inbox {
-  /** A message whose work was done. The epoch is 0 if the listener had no lease. */
+  /** A message that was processed. The epoch is 0 if the listener had no lease. */
   record Processed(String member, String message, long epoch, Thread thread) {}
 
   /** The service that listeners call. */
@@ -56,7 +56,7 @@ final class Inbox {
     }
   }
 
-  /** The messages that reached an error handler's last resort. */
+  /** The messages that an error handler gave up on. */
   final Queue<String> deadLetters = new ConcurrentLinkedQueue<>();
 
   /** The messages that the broker has counted as delivered more than once. */
@@ -67,7 +67,10 @@ final class Inbox {
   private final CompletableFuture<Boolean> released = new CompletableFuture<>();
   private volatile Predicate<String> work = message -> true;
 
-  /** Sets the work for each message. It returns whether it was done, or throws. */
+  /**
+   * Sets the handler for each message. The handler returns whether it processed the message, or
+   * throws.
+   */
   void onMessage(Predicate<String> newWork) {
     work = newWork;
   }

@@ -15,11 +15,14 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.support.GenericApplicationContext;
 import org.springframework.scheduling.annotation.EnableScheduling;
 
-/** Applications that are members of one group of a cluster. */
+/** Starts a test cluster, and Spring applications that join one group in it. */
 final class Instances implements AutoCloseable {
   static final String GROUP = "reports";
 
-  /** Longer than the group's TTL of a minute, and shorter than its demote deadline. */
+  /**
+   * A job duration that is longer than the group's TTL of one minute, but shorter than its demote
+   * deadline.
+   */
   static final Duration LONG_JOB = Duration.ofSeconds(90);
 
   private static final Duration PROMOTE = Duration.ofSeconds(30);
@@ -28,7 +31,10 @@ final class Instances implements AutoCloseable {
   final TestCluster cluster = TestCluster.start();
   private final List<ConfigurableApplicationContext> running = new ArrayList<>();
 
-  /** A test that needs a database declares its own beans. */
+  /**
+   * The application under test. Database auto-configuration is off, so a test that needs a database
+   * declares its own beans.
+   */
   @EnableAutoConfiguration(
       excludeName = {
         "org.springframework.boot.autoconfigure.jdbc.DataSourceAutoConfiguration",

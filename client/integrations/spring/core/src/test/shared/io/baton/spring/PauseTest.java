@@ -21,7 +21,10 @@ import org.springframework.jms.support.converter.MessageConverter;
 import org.springframework.jms.support.destination.DestinationResolver;
 import org.springframework.scheduling.annotation.Scheduled;
 
-/** What pauses with the role without an annotation of ours. */
+/**
+ * Tests listeners and methods that run only while the instance is active, mainly those that are
+ * selected by the {@code baton.while-active} properties.
+ */
 final class PauseTest {
   private final Instances instances = new Instances();
   private final Diary diary = new Diary();
@@ -31,7 +34,7 @@ final class PauseTest {
     instances.close();
   }
 
-  /** A container without a broker. */
+  /** A listener container that records its starts and stops, and needs no broker. */
   public static final class Consuming implements MessageListenerContainer {
     private final String member;
     private final Diary diary;

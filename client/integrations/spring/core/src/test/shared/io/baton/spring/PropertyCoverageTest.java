@@ -16,7 +16,10 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.context.properties.bind.DataObjectPropertyName;
 
-/** The properties, the agent's settings and the manual's table agree. */
+/**
+ * Verifies that the Spring properties cover the agent's settings, and that the manual lists them
+ * all.
+ */
 final class PropertyCoverageTest {
   /** The builder methods that take code, or that the starter manages itself. */
   private static final Set<String> WITHOUT_PROPERTY =

@@ -17,7 +17,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 
-/** A job that ignores interrupts, as JDBC does, keeps its lease or lock beyond every timeout. */
+/**
+ * Verifies that a job that ignores interrupts, as JDBC does, keeps its lease or lock after all
+ * shutdown timeouts have elapsed.
+ */
 final class ShutdownTest {
   private final Instances instances = new Instances();
   private final Diary diary = new Diary();

@@ -18,7 +18,10 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Import;
 import org.springframework.test.context.TestPropertySource;
 
-/** The ways to run an application in a test suite. Spring caches all of these contexts at once. */
+/**
+ * Tests the supported ways to run an application in a test suite. Spring keeps all of these
+ * contexts cached at the same time.
+ */
 final class SpringBootTestSupportTest {
   static class Reports {
     private final AtomicInteger promotions = new AtomicInteger();
@@ -56,7 +59,10 @@ final class SpringBootTestSupportTest {
     }
   }
 
-  /** The properties are production's: the directory cannot be created, and nobody listens. */
+  /**
+   * Runs with production-like properties that cannot work in a test: the state directory cannot be
+   * created, and no coordinator listens at the endpoint.
+   */
   @TestPropertySource(
       properties = {
         "baton.group=reports",

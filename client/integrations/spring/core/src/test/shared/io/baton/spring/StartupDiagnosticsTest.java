@@ -21,7 +21,10 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.core.env.SystemEnvironmentPropertySource;
 import org.springframework.mock.env.MockEnvironment;
 
-/** A mistake stops the start, and the report names the property and the fix. */
+/**
+ * Verifies that a configuration error fails startup, with a report that names the property and the
+ * fix.
+ */
 @ExtendWith(OutputCaptureExtension.class)
 final class StartupDiagnosticsTest {
   @ImportAutoConfiguration(BatonAutoConfiguration.class)
@@ -88,7 +91,7 @@ final class StartupDiagnosticsTest {
     assertThat(report(output, WrongGroup.class)).contains("baton.groups.biling.enabled=true");
   }
 
-  /** What the Kotlin compiler generates for a {@code suspend} function. */
+  /** Has the method signature that the Kotlin compiler generates for a {@code suspend} function. */
   static class Suspending {
     @OnlyWhileActive
     Object send(kotlin.coroutines.Continuation<?> continuation) {

@@ -16,6 +16,6 @@ final class FollowedHealthTest {
     new FollowedHealth("db", () -> false, NO_ACTUATOR).run();
 
     assertThatThrownBy(new FollowedHealth("db", () -> true, NO_ACTUATOR)::run)
-        .hasMessage("the application has no actuator");
+        .hasMessage("baton.follow-health requires Spring Boot Actuator");
   }
 }

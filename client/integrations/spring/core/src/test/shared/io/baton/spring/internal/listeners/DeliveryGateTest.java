@@ -22,7 +22,10 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.springframework.context.SmartLifecycle;
 
-/** Which deliveries go back to the broker. The test's thread plays the container's consumer. */
+/**
+ * Tests which deliveries are returned to the broker. The test's thread acts as the container's
+ * consumer.
+ */
 final class DeliveryGateTest {
   private static final String GROUP = "reports";
 
