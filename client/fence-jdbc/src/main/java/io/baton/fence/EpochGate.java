@@ -21,9 +21,9 @@ import org.jspecify.annotations.Nullable;
  * gate.run(epoch, () -> valve.open());
  * }</pre>
  *
- * <p>A wrong epoch that is too high would lock out every later active. The gate therefore refuses
- * numbers that no cluster can have granted, can {@linkplain #verifyWith verify} each new epoch, and
- * can be {@linkplain #reset reset}.
+ * <p>A wrong epoch that is too high would lock out every later active member. The gate therefore
+ * refuses numbers that no cluster can have granted, can {@linkplain #verifyWith verify} each new
+ * epoch, and can be {@linkplain #reset reset}.
  *
  * <p>A gate knows only the epochs that it has seen. If two processes share a resource, the one that
  * has not seen the newest epoch still admits the previous one.
@@ -65,7 +65,10 @@ public final class EpochGate {
   }
 
   /**
-   * Sets a verifier that the gate calls before it accepts an epoch above its newest one. The verifier can, for example, compare the epoch with the group's current lease. It runs on the caller's thread, without the gate's lock; its exceptions reach the caller of {@link #run}.
+   * Sets a verifier that the gate calls before it accepts an epoch above its newest one. The
+   * verifier can, for example, compare the epoch with the group's current lease. It runs on the
+   * caller's thread, without the gate's lock; its exceptions reach the caller of {@link #run}.
+   *
    * @return this gate
    */
   public EpochGate verifyWith(LongPredicate verifier) {
@@ -73,9 +76,7 @@ public final class EpochGate {
     return this;
   }
 
-  /**
-   * Returns the name of the fenced resource.
-   */
+  /** Returns the name of the fenced resource. */
   public String resource() {
     return resource;
   }
@@ -101,9 +102,7 @@ public final class EpochGate {
     }
   }
 
-  /**
-   * Returns the newest epoch that the gate has accepted, or 0 if it has accepted none.
-   */
+  /** Returns the newest epoch that the gate has accepted, or 0 if it has accepted none. */
   public long newest() {
     lock.readLock().lock();
     try {
@@ -115,7 +114,8 @@ public final class EpochGate {
 
   /**
    * Sets the newest epoch, even to a lower one, to recover from a wrong epoch. Pass the epoch of
-   * the current active. This waits for running work, so it must not be called from {@link #run}.
+   * the currently active member. This waits for running work, so it must not be called from {@link
+   * #run}.
    *
    * @throws UncheckedIOException if the epoch cannot be stored
    */
@@ -150,7 +150,8 @@ public final class EpochGate {
   }
 
   /**
-   * Returns an upper bound for valid epochs. The highest epochs follow a restore, which continues at the Unix time in seconds times 2^20.
+   * Returns an upper bound for valid epochs. The highest epochs follow a restore, which continues
+   * at the Unix time in seconds times 2^20.
    */
   static long highestPossibleEpoch(Instant now) {
     return (now.isAfter(EARLIEST_NOW) ? now : EARLIEST_NOW).plus(CLOCK_TOLERANCE).getEpochSecond()

@@ -36,8 +36,7 @@ final class Admission {
   /** Returns when the connection's transaction is fenced. */
   void enter(Steps steps) throws SQLException {
     Dialect dialect = steps.dialect();
-    // A lock on a row that is behind would be in the way of the claim, so read it first if in
-    // doubt.
+    // A lock on a row that is behind would block the claim, so read the row first if in doubt.
     boolean lockFirst = memory.wasClaimed(token) || dialect.isReadOnly(steps.connection());
     if (!lockFirst) {
       restart(steps);

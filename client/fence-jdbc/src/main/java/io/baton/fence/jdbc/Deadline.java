@@ -4,9 +4,12 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 
-/** The time limits of one call: first the patience with earlier epochs, then the timeout. */
+/**
+ * Tracks the time limits of one call: first the grace period before sessions of earlier epochs are
+ * terminated ({@code patience}), then the timeout.
+ */
 final class Deadline {
-  /** How long a check waits for its lock before it looks for the cause. */
+  /** How long a check waits for its lock before it investigates the cause. */
   static final long LOCK_WAIT_MILLIS = 250;
 
   private static final long FIRST_WAIT_MILLIS = 20;
@@ -40,8 +43,8 @@ final class Deadline {
 
   /**
    * How long a claim may wait in the lock's queue. The first attempt is short, so that the cause of
-   * a wait is logged early. The second lasts until the patience is over, because earlier epochs can
-   * begin new transactions whenever the claim leaves the queue.
+   * a wait is logged early. The second lasts until the grace period ends, because earlier epochs
+   * can begin new transactions whenever the claim leaves the queue.
    */
   long claimWaitMillis(boolean firstAttempt) {
     if (firstAttempt) {

@@ -15,7 +15,7 @@ import java.util.Optional;
  */
 interface Dialect {
   /**
-   * What a transaction found when it tried to lock the fence.
+   * The result of a transaction's attempt to lock the fence.
    *
    * @param readOnly the database rejects all writes of this transaction, so nothing was locked
    */
@@ -48,7 +48,7 @@ interface Dialect {
    * Whether a restart of the current transaction would lose neither writes, locks nor a snapshot.
    * Unless it {@link #isUntouched}, a restart may lose a savepoint, so it is the last resort.
    *
-   * @param claimDue if false, a dialect may answer false to save the cost of finding out
+   * @param claimDue if false, a dialect may return false to save the cost of finding out
    */
   default boolean isRestartable(Connection connection, boolean claimDue) throws SQLException {
     return isUntouched(connection);
@@ -100,7 +100,7 @@ interface Dialect {
   boolean claim(Sql sql, Token token, FenceRow from, boolean brief) throws SQLException;
 
   /**
-   * Finds the sessions that keep the token waiting, without changing any data.
+   * Finds the sessions that block the token, without changing any data.
    *
    * @param committed the row as it was last read
    * @param dirtyReads whether the transaction runs at {@code READ UNCOMMITTED}
@@ -111,7 +111,10 @@ interface Dialect {
   /** Terminates the session if its evidence still holds, and returns whether it did. */
   boolean terminate(Sql sql, Token token, Blocker blocker) throws SQLException;
 
-  /** What an administrator must do so that this user can find and terminate other sessions. */
+  /**
+   * Returns instructions for an administrator that allow this user to find and terminate other
+   * sessions.
+   */
   String terminationRemedy();
 
   /** Lets a successor that runs release 0.2.0 find this session, until {@link #unmark}. */

@@ -3,7 +3,7 @@ package io.baton.fence.jdbc;
 import io.baton.fence.FencedException;
 
 /**
- * What one {@link Fence} has learned about its own epochs. Thread-safe.
+ * Caches which of a {@link Fence}'s own epochs are known to be claimed or superseded. Thread-safe.
  *
  * <p>This can only refuse an epoch, never admit one: the database may lose a claim in a failover or
  * a restore. An epoch that is known to be superseded stays refused even then.

@@ -9,8 +9,8 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Deals with the sessions that keep one call waiting: logs them, terminates those of earlier epochs
- * once the patience is over, and explains a timeout. Used by the calling thread only.
+ * Handles the sessions that block one call: logs them, terminates those of earlier epochs after the
+ * grace period, and explains a timeout. Used by the calling thread only.
  */
 final class Eviction {
   private static final Logger LOG = System.getLogger(Fence.class.getName());

@@ -23,9 +23,9 @@ import javax.sql.DataSource;
  * fence.inTransaction(lease.epoch(), connection -> store(connection, job));
  * }</pre>
  *
- * <p>If a transaction of an earlier epoch is still open when the patience is over, the claim
- * terminates its session. Waits and terminations are logged to the {@link System.Logger} named
- * after this class.
+ * <p>If a transaction of an earlier epoch is still open after a grace period (the {@code patience}
+ * parameter), the claim terminates its session. Waits and terminations are logged to the {@link
+ * System.Logger} named after this class.
  *
  * <p><b>Only statements on the fenced connection are protected.</b> A {@code JdbcTemplate} or an
  * {@code EntityManager} inside {@link #inTransaction} takes another connection, and its writes are
@@ -34,10 +34,10 @@ import javax.sql.DataSource;
  * <p>This class is thread-safe.
  */
 public final class Fence {
-  /** The default for how long a transaction of an earlier epoch may take to finish. */
+  /** The default grace period before terminating a transaction of an earlier epoch. */
   public static final Duration PATIENCE = Duration.ofMillis(250);
 
-  /** The default for how long a call keeps waiting for locks after the patience is over. */
+  /** The default for how long a call keeps waiting for locks after the grace period. */
   public static final Duration TIMEOUT = Duration.ofSeconds(10);
 
   private static final long SPARE_CONNECTION_MILLIS = 100;
@@ -65,10 +65,11 @@ public final class Fence {
    * Creates a fence. This does not access the database.
    *
    * @param database PostgreSQL, MySQL, MariaDB or H2
-   * @param resource what has one active at a time, such as a group, a slot of a group, or a lock
+   * @param resource the name of the resource that has one active member at a time, such as a group,
+   *     a slot of a group, or a lock
    * @param holder the member's id; an epoch is accepted from one holder only
-   * @param patience how long a transaction of an earlier epoch may take to finish before its
-   *     session is terminated
+   * @param patience the grace period: how long a transaction of an earlier epoch may take to finish
+   *     before its session is terminated
    * @param timeout how long a call keeps waiting for locks after that, before it throws {@link
    *     java.sql.SQLTimeoutException}
    */
@@ -123,7 +124,7 @@ public final class Fence {
         Transaction.use(database.getConnection(), connection -> claimOn(connection, admission));
         return;
       } catch (SQLException e) {
-        // A claim of release 0.2.0 terminates whoever is in its way, including newer claims.
+        // A claim of release 0.2.0 terminates every session that blocks it, even newer claims.
         if (!SqlErrors.isConnectionLost(e) || deadline.remainingMillis() <= 0) {
           throw FenceTable.withRemedy(e);
         }
@@ -202,7 +203,7 @@ public final class Fence {
    * investigated. That takes a connection from the data source, and two seconds at most.
    *
    * @return the exception to throw instead, with the failure as its cause; empty if the epoch is
-   *     current or the database does not answer
+   *     current or the database does not respond
    */
   public Optional<FencedException> explain(Throwable failure, long epoch) {
     if (failure instanceof FencedException fenced) {

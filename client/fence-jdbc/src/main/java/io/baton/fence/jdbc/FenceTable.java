@@ -10,7 +10,10 @@ import java.sql.SQLNonTransientException;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** Creates and verifies the table {@code baton_fence}, and knows its dialect. Thread-safe. */
+/**
+ * Creates and verifies the table {@code baton_fence}, and detects the database's dialect.
+ * Thread-safe.
+ */
 final class FenceTable {
   private static final int CREATE_ATTEMPTS = 5;
   private static final long CREATE_PAUSE_MILLIS = 50;
@@ -29,7 +32,10 @@ final class FenceTable {
     return known;
   }
 
-  /** As {@link #detect}, and on first use refuses a server that cannot be fenced. */
+  /**
+   * Detects the dialect like {@link #detect}, and on first use rejects a server that cannot be
+   * fenced.
+   */
   Dialect dialect(Connection connection) throws SQLException {
     Dialect known = detect(connection);
     if (!safe) {
@@ -77,7 +83,7 @@ final class FenceTable {
     }
   }
 
-  /** Tries the server's configuration, the table and the privileges, without changing a row. */
+  /** Checks the server's configuration, the table and the privileges, without changing a row. */
   void verify(Connection connection) throws SQLException {
     dialect(connection).requireSafeServer(connection);
     run(connection, "UPDATE baton_fence SET epoch = epoch, holder = holder WHERE 1 = 0");

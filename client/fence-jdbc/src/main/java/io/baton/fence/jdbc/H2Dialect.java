@@ -80,7 +80,7 @@ final class H2Dialect implements Dialect {
     do {
       FenceRow locked = markers.lock(sql, token);
       FenceRow row = locked.equals(FenceRow.MISSING) ? sql.row(token.resource(), "") : locked;
-      // An unlocked read may refuse the token or ask for a claim, but never admits it.
+      // An unlocked read may refuse the token or trigger a claim, but never admits it.
       if (row.equals(locked) || !row.equals(token.row())) {
         return Optional.of(new Observation(row, false));
       }

@@ -14,8 +14,8 @@ import org.jspecify.annotations.Nullable;
  * transaction-scoped advisory locks and do not show ordinary users who holds a row lock.
  *
  * <p>The transaction inserts a row whose key names the resource, the epoch and the session, and
- * deletes it at once. Nobody ever reads that row, but its key stays locked until the transaction
- * ends. Another session can test that lock.
+ * deletes it at once. That row is never read, but its key stays locked until the transaction ends.
+ * Another session can test that lock.
  */
 final class MarkerRows {
   private static final Logger LOG = System.getLogger(Fence.class.getName());
@@ -57,7 +57,7 @@ final class MarkerRows {
   /**
    * Locks and reads the row. One statement takes both the row's lock and the marker's, so a caller
    * that freezes never holds one without the other. A superseded caller is marked with the row's
-   * epoch, because the next claim looks for no older one.
+   * epoch, because the next claim does not search for older epochs.
    */
   FenceRow lock(Sql sql, Token token) throws SQLException {
     String resource = token.resource();

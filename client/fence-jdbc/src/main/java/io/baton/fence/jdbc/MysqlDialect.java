@@ -129,7 +129,7 @@ final class MysqlDialect implements Dialect {
   }
 
   private Observation lock(Sql sql, Token token) throws SQLException {
-    // Not every driver passes the JDBC flag on, so only the server's answer counts.
+    // Not every driver passes the JDBC flag on, so rely only on the server's response.
     if (!sql.connection().isReadOnly() || !isReadOnly(sql.connection())) {
       try {
         return new Observation(markers.lock(sql, token), false);

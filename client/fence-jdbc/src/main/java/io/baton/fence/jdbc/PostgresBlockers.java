@@ -76,7 +76,8 @@ final class PostgresBlockers {
   static List<Blocker> find(Sql sql, Token token) throws SQLException {
     List<Session> sessions =
         sql.list(SESSIONS, PostgresBlockers::session, token.resource(), token.epoch());
-    // SQL cannot tell which kind of id xmax is. If both readings match a session, one is chance.
+    // SQL cannot tell which kind of id xmax is. If both readings match a session, one is a
+    // coincidence.
     boolean ambiguous =
         sessions.stream().anyMatch(s -> s.locker() && !s.amongLockers())
             && sessions.stream().anyMatch(Session::amongLockers);

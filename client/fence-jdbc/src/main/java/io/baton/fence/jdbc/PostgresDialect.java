@@ -129,7 +129,7 @@ final class PostgresDialect implements Dialect {
   @Override
   public boolean claim(Sql sql, Token token, FenceRow from, boolean brief) throws SQLException {
     if (!brief && !from.equals(FenceRow.MISSING)) {
-      // With an outdated snapshot the claim would fail anyway, after holding up everybody else.
+      // With an outdated snapshot the claim would fail anyway, after blocking all other sessions.
       requireUnchangedSinceSnapshot(sql, token);
     }
     PostgresLocks.lockExclusively(sql, token);
@@ -147,9 +147,9 @@ final class PostgresDialect implements Dialect {
   }
 
   /**
-   * Writers of release 0.2.0 lock the row FOR SHARE, and can overtake a waiting UPDATE for ever.
-   * They queue behind their own advisory lock. Other schemas share that lock, so the claim waits
-   * for it only briefly, and goes on without it.
+   * Writers of release 0.2.0 lock the row FOR SHARE, and can overtake a waiting UPDATE
+   * indefinitely. They queue behind their own advisory lock. Other schemas share that lock, so the
+   * claim waits for it only briefly, and then continues without it.
    */
   private static void queueBeforeOldWriters(Sql sql, Token token) throws SQLException {
     String before = sql.text("SHOW lock_timeout");

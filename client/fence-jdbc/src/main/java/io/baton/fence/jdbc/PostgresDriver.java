@@ -5,16 +5,19 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Optional;
 
-/** Asks the PostgreSQL JDBC driver, which this library does not depend on, for its state. */
+/**
+ * Reads the transaction state from the PostgreSQL JDBC driver, which is not a dependency of this
+ * library.
+ */
 final class PostgresDriver {
   private static final Optional<Method> TRANSACTION_STATE = findTransactionState();
 
   private PostgresDriver() {}
 
   /**
-   * Whether no statement of the current transaction has reached the server. SQL cannot tell,
-   * because the query itself would begin the transaction. False if the driver is another one, or a
-   * wrapper hides it.
+   * Whether no statement of the current transaction has reached the server. SQL cannot determine
+   * this, because the query itself would begin the transaction. False if the driver is another one,
+   * or a wrapper hides it.
    */
   static boolean isIdle(Connection connection) {
     if (TRANSACTION_STATE.isEmpty()) {

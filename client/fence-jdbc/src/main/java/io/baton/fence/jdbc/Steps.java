@@ -22,7 +22,7 @@ record Steps(Connection connection, Dialect dialect, boolean ownTransactions) {
     return run("READ COMMITTED", waitMillis, step, changed -> changed);
   }
 
-  /** Runs a step that looks at other sessions, and at their uncommitted claims if possible. */
+  /** Runs a step that inspects other sessions, and their uncommitted claims if possible. */
   <T> T inspect(Sql.Function<Sql, T> step) throws SQLException {
     return run("READ UNCOMMITTED", QUERY_MILLIS, step, result -> false);
   }
@@ -55,7 +55,7 @@ record Steps(Connection connection, Dialect dialect, boolean ownTransactions) {
     } catch (SQLException gone) {
       failure.addSuppressed(gone);
       if (SqlErrors.isTimeout(failure)) {
-        // A retry would go on without the caller's earlier writes (innodb_rollback_on_timeout).
+        // A retry would continue without the caller's earlier writes (innodb_rollback_on_timeout).
         throw rolledBack(failure);
       }
     }

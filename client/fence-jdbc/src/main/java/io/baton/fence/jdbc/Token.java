@@ -1,6 +1,8 @@
 package io.baton.fence.jdbc;
 
-/** What a caller presents to the fence: an epoch of a resource, and the member that holds it. */
+/**
+ * The fencing token that a caller presents: an epoch of a resource, and the member that holds it.
+ */
 record Token(String resource, long epoch, String holder) {
   /** The resource's row once this epoch is claimed. */
   FenceRow row() {

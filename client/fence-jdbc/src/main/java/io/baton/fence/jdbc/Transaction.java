@@ -42,7 +42,7 @@ final class Transaction {
     }
   }
 
-  /** As {@link #withoutAutoCommit}, and closes the connection. */
+  /** Runs the work like {@link #withoutAutoCommit}, and then closes the connection. */
   static void use(Connection borrowed, Action action) throws SQLException {
     try (borrowed) {
       boolean unused =
@@ -55,7 +55,7 @@ final class Transaction {
     }
   }
 
-  /** As {@link #borrow}, with a connection that was just taken from a pool. */
+  /** Runs the work like {@link #borrow}, on a connection that was just taken from a pool. */
   static <T, E extends Exception> T withoutAutoCommit(Connection connection, FencedWork<T, E> work)
       throws SQLException, E {
     if (!connection.getAutoCommit()) {

@@ -26,7 +26,10 @@ final class CommandKeeper {
   private final CommandMetrics metrics;
   private final RestartPolicy restarts;
 
-  /** Until when the member is not a candidate, after it has given up. */
+  /**
+   * The end of the backoff period after the member has given up, during which it is not a
+   * candidate.
+   */
   private Deadline retryAt = Deadline.after(Duration.ZERO);
 
   private @Nullable Thread thread;
@@ -100,14 +103,14 @@ final class CommandKeeper {
     }
   }
 
-  /** Pauses for good. */
+  /** Pauses permanently. */
   synchronized void close() {
     closed = true;
     pause();
   }
 
   private void watchActive(LeaseEnvironment environment) throws InterruptedException {
-    // A member that gave up may be promoted all the same, if no better candidate exists.
+    // A member that gave up may still be promoted if no better candidate exists.
     retryAt = Deadline.after(Duration.ZERO);
     status.ready();
     while (true) {

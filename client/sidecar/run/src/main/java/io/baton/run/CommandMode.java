@@ -9,8 +9,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What each role means for the command: see {@link ColdMode} and {@link WarmMode}. The methods are
- * called by one thread at a time.
+ * Applies the active and passive roles to the command. See {@link ColdMode} and {@link WarmMode}.
+ * The methods are called by one thread at a time.
  */
 interface CommandMode {
   /** Makes the command active, and starts it first if it is not running. */
@@ -33,6 +33,9 @@ interface CommandMode {
   /** Whether the signal would change the command's role. */
   boolean switchesRole(Signal signal);
 
-  /** Returns what the guard runs after it has killed the active command; null for nothing. */
+  /**
+   * Returns the program that the guard runs after it has killed the active command, or null if
+   * there is none.
+   */
   @Nullable Program cleanup(LeaseEnvironment environment);
 }

@@ -7,7 +7,10 @@ import java.nio.file.StandardCopyOption;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/** The file of {@code --epoch-file}: the active member and its epoch, for a running command. */
+/**
+ * Writes the {@code --epoch-file}, from which a running command can read the active member and its
+ * epoch.
+ */
 final class EpochFile {
   private final Path file;
 
@@ -15,7 +18,10 @@ final class EpochFile {
     this.file = file.toAbsolutePath();
   }
 
-  /** Replaces it as a whole: {@code NAME=value}, a line each, as shells read it. */
+  /**
+   * Atomically replaces the file with one {@code NAME=value} line for each variable, in shell
+   * syntax.
+   */
   void write(Map<String, String> values) throws IOException {
     String text =
         values.entrySet().stream()

@@ -24,7 +24,8 @@ final class LeaseDeadline {
   /**
    * Arms the guard for a lease.
    *
-   * @param cleanup what the guard runs after it has killed the command; null for nothing
+   * @param cleanup the program that the guard runs after it has killed the command, or null for
+   *     none
    */
   synchronized void begin(Lease granted, @Nullable Program cleanup) {
     lease = granted;

@@ -4,19 +4,22 @@ import java.time.Duration;
 
 /** Reports the command's state to the cluster and to the log. Thread-safe. */
 interface MemberStatus {
-  /** The member can take a lease. */
+  /** Reports that the member can take a lease. */
   void ready();
 
-  /** The member cannot take a lease yet. */
+  /** Reports that the member cannot take a lease yet. */
   void syncing(String reason);
 
-  /** The command has failed: gives up any lease as a failover, and reports UNHEALTHY. */
+  /**
+   * Reports that the command has failed. The member gives up any lease as a failover, and becomes
+   * UNHEALTHY.
+   */
   void failed(String reason, Duration retryAfter);
 
-  /** Gives up the lease, under which the guard has killed the command. */
+  /** Gives up the lease after the guard has killed the command that ran under it. */
   void leaseExpired(String reason);
 
-  /** The command has completed its work, so the supervisor exits. */
+  /** Reports that the command has completed its work, which makes the supervisor exit. */
   void finished();
 
   void log(String line);

@@ -28,10 +28,12 @@ public final class Supervisor implements AutoCloseable {
   private static final Duration DEADLINE_REFRESH = Duration.ofMillis(100);
   private static final Duration ONE_SECOND = Duration.ofSeconds(1);
 
-  /** What closing the agent may take in addition to the stop of the command. */
+  /** The time allowed for closing the agent, in addition to the time to stop the command. */
   private static final Duration CLOSE_ALLOWANCE = Duration.ofSeconds(5);
 
-  /** One for each periodic task, since the start probe and a write to the guard can block. */
+  /**
+   * One thread for each periodic task, since the start probe and a write to the guard can block.
+   */
   private static final int THREADS = 4;
 
   private final Consumer<String> log;

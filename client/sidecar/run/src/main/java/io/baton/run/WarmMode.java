@@ -83,7 +83,8 @@ final class WarmMode implements CommandMode {
         throw new IOException(command.awaitExit().describe("the command"));
       }
     } catch (RoleSwitch.RefusedException e) {
-      role = Role.ACTIVE; // Possibly in part, so the demotion that follows must make it passive.
+      // The command may be partly active, so the demotion that follows must make it passive.
+      role = Role.ACTIVE;
       throw e;
     }
     killJobsOfEarlierHooks(onActive, environment);
@@ -144,7 +145,7 @@ final class WarmMode implements CommandMode {
     }
   }
 
-  /** What a hook started in the background belongs to the role that has just ended. */
+  /** Background processes that a hook started belong to the role that has just ended. */
   private void killJobsOfEarlierHooks(RoleSwitch applied, LeaseEnvironment environment)
       throws InterruptedException {
     guard.killHookJobs(applied.withoutCommand(environment) != null);

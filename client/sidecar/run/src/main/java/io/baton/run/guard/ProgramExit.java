@@ -9,7 +9,7 @@ import java.util.List;
  * @param lastLines the end of its output
  */
 public record ProgramExit(ExitStatus status, Reason reason, List<String> lastLines) {
-  /** What led to the exit. */
+  /** The reason for the exit. */
   public enum Reason {
     /** The program exited by itself or because the supervisor requested it. */
     NORMAL,

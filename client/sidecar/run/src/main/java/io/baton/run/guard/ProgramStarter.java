@@ -13,7 +13,10 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Starts programs in the guard, with what they would have inherited without Baton. */
+/**
+ * Starts programs in the guard, with the process state that they would have inherited without
+ * Baton.
+ */
 final class ProgramStarter {
   /** How long the guard's loop may wait for the last lines of a program that failed. */
   private static final Duration LAST_LINES_TIMEOUT = Duration.ofMillis(25);

@@ -10,8 +10,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * What a new process inherits, as far as a shell or a JVM would change it on the way. Limits, umask
- * and working directory pass through both unchanged.
+ * The state that a new process inherits, limited to the parts that a shell or a JVM in between
+ * would change. Limits, umask and working directory pass through both unchanged.
  *
  * @param environment {@code NAME=value} entries, in their original order; see {@link NativeText}
  * @param blockedSignals see {@link Signal#mask}

@@ -8,7 +8,7 @@ import java.io.InputStream;
 import java.util.Optional;
 
 /**
- * What {@code /proc/PID/stat} says about a process.
+ * A process's entry in {@code /proc/PID/stat}.
  *
  * @param startTicks when it started; with the PID, this identifies the process
  * @param stopped whether a signal such as SIGSTOP has paused it

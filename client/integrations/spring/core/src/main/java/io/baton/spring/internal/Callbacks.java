@@ -15,7 +15,7 @@ public final class Callbacks {
       callback.run();
       return true;
     } catch (RuntimeException e) {
-      LOG.error("A part of the application failed to follow a role change", e);
+      LOG.error("An application callback failed during a role change", e);
       return false;
     }
   }

@@ -2,13 +2,13 @@ package io.baton.spring.internal;
 
 import org.jspecify.annotations.Nullable;
 
-/** A mistake in the application's properties or annotations. It stops the application's start. */
+/** Reports an error in the application's properties or annotations, which fails startup. */
 public final class ConfigurationException extends IllegalStateException {
   private final String description;
   private final String fix;
 
   /**
-   * Describes a mistake.
+   * Creates the exception.
    *
    * @param property the property, or else the method or bean, that is wrong
    * @param problem what is wrong with it
@@ -18,7 +18,7 @@ public final class ConfigurationException extends IllegalStateException {
     this(property, problem, fix, null);
   }
 
-  /** Describes a mistake that an exception revealed. */
+  /** Creates the exception for a configuration error that another exception revealed. */
   public ConfigurationException(
       String property, String problem, String fix, @Nullable Throwable cause) {
     super(property + ": " + problem + ". " + fix, cause);
@@ -26,12 +26,12 @@ public final class ConfigurationException extends IllegalStateException {
     this.fix = fix;
   }
 
-  /** The property and its problem. */
+  /** Returns the property and its problem. */
   public String description() {
     return description;
   }
 
-  /** What the user should do. */
+  /** Returns the suggested fix. */
   public String fix() {
     return fix;
   }

@@ -82,6 +82,6 @@ public record ExtendedProperties(
       @DefaultValue Map<String, Duration> progress,
       @DefaultValue WhileActive whileActive) {}
 
-  /** What runs only while the instance is active in a {@link Group}. */
+  /** Selects the work that runs only while the instance is active in a {@link Group}. */
   public record WhileActive(@DefaultValue List<String> listeners) {}
 }

@@ -3,9 +3,9 @@ package io.baton.spring.internal;
 import java.sql.SQLException;
 import java.util.Optional;
 
-/** What the rest of the starter needs from the database fence. */
+/** The interface through which the rest of the starter uses the database fence. */
 public interface TransactionFencing {
-  /** For applications that have not enabled the fence. */
+  /** The implementation for applications that have not enabled the fence. */
   TransactionFencing DISABLED =
       new TransactionFencing() {
         @Override

@@ -1,4 +1,6 @@
-/** What the starter's parts share. Nothing in this package or below it is public API. */
+/**
+ * Classes that the starter's components share. Nothing in this package or below it is public API.
+ */
 @NullMarked
 package io.baton.spring.internal;
 

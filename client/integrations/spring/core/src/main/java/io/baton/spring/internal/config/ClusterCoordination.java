@@ -14,7 +14,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.ObjectProvider;
 
-/** The coordinators at {@code baton.endpoints}. */
+/** Connects the agent to the coordinators at {@code baton.endpoints}. */
 public final class ClusterCoordination implements Coordination {
   private static final Logger LOG = LoggerFactory.getLogger(ClusterCoordination.class);
   private static final long CONNECT_SECONDS = 5;

@@ -12,8 +12,8 @@ final class FollowedHealth implements Check {
   private final ObjectProvider<ApplicationHealth> health;
 
   /**
-   * The check passes while the application is not ready. Such a member is no candidate, whereas an
-   * unhealthy one would be promoted as a last resort.
+   * Creates the check. It passes while the application is not ready, because such a member is not a
+   * candidate, whereas an unhealthy one would be promoted as a last resort.
    */
   FollowedHealth(String path, BooleanSupplier ready, ObjectProvider<ApplicationHealth> health) {
     this.path = path;
@@ -28,9 +28,10 @@ final class FollowedHealth implements Check {
     }
     ApplicationHealth actuator = health.getIfAvailable();
     if (actuator == null) {
-      throw new IllegalStateException("the application has no actuator");
+      throw new IllegalStateException("baton.follow-health requires Spring Boot Actuator");
     }
-    String status = actuator.status(path.split("/", -1)).orElse("no indicator of the application");
+    String status =
+        actuator.status(path.split("/", -1)).orElse("not a known health indicator or group");
     if (!status.equals("UP")) {
       throw new IllegalStateException(path + " is " + status);
     }

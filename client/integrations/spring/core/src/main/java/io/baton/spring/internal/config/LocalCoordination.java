@@ -7,7 +7,10 @@ import java.time.Duration;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** {@code baton.local=true}: no coordinators, and the instance is active once it has started. */
+/**
+ * Implements {@code baton.local=true}: there are no coordinators, and the instance is active once
+ * it has started.
+ */
 public final class LocalCoordination implements Coordination {
   private static final Logger LOG = LoggerFactory.getLogger(LocalCoordination.class);
 

@@ -30,8 +30,8 @@ import org.springframework.util.ReflectionUtils;
 
 /**
  * Adds the guard to methods that run only while active. The guard is outside the method's
- * transaction and inside {@code @Async}. A method that a proxy cannot guard stops the application's
- * start, because it would run on every instance.
+ * transaction and inside {@code @Async}. A method that a proxy cannot guard fails startup, because
+ * it would run on every instance.
  */
 public final class OnlyWhileActiveProcessor extends AbstractBeanFactoryAwareAdvisingPostProcessor {
   private static final int NOT_PROXIED = Modifier.PRIVATE | Modifier.FINAL | Modifier.STATIC;

@@ -41,7 +41,7 @@ public final class SkippedCalls {
   private final Map<GuardedMethod, Tally> tallies = new ConcurrentHashMap<>();
   private final List<BiConsumer<GuardedMethod, AtomicLong>> observers = new ArrayList<>();
 
-  /** Creates an empty count. */
+  /** Creates an instance with no recorded calls. */
   public SkippedCalls(LongSupplier nanoClock) {
     this.nanoClock = nanoClock;
   }

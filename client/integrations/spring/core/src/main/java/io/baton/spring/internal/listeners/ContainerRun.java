@@ -103,21 +103,24 @@ final class ContainerRun {
 
   /**
    * Waits until the container has stopped and no delivery is in progress. An interrupt does not end
-   * the wait, because the agent would take that for the end of the work. It is passed on to the
-   * deliveries instead.
+   * the wait, because the agent would interpret a return as the end of the work. It is passed on to
+   * the deliveries instead.
    */
   void awaitStopped() {
     awaitStoppedOr(() -> false);
   }
 
-  /** As {@link #awaitStopped}, but returns early once the run {@linkplain #isCutOff is cut off}. */
+  /**
+   * Waits like {@link #awaitStopped}, but returns early once the run {@linkplain #isCutOff is cut
+   * off}.
+   */
   void awaitStoppedOrCutOff() {
     awaitStoppedOr(this::isCutOff);
   }
 
   /**
    * Whether the lease has expired and no delivery is in progress. None can be admitted any more, so
-   * the agent need not wait for a container that is slow to stop, and must not take it for stuck.
+   * the agent need not wait for a container that is slow to stop, and must not consider it stuck.
    */
   synchronized boolean isCutOff() {
     return lease != null && !lease.isHeld() && lease.remainingToStop().isZero() && isIdle();

@@ -69,7 +69,7 @@ final class DeliveryGate {
 
   /**
    * Returns false if the message was not admitted, or if the lease ended while it was processed:
-   * the listener may have caught the exception that said so.
+   * the listener may have caught the exception that reported this.
    */
   private boolean process(Invocation invocation) throws Exception {
     if (listener.group() == null) {

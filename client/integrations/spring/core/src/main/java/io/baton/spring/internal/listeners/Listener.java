@@ -96,7 +96,9 @@ final class Listener {
     return next;
   }
 
-  /** Tells the container to stop, whoever has started it. Returns the run to wait for. */
+  /**
+   * Requests that the container stop, even if other code started it. Returns the run to wait for.
+   */
   ContainerRun stop() {
     ContainerRun current =
         run.updateAndGet(last -> last.wasRestarted() ? new ContainerRun(container, null) : last);

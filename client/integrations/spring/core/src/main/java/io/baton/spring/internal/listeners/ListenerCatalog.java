@@ -138,7 +138,7 @@ final class ListenerCatalog {
     }
   }
 
-  /** Also names the method, because generated ids say little. */
+  /** Also names the method, because generated ids are not descriptive. */
   private static ConfigurationException mistake(Listener listener, String problem, String fix) {
     String method =
         listener.container().handlerMethods().stream()

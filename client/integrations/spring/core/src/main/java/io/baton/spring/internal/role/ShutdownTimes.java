@@ -11,7 +11,7 @@ import org.springframework.core.env.Environment;
  * The two deadlines of a shutdown, counted from its beginning.
  *
  * @param interrupt when guarded work is interrupted
- * @param proceed when the rest of the application's shutdown goes ahead
+ * @param proceed when the rest of the application's shutdown continues
  */
 record ShutdownTimes(Duration interrupt, Duration proceed) {
   private static final Duration TIME_TO_REACT = Duration.ofSeconds(2);
