@@ -14,7 +14,7 @@ SPEC
   await 60 "the decision to be left to an operator" has_event "$group" type=FAILOVER_WITHHELD
   holds "nobody has the lease" is_free "$group"
   holds "baton explain says that it waits for an operator" is_held_back "$group" MANUAL
-  holds "baton status says so, and what to type" status_says "$group waits for an operator to fail it over. Try: baton failover $group"
+  holds "baton status says so, and what to type" status_says "$group is waiting for a manual failover. Try: baton failover $group"
   holds "b has not become active" never_active "$group" b
   explain "The lease has run out, and b waits: baton explain and baton status say that an operator has to decide."
   show failover "$group" --reason "$reason"

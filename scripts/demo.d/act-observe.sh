@@ -13,7 +13,8 @@ SPEC
   crash "$group" a
   await 60 "the record of what would have been done" has_event "$group" type=FAILOVER_WITHHELD
   text=$(events_like "$group" type=FAILOVER_WITHHELD | cell text)
-  [[ $text == *"would have moved from a to b"* ]] || fail "history should say who would have been chosen, and says: $text"
+  [[ $text == *"a would have been replaced on "*"The best candidate was b."* ]] ||
+    fail "history should say who would have been chosen, and says: $text"
   holds "nobody has the lease" is_free "$group"
   holds "baton explain says that it is observed" is_held_back "$group" OBSERVE
   holds "baton status counts it" status_says "Only observed: a lease would have moved once at "

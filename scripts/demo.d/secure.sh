@@ -68,14 +68,14 @@ act_refusals() {
   "$baton" certs init --ca "$dir/other-ca" >/dev/null
   "$baton" certs issue admin --ca "$dir/other-ca" --to "$dir/keys/foreign" >/dev/null
   cp "$dir/ca/ca.crt" "$dir/keys/foreign"
-  refused "No certificate" "" "serves only who speaks TLS" status
+  refused "No certificate" "" "requires TLS with a client certificate or a token" status
   refused "A wrong certificate: a node's, for an order" node-1 "has the role agent" switchover "$group"
   refused "A certificate without a role" stranger "has no role" status
   refused "An expired certificate" expired "expired at" status
-  refused "The admin's name, from another authority" foreign "authority that is trusted" switchover "$group"
-  refused "An operator who wants more" operator "this takes admin" access grant operator admin
-  refused_member "A token for another group" mailer "is no agent of group $group" mailer
-  refused_member "A member with another's name" node-1 "may not be member node-2" node-2
+  refused "The admin's name, from another authority" foreign "is not a client certificate from a trusted CA" switchover "$group"
+  refused "An operator who wants more" operator "requires the role admin" access grant operator admin
+  refused_member "A token for another group" mailer "is not authorized for group $group" mailer
+  refused_member "A member with another's name" node-1 "may not act as member node-2" node-2
   [[ ! -e $dir/intruded && $(role_changes) == "$before" ]] || fail "somebody who was refused has changed a role."
   [[ $(ask history "$group") == *"operator (certificate)"* ]] || fail "history does not name the operator."
 }

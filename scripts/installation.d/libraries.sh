@@ -113,11 +113,11 @@ requires_attached() {
 check_repository() {
   unpack_release
   make_local_repository
-  build_service "$(block operations/deployment "The libraries" | sed "s,/srv/baton,$release,")"
+  build_service "$(block operations/deployment "Java libraries" | sed "s,/srv/baton,$release,")"
   requires_attached sources 'io/baton/*.java'
   requires_attached javadoc '*io/baton/*.html'
   ok "the service is built against ${published[*]}, which have sources and Javadoc"
-  run_tools "$(block operations/deployment "The libraries" | sed "s,/srv/baton,$release,")"
+  run_tools "$(block operations/deployment "Java libraries" | sed "s,/srv/baton,$release,")"
   run_failover
 }
 
@@ -130,7 +130,7 @@ check_clone() {
   unset GIT_DIR
   git clone -q --no-checkout "$history" "$dir/clone"
   git -C "$dir/clone" checkout -q --detach "$commit"
-  read -r -a words < <(block operations/deployment "The libraries" 2)
+  read -r -a words < <(block operations/deployment "Java libraries" 2)
   [[ ${words[0]} == mvn ]] || fail "docs/operations/deployment.md does not say how Maven installs the libraries."
   (cd "$dir/clone" && maven "${words[@]:1}")
   build_service

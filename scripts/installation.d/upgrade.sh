@@ -98,8 +98,8 @@ requires_no_loss() {
 requires_data_after_purge() {
   on n3 'apt-get purge -y baton' >>"$dir/typed.log" 2>&1
   on n3 '! systemctl is-active --quiet baton-server && [ ! -e /usr/lib/baton ]' || fail "a purge leaves the program."
-  type_in n3 operations/deployment "The Debian package"
-  type_in n3 operations/deployment "Starting them" 4
+  type_in n3 operations/deployment "Debian package"
+  type_in n3 operations/deployment "Bootstrapping a cluster" 4
   await "$patience" "n3 to be ready" is_serving n3
   ok "a coordinator that was purged and installed again has its data"
 }

@@ -7,12 +7,12 @@
 install_by() {
   copy_to "$2" "$3"
   case $1 in
-    deb) type_in "$2" operations/deployment "The Debian package" ;;
+    deb) type_in "$2" operations/deployment "Debian package" ;;
     archive)
-      type_in "$2" operations/deployment "The archive"
-      type_in "$2" operations/deployment "The archive" 2
+      type_in "$2" operations/deployment "Tar archive"
+      type_in "$2" operations/deployment "Tar archive" 2
       ;;
-    image) type_in "$2" operations/deployment "The image" ;;
+    image) type_in "$2" operations/deployment "Container image" ;;
   esac
 }
 
@@ -23,14 +23,14 @@ ask() { on desk "baton ${*:2} -o json=v2 --timeout 1m" | jq -r "$1"; }
 
 start_coordinators() {
   local node
-  type_in desk operations/deployment "Starting them"
+  type_in desk operations/deployment "Bootstrapping a cluster"
   for node in "${nodes[@]}"; do
     carry "coordinator-$node" "$node"
-    type_in "$node" operations/deployment "Starting them" 2
-    block operations/deployment "Starting them" 3 | on "$node" 'cat >/etc/baton/baton.yaml'
-    type_in "$node" operations/deployment "Starting them" 4
+    type_in "$node" operations/deployment "Bootstrapping a cluster" 2
+    block operations/deployment "Bootstrapping a cluster" 3 | on "$node" 'cat >/etc/baton/baton.yaml'
+    type_in "$node" operations/deployment "Bootstrapping a cluster" 4
   done
-  type_in desk operations/deployment "Starting them" 5
+  type_in desk operations/deployment "Bootstrapping a cluster" 5
   for node in "${nodes[@]}"; do
     await "$patience" "$node to be ready" is_serving "$node"
     [[ $(on "$node" 'stat -c %U "/proc/$(systemctl show -P MainPID baton-server)"') == baton ]] ||
@@ -50,12 +50,12 @@ is_standing_by() { [[ $(ask ".[] | select(.id == \"$1\") | .readiness" members j
 # start_service [ROOT]: active on n1, and standing by on n2. ROOT is where the units see their files.
 start_service() {
   local node
-  type_in desk operations/deployment "A service under systemd"
+  type_in desk operations/deployment "Running a service under systemd"
   for node in n1 n2; do
     printf '%s\n' '#!/bin/sh' 'echo "scheduler under epoch $BATON_EPOCH"' 'exec sleep infinity' |
       on "$node" "cat >${1:-}/usr/bin/my-scheduler; chmod +x ${1:-}/usr/bin/my-scheduler"
     carry jobs "$node"
-    type_in "$node" operations/deployment "A service under systemd" 2
+    type_in "$node" operations/deployment "Running a service under systemd" 2
     await "$patience" "the service to run on n1" has_started_on n1
   done
   await "$patience" "n2 to stand by" is_standing_by n2
@@ -79,7 +79,7 @@ run_cluster() {
 # requires_manual: at the desk, each verb has a page that man shows without a warning, and the shell completes.
 requires_manual() {
   on desk '
-    verbs=$(baton --help | sed -n "/^Verbs:/,/^$/s/^  \([a-z][a-z-]*\) .*/\1/p")
+    verbs=$(baton --help | sed -n "/^Subcommands:/,/^$/s/^  \([a-z][a-z-]*\) .*/\1/p")
     [ -n "$verbs" ]
     for verb in $verbs group-create; do
       MANWIDTH=100 man --warnings "baton-$verb" >page 2>warnings

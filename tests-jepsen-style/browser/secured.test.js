@@ -72,7 +72,7 @@ step('an anonymous user, an invalid token and an agent account see no cluster da
   await signIn(page, 'wrong');
   await waitForText(page, '#notice', 'the token is unknown');
   await signIn(page, tokens.agent);
-  await waitForText(page, '#notice', 'pay has the role agent, and this takes viewer');
+  await waitForText(page, '#notice', 'pay has the role agent, but this request requires the role viewer');
   assert.doesNotMatch(await page.content(), /orders|production/);
 });
 
@@ -81,7 +81,7 @@ step('a viewer sees groups, roles and lease countdowns, but no actions', async (
   await waitForText(page, '#visitor', 'wall (token) · read-only');
   await waitForText(page, row('payments'), /pay-1 active.*pay-2 standby/);
   await waitForText(page, row('reports'), /rep-1 active ×8.*rep-2 active ×8/);
-  await waitForText(page, '#overview', 'All is well');
+  await waitForText(page, '#overview', 'All groups are healthy');
   await waitForText(page, '.coordinators', /leader/);
   assert.doesNotMatch(await page.locator('.coordinators').innerText(), /unknown/);
 
@@ -98,7 +98,7 @@ step('a viewer sees groups, roles and lease countdowns, but no actions', async (
 
 step('revoking an account clears its open page', async () => {
   await cluster.baton('access', 'revoke', 'wall');
-  await waitForText(page, '#notice', 'the token is unknown, or was withdrawn');
+  await waitForText(page, '#notice', 'the token is unknown or has been revoked');
   assert.doesNotMatch(await page.content(), /pay-1|orders/);
   await signIn(page, tokens.operator);
   await waitForText(page, '#panel', 'Switch over…');
