@@ -30,13 +30,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** {@code baton server --dev} of the distribution, with real agents. */
+/** Tests {@code baton server --dev} from the distribution with real agents. */
 @Tag("long")
 @Timeout(300)
 final class DevServerIT {
   private static final Duration PATIENCE = Duration.ofSeconds(90);
 
-  /** macOS and Windows have no epoll. */
+  /** Disables Netty's native transport, because macOS and Windows have no epoll. */
   private static final String NO_NATIVE_TRANSPORT =
       "-Dio.grpc.netty.shaded.io.netty.transport.noNative=true"
           + " -Dorg.apache.ratis.thirdparty.io.netty.transport.noNative=true";
@@ -188,7 +188,7 @@ final class DevServerIT {
   private ChildProcess server(String... arguments) throws IOException, InterruptedException {
     Path output = Files.createTempFile(directory, "server", ".log");
     ChildProcess server = start(output, arguments);
-    Await.until("the server's start", PATIENCE, () -> read(output).contains("serving: "));
+    Await.until("the server to start", PATIENCE, () -> read(output).contains("serving: "));
     return server;
   }
 

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** What docs/operations/logging.md says, of a real coordinator. */
+/** Checks docs/operations/logging.md against a real coordinator. */
 @Timeout(300)
 @Tag("long")
 final class LogsAndHooksIT {
@@ -48,7 +48,7 @@ final class LogsAndHooksIT {
     cluster.startAll();
     cluster.awaitServing();
 
-    assertThat(operator.follow("operations/logging.md", "Levels").replaceAll(" +", " "))
+    assertThat(operator.follow("operations/logging.md", "Log levels").replaceAll(" +", " "))
         .containsSubsequence(
             "n1 info debug error 10m", "n1 info debug error ", "n1 info warn error");
     assertThatThrownBy(() -> operator.type("baton log-level loud"))

@@ -34,7 +34,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.Timeout;
 
-/** A program steers a real coordinator, whose first address is dead. */
+/**
+ * Tests the Java admin client against a real coordinator. Nothing listens on the client's first
+ * endpoint.
+ */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Timeout(180)
 @Tag("long")
@@ -93,7 +96,7 @@ final class OperatorIT {
         assertThat(result.epoch()).isEqualTo(b.lease().orElseThrow().epoch());
 
         List<Event> seen = new ArrayList<>();
-        operator.watch("pay", order.begun().getRevision(), event -> !seen.add(event));
+        operator.watch("pay", order.response().getRevision(), event -> !seen.add(event));
         assertThat(seen)
             .singleElement()
             .extracting(event -> event.getActor().getName())

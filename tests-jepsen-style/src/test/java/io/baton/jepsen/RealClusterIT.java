@@ -48,8 +48,8 @@ import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.Timeout;
 
 /**
- * Three coordinators and two members, each a process of its own, through one life: each test goes
- * on where the last one ended. Long for its cases.
+ * Runs three coordinators and two members, each in its own process, through one scenario. The tests
+ * are ordered, and each continues from the state that the previous one left.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
@@ -95,7 +95,9 @@ final class RealClusterIT {
     router.close();
     cluster.close();
     register.close();
-    assertThat(watch.isAlive()).as("a thread that dies in the middle of another test").isFalse();
+    assertThat(watch.isAlive())
+        .as("the watch thread must have exited, or it could fail during another test")
+        .isFalse();
   }
 
   private void followUntilInterrupted() {
@@ -135,7 +137,7 @@ final class RealClusterIT {
 
     assertThat(taken.epoch()).isGreaterThan(epoch);
     assertThat(Duration.ofNanos(taken.nanos() - killed))
-        .as("not before the lease had run out")
+        .as("the takeover must wait until the lease has expired")
         .isGreaterThan(Duration.ofMillis(TTL_MILLIS / 2));
     swap();
   }
@@ -186,7 +188,7 @@ final class RealClusterIT {
 
     Await.until("the follower to catch up", PATIENCE, () -> knows(follower, "made-meanwhile"));
     assertThat(revisionsLogged(follower))
-        .as("events that it replays are no news")
+        .as("replayed events must not be logged again")
         .isNotEmpty()
         .doesNotHaveDuplicates();
     assertThat(active.position() + standby.position()).isEqualTo(before);
@@ -229,13 +231,15 @@ final class RealClusterIT {
   void aRouterKnewWhoServesAcrossAllOfItAndNeverWentBack() throws InterruptedException {
     long epoch = active.active().orElseThrow().epoch();
     Await.until(
-        "the router to know the active",
+        "the router to see the active member",
         PATIENCE,
         () -> router.ownerOf(0).filter(owner -> owner.epoch() == epoch).isPresent());
 
     assertThat(router.ownerOf("any key").orElseThrow().member()).isEqualTo(active.member());
     Await.until("a coordinator with a leader", PATIENCE, router::isConnected);
-    assertThat(pictures).first().matches(picture -> !picture.exists(), "the group was made later");
+    assertThat(pictures)
+        .first()
+        .matches(picture -> !picture.exists(), "the group does not exist yet");
     assertThat(pictures).extracting(GroupSnapshot::revision).isSorted().doesNotHaveDuplicates();
     assertThat(pictures)
         .flatExtracting(picture -> picture.actives().values())
@@ -265,7 +269,7 @@ final class RealClusterIT {
     cluster.kill9(0);
     cluster.kill9(1);
     Await.until(
-        "the last one to hear no leader",
+        "the remaining coordinator to report no leader",
         PATIENCE,
         () -> baton("status", GROUP, "--local", "--check") == ExitCode.NO_LEADER.number());
 
@@ -296,7 +300,7 @@ final class RealClusterIT {
     standby = before;
   }
 
-  /** Blocks until the cluster counts the member's present process as a candidate. */
+  /** Blocks until the cluster considers the member's current process a candidate. */
   private void awaitReady(AgentProcess member) throws InterruptedException {
     int leader = cluster.awaitLeader(PATIENCE);
     Await.until(
@@ -322,7 +326,9 @@ final class RealClusterIT {
         .orElse(false);
   }
 
-  /** Of every event in the log of a coordinator, whichever of its processes wrote it. */
+  /**
+   * Returns the revision of every event in a coordinator's log file, across all of its restarts.
+   */
   private List<String> revisionsLogged(int coordinator) {
     Pattern event = Pattern.compile("event=\\S+ rev=(\\d+)");
     try (Stream<String> lines = Files.lines(cluster.log(coordinator))) {
@@ -336,7 +342,7 @@ final class RealClusterIT {
     return String.join(",", cluster.endpoints());
   }
 
-  /** The command line within this process; returns its exit code. */
+  /** Runs the CLI in this process and returns its exit code. */
   private int baton(String... arguments) {
     ByteArrayOutputStream said = new ByteArrayOutputStream();
     PrintStream out = new PrintStream(said, true, StandardCharsets.UTF_8);

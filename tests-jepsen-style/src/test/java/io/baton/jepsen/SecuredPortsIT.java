@@ -35,7 +35,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** The cluster's roles count at the HTTP ports, and where members ask each other. */
+/**
+ * Checks that the cluster's access roles also apply to the HTTP ports and to the members' peer
+ * ports.
+ */
 @Timeout(300)
 @Tag("long")
 final class SecuredPortsIT {
@@ -80,14 +83,16 @@ final class SecuredPortsIT {
       soon(() -> assertThat(read("web-2", roleOfUnlisted)).contains("unlisted"));
 
       admin.type("baton access enable --timeout 1m");
-      soon(() -> assertThat(read("stranger", role)).contains("no role").doesNotContain("web-1"));
+      soon(
+          () ->
+              assertThat(read("stranger", role)).contains("no known role").doesNotContain("web-1"));
       soon(() -> assertThat(unlisted.isConnected()).isFalse());
       soon(
           () ->
               assertThat(read("web-2", roleOfUnlisted))
-                  .contains("no role")
+                  .contains("no known role")
                   .doesNotContain("unlisted"));
-      assertThat(read("stranger", ready)).contains("no role");
+      assertThat(read("stranger", ready)).contains("no known role");
       assertThat(read("web-2", ready)).contains("n1");
       assertThat(ask("foreign", cluster.raftAddress(0), "")).isNotEqualTo(Status.Code.OK);
       soon(

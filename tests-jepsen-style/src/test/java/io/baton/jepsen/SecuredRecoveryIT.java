@@ -29,7 +29,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** One coordinator under TLS, by the commands of the manual, through the damage of its disk. */
+/**
+ * Follows the manual's commands to recover a single coordinator that requires TLS from a corrupt
+ * disk.
+ */
 @Timeout(300)
 @Tag("long")
 final class SecuredRecoveryIT {
@@ -51,8 +54,8 @@ final class SecuredRecoveryIT {
       cluster.reconnect();
       cluster.startAll();
       cluster.awaitServing();
-      assertRaftRefuses(cluster, Credentials.NONE, "it speaks plaintext");
-      assertRaftRefuses(cluster, Credentials.ofThisProcess(), "a coordinator's certificate");
+      assertRaftRefuses(cluster, Credentials.NONE, "the connection is plaintext");
+      assertRaftRefuses(cluster, Credentials.ofThisProcess(), "requires a coordinator certificate");
       console.type("baton access grant admin admin --timeout 1m; baton access enable --timeout 1m");
       console.type("for group in sound rotten; do baton group create $group --timeout 1m; done");
       long before = status(cluster).getRevision();
@@ -60,15 +63,17 @@ final class SecuredRecoveryIT {
       rot(cluster.dataDirectory(0));
 
       assertThatThrownBy(
-              () -> console.follow("operations/disaster-recovery.md", "One disk is left"))
+              () ->
+                  console.follow(
+                      "operations/disaster-recovery.md", "Recovering from the last disk"))
           .hasMessageContaining("does not require TLS");
       OperatorShell secured =
           console
               .with("BATON_TLS_CA", "coordinator-n1/ca.crt")
               .with("BATON_TLS_CERT", "coordinator-n1/tls.crt")
               .with("BATON_TLS_KEY", "coordinator-n1/tls.key");
-      assertThat(secured.follow("operations/disaster-recovery.md", "One disk is left"))
-          .contains("Damaged:", "1 (sound)", "every change after revision " + (before - 1));
+      assertThat(secured.follow("operations/disaster-recovery.md", "Recovering from the last disk"))
+          .contains("Damaged:", "1 (sound)", "all changes after revision " + (before - 1));
       cluster.startAll();
       cluster.awaitServing();
 

@@ -24,8 +24,8 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * A check that an operator puts into a group's spec moves its lease: real coordinators, and two
- * agents of this process, of which one runs commands of the spec.
+ * Checks that a health check in a group's spec can trigger a failover. The test uses real
+ * coordinators and two in-process agents, of which only one allows command checks from the spec.
  */
 @Timeout(180)
 @Tag("long")
@@ -38,14 +38,16 @@ final class SpecChecksIT {
     Path spec = directory.resolve("group.yaml");
     Files.writeString(spec, "group: orders\n");
     try (LocalCluster cluster = LocalCluster.started(ClusterPlan.of(3))) {
-      said(cluster, "apply", "-f", spec.toString());
+      baton(cluster, "apply", "-f", spec.toString());
       try (Agent obedient = member(cluster, "m1").allowSpecCommands(true).start()) {
         obedient.ready();
         assertThat(obedient.awaitActive(PATIENCE)).isPresent();
         try (Agent cautious = member(cluster, "m2").start()) {
           cautious.ready();
           Await.until(
-              "the standby", PATIENCE, () -> said(cluster, "members").matches("(?s).*m2.*READY.*"));
+              "the standby",
+              PATIENCE,
+              () -> baton(cluster, "members").matches("(?s).*m2.*READY.*"));
 
           Files.writeString(
               spec,
@@ -54,20 +56,20 @@ final class SpecChecksIT {
               checks:
                 script: {command: [sh, -c, "echo disk is full; exit 3"], interval: 100ms}
               """);
-          said(cluster, "apply", "-f", spec.toString());
+          baton(cluster, "apply", "-f", spec.toString());
 
           assertThat(cautious.awaitActive(PATIENCE)).isPresent();
           assertThat(obedient.lease()).isEmpty();
           Await.until(
-              "the record",
+              "the handover to appear in the history",
               PATIENCE,
               () ->
-                  said(cluster, "history", "orders", "--handovers")
+                  baton(cluster, "history", "orders", "--handovers")
                       .matches(
-                          "(?s).*m1 +m2 +UNHEALTHY .*"
-                              + "check spec/script: sh ended with 3: disk is full.*"));
-          assertThat(said(cluster, "members"))
-              .contains("check spec/script is not run: the service does not allow commands");
+                          "(?s).*m1 +m2 +UNHEALTHY .*check spec/script: sh exited with code 3: disk"
+                              + " is full.*"));
+          assertThat(baton(cluster, "members"))
+              .contains("check spec/script is not run: the service does not allow command checks");
         }
       }
     }
@@ -80,10 +82,10 @@ final class SpecChecksIT {
         .member(id);
   }
 
-  /** What the command line prints, which has to succeed. */
-  private static String said(LocalCluster cluster, String... arguments) {
-    ByteArrayOutputStream said = new ByteArrayOutputStream();
-    PrintStream out = new PrintStream(said, true, StandardCharsets.UTF_8);
+  /** Runs the CLI, asserts that it succeeds, and returns its output. */
+  private static String baton(LocalCluster cluster, String... arguments) {
+    ByteArrayOutputStream output = new ByteArrayOutputStream();
+    PrintStream out = new PrintStream(output, true, StandardCharsets.UTF_8);
     ProcessStreams shell =
         new ProcessStreams(
             out,
@@ -98,7 +100,7 @@ final class SpecChecksIT {
                 "HOSTNAME",
                 "here"));
     int status = new Main(shell).run(arguments);
-    String text = said.toString(StandardCharsets.UTF_8);
+    String text = output.toString(StandardCharsets.UTF_8);
     assertThat(status).as(text).isZero();
     return text;
   }

@@ -1,4 +1,4 @@
-/** Integration tests: real processes. */
+/** Integration tests that run real processes. */
 @NullMarked
 package io.baton.jepsen;
 

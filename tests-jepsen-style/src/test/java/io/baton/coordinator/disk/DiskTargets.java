@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** The decoder of a data directory's marker, for fuzzing. */
+/** Provides the fuzz target for the decoder of a data directory's marker file. */
 public final class DiskTargets {
   private DiskTargets() {}
 

@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.UUID;
 import java.util.zip.CRC32C;
 
-/** The decoders of the log's files and of a snapshot's chunks, for fuzzing. */
+/** Provides fuzz targets for the decoders of Raft log files and snapshot chunks. */
 public final class RaftTargets {
   private RaftTargets() {}
 
@@ -44,7 +44,10 @@ public final class RaftTargets {
         FuzzTarget.of("SegmentRecords", m -> m.bytes(segment.array()), RaftTargets::isCleanOrTorn));
   }
 
-  /** As the first chunk and, with a checksum that fits, as the content of a snapshot's files. */
+  /**
+   * Receives a snapshot that uses the fuzzed chunk twice: as the first chunk and, with a valid
+   * checksum, as the content of a snapshot file.
+   */
   private static void receive(SnapshotChunk chunk) throws IOException {
     Iterator<SnapshotChunk> rest =
         List.of(
@@ -71,7 +74,7 @@ public final class RaftTargets {
         .setCrc32C((int) sum.getValue());
   }
 
-  /** Asks what {@link SegmentCheck} asks, without a file. */
+  /** Makes the same calls as {@link SegmentCheck}, on bytes instead of a file. */
   private static boolean isCleanOrTorn(byte[] bytes) {
     SegmentRecords records = new SegmentRecords(bytes);
     int at = 0;

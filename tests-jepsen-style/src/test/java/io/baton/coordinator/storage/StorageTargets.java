@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.function.Function;
 import java.util.zip.CRC32C;
 
-/** The decoder of RocksDB's MANIFEST, for fuzzing. */
+/** Provides fuzz targets for the decoder of RocksDB's MANIFEST file. */
 public final class StorageTargets {
   private StorageTargets() {}
 
@@ -27,7 +27,7 @@ public final class StorageTargets {
         "ManifestRecords", input, bytes -> new ManifestRecords(bytes).damaged().isEmpty());
   }
 
-  /** Changes what is around the end of the first block. */
+  /** Mutates only the bytes from just before the end of the first block onwards. */
   private static byte[] withOddEnd(ByteString file, Mutator mutator) {
     int kept = ManifestRecords.BLOCK_BYTES - 10;
     byte[] end = mutator.bytes(file.substring(kept).toByteArray());

@@ -41,17 +41,17 @@ class BulkJoinTest {
           @Override
           public CompletableFuture<?> join(int session) {
             return session == 7
-                ? CompletableFuture.failedFuture(new IllegalStateException("as asked for"))
+                ? CompletableFuture.failedFuture(new IllegalStateException("simulated failure"))
                 : CompletableFuture.completedFuture(null);
           }
         };
 
     assertThatExceptionOfType(CompletionException.class)
         .isThrownBy(() -> BulkJoin.all(sessions))
-        .withMessageContaining("as asked for");
+        .withMessageContaining("simulated failure");
   }
 
-  /** A crowd that can join, and no more. */
+  /** A stub {@link SessionSet} for which subclasses implement only {@code join}. */
   private abstract static class Sessions implements SessionSet {
     static final int SIZE = 1_000;
 

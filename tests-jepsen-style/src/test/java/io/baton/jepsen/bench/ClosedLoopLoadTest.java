@@ -30,7 +30,7 @@ class ClosedLoopLoadTest {
                     waiting.remove(client);
                     if (number % 5 == 0) {
                       failed.incrementAndGet();
-                      throw new IllegalStateException("as asked for");
+                      throw new IllegalStateException("simulated failure");
                     }
                   },
                   CompletableFuture.delayedExecutor(1, TimeUnit.MILLISECONDS));
@@ -38,7 +38,9 @@ class ClosedLoopLoadTest {
             3,
             Duration.ofMillis(300));
 
-    assertThat(atOnce).as("a client asked before it was answered").isFalse();
+    assertThat(atOnce)
+        .as("a client sent a request before it received the previous response")
+        .isFalse();
     assertThat(latencies.answers())
         .isNotEmpty()
         .hasSizeLessThanOrEqualTo(asked.get() - failed.get());

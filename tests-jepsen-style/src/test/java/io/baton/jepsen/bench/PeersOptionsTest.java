@@ -57,7 +57,7 @@ class PeersOptionsTest {
     refused("unknown option --hom", "--hom", "x");
     refused("--rounds needs a value", "--rounds");
     refused("--rounds: '0' is not a number from 1 to 999", "--rounds", "0");
-    refused("--only: 'Etcd' is none of Baton, etcd, ZooKeeper, Ratis alone", "--only", "Etcd");
+    refused("--only: 'Etcd' is not one of Baton, etcd, ZooKeeper, Ratis alone", "--only", "Etcd");
     refused("--home: there is no bin/baton in " + folder, "--home", "old=" + folder);
   }
 

@@ -16,10 +16,10 @@ class ResultsTableTest {
     figures.add(BenchmarkMetric.HANDOVER, "etcd", 10);
     figures.add(BenchmarkMetric.HANDOVER, "ZooKeeper", 4);
 
-    assertThat(row("handover, warm"))
+    assertThat(row("planned handover, p50, warm"))
         .isEqualTo(
-            "| handover, warm, ms | 5.00 (4.00–9.00) | 10.0 | 4.00"
-                + " | ≤ 1.0 × the better: 1.25, not met |");
+            "| planned handover, p50, warm, ms | 5.00 (4.00–9.00) | 10.0 | 4.00"
+                + " | ≤ 1.0 × best peer: 1.25, not met |");
   }
 
   @Test
@@ -28,18 +28,22 @@ class ResultsTableTest {
     figures.add(BenchmarkMetric.READS, "etcd", 12_000);
     figures.add(BenchmarkMetric.READS, "ZooKeeper", 3_000);
 
-    assertThat(row("linearizable reads, 256 outstanding, warm"))
-        .endsWith("| 18,000 | 12,000 | 3,000 | ≥ 1.5 × the better: 1.50, met |");
+    assertThat(row("linearizable reads, 256 in flight, warm"))
+        .endsWith("| 18,000 | 12,000 | 3,000 | ≥ 1.5 × best peer: 1.50, met |");
   }
 
-  /** Sessions that end before their time are nobody's to beat. */
+  /**
+   * A negative value means that the other system expired sessions early, so a ratio would be
+   * meaningless.
+   */
   @Test
   void aRivalBelowZeroIsNotDividedBy() {
     figures.add(BenchmarkMetric.EXPIRY, "Baton", 3.5);
     figures.add(BenchmarkMetric.EXPIRY, "etcd", -0.5);
     figures.add(BenchmarkMetric.EXPIRY, "ZooKeeper", 2.2);
 
-    assertThat(row("5,000 sessions fall silent")).endsWith("| ≤ 1.0 × the better: not met |");
+    assertThat(row("time beyond the TTL to expire 5,000 sessions"))
+        .endsWith("| ≤ 1.0 × best peer: not met |");
   }
 
   @Test
@@ -50,15 +54,15 @@ class ResultsTableTest {
     String table = new ResultsTable(figures, List.of("Baton", "Baton 5fbe061")).toString();
 
     assertThat(table).startsWith("| workload | Baton | Baton 5fbe061 | target | × Baton 5fbe061 |");
-    assertThat(table).contains("| 18,000 | 12,000 | ≥ 1.5 × the better | 1.50 |");
+    assertThat(table).contains("| 18,000 | 12,000 | ≥ 1.5 × best peer | 1.50 |");
   }
 
   @Test
   void whatWasNotMeasuredIsNotJudged() {
     figures.add(BenchmarkMetric.READS, "Baton", 18_000);
 
-    assertThat(row("linearizable reads, 256 outstanding, warm"))
-        .endsWith("| 18,000 | – | – | ≥ 1.5 × the better |");
+    assertThat(row("linearizable reads, 256 in flight, warm"))
+        .endsWith("| 18,000 | – | – | ≥ 1.5 × best peer |");
   }
 
   private String row(String title) {

@@ -31,7 +31,7 @@ final class FenceCheckerTest {
     fencing.arrived(G, 1, 1, true);
 
     assertThat(fencing.letThrough())
-        .containsExactly("g/0 took a write under epoch 1 after one under 2");
+        .containsExactly("g/0 accepted a write under epoch 1 after one under epoch 2");
   }
 
   @Test

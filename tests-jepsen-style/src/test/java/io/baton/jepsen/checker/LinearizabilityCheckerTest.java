@@ -16,7 +16,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Histories by hand, good and bad, and many by a register that is right by construction. */
+/**
+ * Tests the checker with fixed valid and invalid histories, and with random histories from a
+ * register that is correct by construction.
+ */
 class LinearizabilityCheckerTest {
   private static final int WAYS = 1_000_000;
 
@@ -89,7 +92,9 @@ class LinearizabilityCheckerTest {
     done(2, 3, new Update(2_000, 0, 7));
     done(4, 5, new Update(3_000, 5, 9));
 
-    assertThat(answer()).as("it named the revision before").isEqualTo(Conclusion.BROKEN);
+    assertThat(answer())
+        .as("the second update is conditional on a stale revision")
+        .isEqualTo(Conclusion.BROKEN);
   }
 
   @Test
@@ -195,12 +200,14 @@ class LinearizabilityCheckerTest {
         .isEqualTo(Conclusion.BROKEN);
   }
 
-  /** The same in every build: how long a search takes depends on the history. */
+  /** Returns fixed seeds, because the duration of a search depends on the history. */
   static LongStream seeds() {
     return LongStream.range(0, 100);
   }
 
-  /** Clients that overlap, over a register that takes each operation at one moment. */
+  /**
+   * Generates a history of concurrent clients on a register that applies each operation atomically.
+   */
   private static final class RandomHistory {
     private final Random random;
     private long ttl;
@@ -239,7 +246,10 @@ class LinearizabilityCheckerTest {
       return made;
     }
 
-    /** A client names only a revision that it was told of. */
+    /**
+     * Applies a random operation. A conditional update uses only a revision that the client has
+     * seen.
+     */
     private GroupAction act(boolean happens, long seen) {
       int kind = random.nextInt(10);
       if (kind < 4) {

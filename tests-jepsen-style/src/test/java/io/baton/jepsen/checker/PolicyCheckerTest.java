@@ -11,10 +11,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/**
- * Which handovers break the rules of failover, and which do not. Long for its cases; each test
- * stands alone.
- */
+/** Tests which handovers the checker reports as violations of the failover policy. */
 final class PolicyCheckerTest {
   private final PolicyChecker policy =
       new PolicyChecker(
@@ -45,7 +42,9 @@ final class PolicyCheckerTest {
 
     granted("g", "m1", 1, "FREE_SLOT", "");
 
-    assertThat(policy.wrong()).containsExactly("at 4 g/1 to m1 is granted though it is drained");
+    assertThat(policy.wrong())
+        .containsExactly(
+            "at revision 4, the lease of g/1 for m1 was granted although the member is drained");
   }
 
   @Test
@@ -72,7 +71,7 @@ final class PolicyCheckerTest {
     host("HOST_UNDRAINED", "h1");
     granted("shared", "m1", 1, "FREE_SLOT", "");
 
-    assertThat(policy.wrong()).singleElement().asString().contains("shared/0 to m1", "drained");
+    assertThat(policy.wrong()).singleElement().asString().contains("shared/0 for m1", "drained");
   }
 
   @Test
@@ -85,9 +84,12 @@ final class PolicyCheckerTest {
 
     assertThat(policy.wrong())
         .containsExactly(
-            "at 3 g/0 to m1 is granted (SESSION_EXPIRED) though it is paused",
-            "at 4 g/1 to m2 is granted (FREE_SLOT) though it is paused",
-            "at 5 g/0 to m3 is granted (LEFT) though it is paused");
+            "at revision 3, the lease of g/0 for m1 was granted (SESSION_EXPIRED) although the"
+                + " group is paused",
+            "at revision 4, the lease of g/1 for m2 was granted (FREE_SLOT) although the group is"
+                + " paused",
+            "at revision 5, the lease of g/0 for m3 was granted (LEFT) although the group is"
+                + " paused");
   }
 
   @Test
@@ -117,7 +119,7 @@ final class PolicyCheckerTest {
     revoked("shared", "m1", 3, "REBALANCED");
     revoked("g", "m1", 0, "FAILBACK");
     revoked("g", "m2", 1, "UNHEALTHY");
-    assertThat(policy.wrong()).hasSize(3).allMatch(wrong -> wrong.contains("is taken"));
+    assertThat(policy.wrong()).hasSize(3).allMatch(wrong -> wrong.contains("was revoked"));
 
     happened("CLUSTER_RESUMED", "", "");
     revoked("shared", "m1", 3, "REBALANCED");
@@ -150,7 +152,9 @@ final class PolicyCheckerTest {
     granted("g", "m1", 2, "FREE_SLOT", "");
 
     assertThat(policy.wrong())
-        .containsExactly("at 6 g/2 to m1 is granted though it holds another slot");
+        .containsExactly(
+            "at revision 6, the lease of g/2 for m1 was granted although the member holds another"
+                + " slot");
   }
 
   @Test
@@ -173,8 +177,10 @@ final class PolicyCheckerTest {
 
     assertThat(policy.wrong())
         .containsExactly(
-            "at 19 manual/0 to m2 is granted (RESIGNED) though an operator decides",
-            "at 21 observed/0 to m2 is granted (RESIGNED) though an operator decides");
+            "at revision 19, the lease of manual/0 for m2 was granted (RESIGNED) although failover"
+                + " is not automatic",
+            "at revision 21, the lease of observed/0 for m2 was granted (RESIGNED) although"
+                + " failover is not automatic");
   }
 
   @Test
@@ -197,7 +203,10 @@ final class PolicyCheckerTest {
     lost("manual", "m1", "LAPSED");
     granted("manual", "m2", 0, "LAPSED", "m1");
 
-    assertThat(policy.wrong()).singleElement().asString().contains("m2", "an operator decides");
+    assertThat(policy.wrong())
+        .singleElement()
+        .asString()
+        .contains("m2", "failover is not automatic");
   }
 
   @Test
@@ -208,8 +217,10 @@ final class PolicyCheckerTest {
 
     assertThat(policy.wrong())
         .containsExactly(
-            "at 1 manual/0 to m1 is taken (FAILBACK) though an operator decides",
-            "at 2 observed/0 to m1 is taken (UNHEALTHY) though an operator decides");
+            "at revision 1, the lease of manual/0 for m1 was revoked (FAILBACK) although failover"
+                + " is not automatic",
+            "at revision 2, the lease of observed/0 for m1 was revoked (UNHEALTHY) although"
+                + " failover is not automatic");
   }
 
   @Test
@@ -221,7 +232,7 @@ final class PolicyCheckerTest {
     assertThat(policy.wrong()).isEmpty();
 
     revoked("budget", "m1", 0, "UNHEALTHY");
-    assertThat(policy.wrong()).singleElement().asString().contains("the flap budget is used up");
+    assertThat(policy.wrong()).singleElement().asString().contains("the flap budget is exhausted");
     ended("budget", "m1", 0);
     granted("budget", "m2", 0, "UNHEALTHY", "m1");
     started("budget", "m2");
@@ -232,7 +243,8 @@ final class PolicyCheckerTest {
     assertThat(policy.wrong())
         .last()
         .isEqualTo(
-            "at 14 budget/0 to m1 is granted (SESSION_EXPIRED) though the flap budget is used up");
+            "at revision 14, the lease of budget/0 for m1 was granted (SESSION_EXPIRED) although"
+                + " the flap budget is exhausted");
   }
 
   @Test
@@ -269,7 +281,7 @@ final class PolicyCheckerTest {
 
     failOver("budget", "m1", "m2");
 
-    assertThat(policy.wrong()).singleElement().asString().contains("used up");
+    assertThat(policy.wrong()).singleElement().asString().contains("exhausted");
   }
 
   @Test
@@ -283,8 +295,10 @@ final class PolicyCheckerTest {
 
     assertThat(policy.wrong())
         .containsExactly(
-            "at 5 g/0 to m1 is granted (SESSION_EXPIRED) though it waits for an acknowledgement",
-            "at 6 g/0 to m1 is taken (REBALANCED) though it waits for an acknowledgement");
+            "at revision 5, the lease of g/0 for m1 was granted (SESSION_EXPIRED) although the"
+                + " group is flapping and needs an acknowledgement",
+            "at revision 6, the lease of g/0 for m1 was revoked (REBALANCED) although the group is"
+                + " flapping and needs an acknowledgement");
   }
 
   @Test
@@ -303,9 +317,12 @@ final class PolicyCheckerTest {
 
     assertThat(policy.wrong())
         .containsExactly(
-            "at 7 g/0 to m2 is taken (FAILBACK) though it cools down",
-            "at 8 g/1 to m3 is taken (UNHEALTHY) though it cools down",
-            "at 11 g/0 to m2 is taken (REBALANCED) though it cools down");
+            "at revision 7, the lease of g/0 for m2 was revoked (FAILBACK) although the group is in"
+                + " a cool-down",
+            "at revision 8, the lease of g/1 for m3 was revoked (UNHEALTHY) although the group is"
+                + " in a cool-down",
+            "at revision 11, the lease of g/0 for m2 was revoked (REBALANCED) although the group is"
+                + " in a cool-down");
   }
 
   @Test
@@ -331,8 +348,10 @@ final class PolicyCheckerTest {
 
     assertThat(policy.wrong())
         .containsExactly(
-            "at 9 bounded/0 to m1 is granted though it is 101 behind another",
-            "at 11 bounded/0 to m1 is granted though it is 102 behind another");
+            "at revision 9, the lease of bounded/0 for m1 was granted although the member is 101"
+                + " behind another",
+            "at revision 11, the lease of bounded/0 for m1 was granted although the member is 102"
+                + " behind another");
   }
 
   @Test
@@ -345,7 +364,9 @@ final class PolicyCheckerTest {
     startedAfter("m1", 1_101);
 
     assertThat(policy.wrong())
-        .containsExactly("at 6 bounded/0 to m1 is granted though it is 101 behind its last holder");
+        .containsExactly(
+            "at revision 6, the lease of bounded/0 for m1 was granted although the member is 101"
+                + " behind the previous holder");
   }
 
   @Test
@@ -407,7 +428,10 @@ final class PolicyCheckerTest {
     told("WAIT_PASSED", group, "", 0, "", Map.of("wait", kind), List.of(), 0);
   }
 
-  /** Granted, where another candidate is as far as that; and what was held before ends. */
+  /**
+   * Ends the member's previous lease in the group {@code bounded}, and grants it a new one while
+   * another candidate is at the given position.
+   */
   private void bounded(String member, String rule, long position, long another) {
     slot("LEASE_ENDED", "bounded", member, 0, "STOPPED");
     if (rule.equals("TARGET") && another == 1_200) {

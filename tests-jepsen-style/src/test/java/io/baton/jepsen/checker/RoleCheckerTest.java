@@ -47,7 +47,7 @@ final class RoleCheckerTest {
                 List.of(
                     life("a", 20, event(ACTIVATING, 10, 5)),
                     life("a", LIVES, event(ACTIVATING, 22, 5)))))
-        .containsExactly("a under epoch 5 came after a under epoch 5");
+        .containsExactly("a under epoch 5 became active after a under epoch 5");
   }
 
   @Test
@@ -80,7 +80,7 @@ final class RoleCheckerTest {
                 List.of(
                     life("a", 12, event(ACTIVATING, 10, 5)),
                     life("b", LIVES, event(ACTIVATING, 22, 5)))))
-        .containsExactly("b under epoch 5 came after a under epoch 5");
+        .containsExactly("b under epoch 5 became active after a under epoch 5");
   }
 
   @Test
@@ -88,7 +88,7 @@ final class RoleCheckerTest {
     assertThat(
             RoleChecker.brokenIn(
                 List.of(life("a", LIVES, event(ACTIVATING, 10, 5), event(PASSIVE, 12, 5)))))
-        .containsExactly("a was told PASSIVE out of order");
+        .containsExactly("a received PASSIVE out of order");
   }
 
   @Test
@@ -118,17 +118,17 @@ final class RoleCheckerTest {
         life("a", LIVES, event(ACTIVATING, 10, 5, 3), event(ACTIVATING, 12, 6, 3));
 
     assertThat(RoleChecker.brokenInSlots(List.of(twice)))
-        .containsExactly("slot 3: a was told ACTIVATING out of order");
+        .containsExactly("slot 3: a received ACTIVATING out of order");
   }
 
-  /** In a group where each has one slot at a time, two at a time are out of order. */
+  /** In a group whose members hold one slot at a time, activating a second slot is out of order. */
   @Test
   void aRoleIsOneSlotAtATime() {
     ProcessLifetime two =
         life("a", LIVES, event(ACTIVATING, 10, 5, 0), event(ACTIVATING, 12, 6, 1));
 
     assertThat(RoleChecker.brokenIn(List.of(two)))
-        .containsExactly("a was told ACTIVATING out of order");
+        .containsExactly("a received ACTIVATING out of order");
   }
 
   private static AgentEvent event(AgentEvent.Kind kind, long nanos, long epoch, int slot) {

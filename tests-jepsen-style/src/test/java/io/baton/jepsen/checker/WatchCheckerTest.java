@@ -27,8 +27,7 @@ final class WatchCheckerTest {
     assertThat(deliveries.drainWrong()).isEmpty();
 
     deliveries.delivered("b", 1, event(1_001));
-    assertThat(deliveries.drainWrong())
-        .containsExactly("b waited for revision 1 and was given 1001");
+    assertThat(deliveries.drainWrong()).containsExactly("b expected revision 1 but received 1001");
   }
 
   @Test
@@ -36,7 +35,7 @@ final class WatchCheckerTest {
     deliveries.delivered("a", 1, event(1));
     deliveries.delivered("a", 2, event(3));
 
-    assertThat(deliveries.drainWrong()).containsExactly("a waited for revision 2 and was given 3");
+    assertThat(deliveries.drainWrong()).containsExactly("a expected revision 2 but received 3");
   }
 
   @Test
@@ -63,7 +62,9 @@ final class WatchCheckerTest {
     deliveries.delivered("a", 1, event(1));
     deliveries.delivered("a", 2, seen(2, "other", 0, 2));
 
-    assertThat(deliveries.lost(8)).containsExactly("g was changed at 2, and is not");
+    assertThat(deliveries.lost(8))
+        .containsExactly(
+            "the change to g was acknowledged at revision 2 but is missing from the history");
   }
 
   @Test
@@ -72,7 +73,7 @@ final class WatchCheckerTest {
     deliveries.acknowledged("h", 7);
 
     assertThat(deliveries.drainWrong())
-        .containsExactly("revision 7 was told for changes of g and h");
+        .containsExactly("revision 7 was acknowledged for changes to both g and h");
   }
 
   @Test

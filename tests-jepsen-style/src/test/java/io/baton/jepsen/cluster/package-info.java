@@ -1,4 +1,4 @@
-/** Tests of processes. */
+/** Tests of the classes that run and observe child processes. */
 @NullMarked
 package io.baton.jepsen.cluster;
 

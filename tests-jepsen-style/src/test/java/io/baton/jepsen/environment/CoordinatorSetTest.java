@@ -14,7 +14,9 @@ import org.junit.jupiter.api.io.TempDir;
 final class CoordinatorSetTest {
   @TempDir Path directory;
 
-  /** Bits of two disks of three turned round in a storm (torture, seed 9101). */
+  /**
+   * Regression test for torture seed 9101, in which one storm flipped bits on two of three disks.
+   */
   @Test
   void aMajorityIsLeftAlone() {
     ClusterPlan plan =
@@ -33,7 +35,10 @@ final class CoordinatorSetTest {
     }
   }
 
-  /** Two bits of one disk turned round in a storm, and two took its place (torture, seed 2026). */
+  /**
+   * Regression test for torture seed 2026, in which one storm flipped two bits on one disk, and two
+   * coordinators replaced the damaged one.
+   */
   @Test
   void oneTakesThePlaceOfAnother() {
     ClusterPlan plan =
@@ -47,7 +52,7 @@ final class CoordinatorSetTest {
       assertThat(cluster.id(fresh)).isEqualTo("n4");
       assertThatThrownBy(() -> coordinators.planReplacement(1))
           .isInstanceOf(IllegalStateException.class)
-          .hasMessage("n2 is being replaced already");
+          .hasMessage("n2 is already being replaced");
       assertThat(cluster.size()).isEqualTo(4);
     }
   }

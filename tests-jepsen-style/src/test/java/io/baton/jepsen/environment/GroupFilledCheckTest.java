@@ -24,7 +24,7 @@ final class GroupFilledCheckTest {
   @Test
   void oneIsActive() {
     group.setSpec(spec(Mode.MODE_ACTIVE_PASSIVE, 1));
-    assertThat(missing()).contains("g has [] active in [], and should have 1");
+    assertThat(missing()).contains("g has active members [] in slots [], but should have 1");
 
     group.addLeases(lease(0, "m1").setStarted(false));
     assertThat(missing()).isPresent();
@@ -63,13 +63,13 @@ final class GroupFilledCheckTest {
     for (int slot = 0; slot < 6; slot++) {
       group.addLeases(lease(slot, "m" + (1 + slot % 3)));
     }
-    assertThat(missing()).contains("g has 6 of 7 slots served");
+    assertThat(missing()).contains("g has only 6 of 7 slots served");
 
     group.addLeases(lease(6, "m2"));
     assertThat(missing()).isEmpty();
 
     group.setLeases(0, lease(0, "m2"));
-    assertThat(missing()).contains("g has 1 slots with m1, whose share is 2.33");
+    assertThat(missing()).contains("g has 1 slots on m1, whose share is 2.33");
   }
 
   @Test
@@ -77,12 +77,12 @@ final class GroupFilledCheckTest {
     GroupSpec.Builder spec = spec(Mode.MODE_SHARDED, 3);
     group.setSpec(spec.setFailover(kind(FailoverKind.FAILOVER_KIND_MANUAL)));
     group.addLeases(lease(0, "m1")).addLeases(lease(1, "m1"));
-    assertThat(missing()).contains("g has 2 of 3 slots served");
+    assertThat(missing()).contains("g has only 2 of 3 slots served");
 
     group.addLeases(lease(2, "m1"));
     assertThat(missing()).isEmpty();
     group.setSpec(spec.setFailover(kind(FailoverKind.FAILOVER_KIND_AUTOMATIC)));
-    assertThat(missing()).contains("g has 3 slots with m1, whose share is 1.00");
+    assertThat(missing()).contains("g has 3 slots on m1, whose share is 1.00");
   }
 
   @Test
@@ -90,7 +90,7 @@ final class GroupFilledCheckTest {
     group.setSpec(
         spec(Mode.MODE_ACTIVE_PASSIVE, 1).setFailover(kind(FailoverKind.FAILOVER_KIND_OBSERVE)));
 
-    assertThat(missing()).contains("g has [] active in [], and should have 1");
+    assertThat(missing()).contains("g has active members [] in slots [], but should have 1");
   }
 
   @Test
@@ -120,14 +120,14 @@ final class GroupFilledCheckTest {
     assertThat(missing()).isEmpty();
 
     group.setSpec(spec.setFailover(failback()));
-    assertThat(missing()).contains("g has m1 active, and prefers m3");
+    assertThat(missing()).contains("g has m1 active, but prefers m3");
     group.setLeases(0, lease(0, "m3"));
     assertThat(missing()).isEmpty();
     group.setLeases(0, lease(0, "m1").setOrdered(true));
     assertThat(missing()).as("an operator chose m1").isEmpty();
     group.setLeases(0, lease(0, "m1"));
     m3.setStartFailed(true);
-    assertThat(missing()).as("m3 could not be started").isEmpty();
+    assertThat(missing()).as("m3 failed to become active").isEmpty();
   }
 
   @Test
@@ -138,7 +138,7 @@ final class GroupFilledCheckTest {
                 .setFailover(failback())
                 .setPreference(Preference.newBuilder().addZones("za")))
         .addLeases(lease(0, "m2"));
-    assertThat(missing()).contains("g has m2 active, and prefers m1");
+    assertThat(missing()).contains("g has m2 active, but prefers m1");
 
     group.setLeases(0, lease(0, "m1"));
     assertThat(missing()).isEmpty();

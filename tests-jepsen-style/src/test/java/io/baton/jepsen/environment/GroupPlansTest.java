@@ -95,7 +95,7 @@ final class GroupPlansTest {
     assertThat(team.spec().getSlots()).isEqualTo(2);
   }
 
-  /** A setting that is drawn the same for every seed would be none. */
+  /** A setting that has the same value for every seed would leave its other values untested. */
   @Test
   void policiesDiffer() {
     Set<Object> drawn = new HashSet<>();

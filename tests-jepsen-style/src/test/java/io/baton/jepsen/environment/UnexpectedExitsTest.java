@@ -27,7 +27,8 @@ final class UnexpectedExitsTest {
 
     assertThat(deaths.drain())
         .containsExactly(
-            "n1 ended by itself with status 1; n1.log ends with: FATAL a Throwable in apply");
+            "n1 exited unexpectedly with code 1; the last line of n1.log is: FATAL a Throwable in"
+                + " apply");
     assertThat(deaths.drain()).isEmpty();
   }
 

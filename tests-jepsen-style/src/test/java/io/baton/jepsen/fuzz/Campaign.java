@@ -13,11 +13,12 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Gives targets their messages, prints how they took them, and keeps one fault of each kind. A
- * message depends on the seed, its target and its number alone, whichever thread makes it.
+ * Sends messages to fuzz targets, prints how many each accepted and rejected, and keeps one failure
+ * per target and stack trace. A message depends only on the seed, the target and the message
+ * number, not on the thread that generates it.
  */
 final class Campaign {
-  /** Who takes longer over one message hangs. */
+  /** A target that takes longer than this for one message is reported as hanging. */
   static final Duration PATIENCE = Duration.ofSeconds(20);
 
   private static final int FRAMES_SHOWN = 8;
@@ -30,12 +31,15 @@ final class Campaign {
     this.seed = seed;
   }
 
-  /** Each with what was thrown, and the input. */
+  /** Returns the failures, each with its exception and its input. */
   List<String> faults() {
     return List.copyOf(faults.values());
   }
 
-  /** Shares out at least that many messages. */
+  /**
+   * Distributes at least the given number of messages among the targets, in proportion to their
+   * weights.
+   */
   void run(List<FuzzTarget> targets, long messages, int threads) throws InterruptedException {
     int shares = targets.stream().mapToInt(FuzzTarget::share).sum();
     for (String name : targets.stream().map(FuzzTarget::name).distinct().toList()) {
@@ -48,7 +52,7 @@ final class Campaign {
     }
   }
 
-  /** The targets of one name, each as often as its share says. */
+  /** Runs all targets that have the same name, each in proportion to its weight. */
   private final class TargetRun {
     private final String name;
     private final List<FuzzTarget> turns;
@@ -74,7 +78,7 @@ final class Campaign {
       }
       System.out.printf(
           Locale.ROOT,
-          "%-36s %,10d taken %,10d refused %,7d failed %6.1f s%n",
+          "%-36s %,10d accepted %,10d rejected %,7d failed %6.1f s%n",
           name,
           taken.get(),
           refused.get(),
@@ -126,7 +130,7 @@ final class Campaign {
                 .encodeToString(Arrays.copyOf(input, Math.min(input.length, BYTES_SHOWN)));
         faults.putIfAbsent(
             name + where,
-            "%s, seed %d, message %d: %s%s%n  %d bytes, which begin in Base64: %s"
+            "%s, seed %d, message %d: %s%s%n  input of %d bytes; its beginning in Base64: %s"
                 .formatted(name, seed, number, what, where, input.length, shown));
       }
     }

@@ -11,9 +11,12 @@ import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLParameters;
 
-/** The first words of TLS, mutated. With one JDK the same seed gives the same bytes. */
+/**
+ * Generates mutated TLS ClientHello messages. On the same JDK, the same seed produces the same
+ * bytes.
+ */
 final class ClientHellos {
-  /** What a record of the handshake begins with. */
+  /** The first byte of a TLS handshake record. */
   static final byte HANDSHAKE = 22;
 
   private static final int RECORD_HEADER_BYTES = 5;
@@ -27,7 +30,10 @@ final class ClientHellos {
 
   private ClientHellos() {}
 
-  /** In half of them the outer lengths fit, or the port would only wait for the rest. */
+  /**
+   * Returns a mutated ClientHello. In half of the messages the outer length fields are corrected,
+   * because otherwise the server would only wait for more bytes.
+   */
   static byte[] mutated(Mutator mutator) {
     byte[] hello = mutator.bytes(mutator.oneOf(SAMPLES));
     if (hello.length >= HEADER_BYTES && mutator.oneIn(2)) {

@@ -31,8 +31,8 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * Every decoder, with the refusal that it documents. Those that are not public are listed in their
- * packages.
+ * Lists the fuzz targets for all decoders, each with the exception that it documents for invalid
+ * input. Targets for decoders that are not public are defined in the decoders' packages.
  */
 final class Decoders {
   private static final Map<String, String> ENVIRONMENT = Map.of("A", "5s");

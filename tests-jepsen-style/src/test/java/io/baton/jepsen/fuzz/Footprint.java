@@ -7,13 +7,18 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicReference;
 
-/** What a Java process holds on to; of the heap, what a full collection leaves. */
+/**
+ * The resource usage of a Java process. The heap size is measured after a full garbage collection.
+ */
 record Footprint(int threads, int descriptors, long heapKilobytes) {
-  /** Pools fill with their first work, and a coordinator keeps what it was rightly told. */
+  /**
+   * The allowed growth: pools fill up on first use, and a coordinator stores the results of valid
+   * requests.
+   */
   private static final Footprint SLACK =
       new Footprint(64 + 2 * Runtime.getRuntime().availableProcessors(), 16, 32 << 10);
 
-  /** Idle threads of gRPC stay for a minute. */
+  /** The time allowed for usage to drop again. gRPC keeps idle threads for a minute. */
   private static final Duration SETTLING = Duration.ofSeconds(90);
 
   static Footprint of(long pid) {
@@ -29,7 +34,7 @@ record Footprint(int threads, int descriptors, long heapKilobytes) {
             .filter(line -> line.startsWith("Total"))
             .findFirst()
             .orElseThrow(
-                () -> new IllegalStateException("process " + pid + " does not answer jcmd"));
+                () -> new IllegalStateException("process " + pid + " does not respond to jcmd"));
     ProcessUsage usage = ProcessUsage.of(pid);
     return new Footprint(
         usage.threads(),
@@ -37,12 +42,12 @@ record Footprint(int threads, int descriptors, long heapKilobytes) {
         Long.parseLong(total.substring(total.lastIndexOf(' ') + 1)) >> 10);
   }
 
-  /** Blocks until the process is near this again, and prints both. */
+  /** Blocks until the usage of the process is close to this baseline again, and prints both. */
   void awaitAgain(String name, long pid) throws InterruptedException {
     AtomicReference<Footprint> last = new AtomicReference<>(this);
     try {
       Await.until(
-          name + " to let go of what it took",
+          name + " to release its resources",
           SETTLING,
           () -> isNear(last.updateAndGet(before -> of(pid))));
     } catch (IllegalStateException e) {

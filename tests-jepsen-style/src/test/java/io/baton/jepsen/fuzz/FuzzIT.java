@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** The beginning of {@code scripts/fuzz --seed 1}. */
+/** Runs the first messages of {@code scripts/fuzz --seed 1}. */
 @Timeout(600)
 @Tag("long")
 final class FuzzIT {
@@ -39,7 +39,7 @@ final class FuzzIT {
   void anotherExceptionThanTheRefusalIsAFaultThatItsSeedShowsAgain() throws InterruptedException {
     List<FuzzTarget> careless =
         List.of(
-            FuzzTarget.ofText("careless on purpose", Long::decode, "17")
+            FuzzTarget.ofText("deliberately faulty", Long::decode, "17")
                 .refusingWith(IOException.class));
     Campaign again = new Campaign(1);
 

@@ -1,13 +1,22 @@
 package io.baton.jepsen.fuzz;
 
-/** What {@code scripts/fuzz} runs. It is compiled without JUnit, as is all that it uses. */
+/**
+ * The entry point of {@code scripts/fuzz}. This class and everything it uses are compiled without
+ * JUnit.
+ */
 public final class FuzzMain {
-  /** A secured port gets some ten kinds of messages, and handshakes are dear. */
+  /**
+   * Reduces the message count for secured ports, which get about ten kinds of messages and need
+   * expensive handshakes.
+   */
   private static final int SECURED_DIVISOR = 50;
 
   private FuzzMain() {}
 
-  /** Takes the seed, the messages for all decoders, and those for each port. */
+  /**
+   * Runs the fuzzer. The arguments are the seed, the total number of messages for the decoders, and
+   * the number of messages for each port.
+   */
   public static void main(String[] args) throws Exception {
     Campaign campaign = new Campaign(Long.parseLong(args[0]));
     long portMessages = Long.parseLong(args[2]);
@@ -16,14 +25,14 @@ public final class FuzzMain {
           Decoders.all(), Long.parseLong(args[1]), Runtime.getRuntime().availableProcessors());
       if (portMessages > 0) {
         PortFuzz.run(campaign, portMessages);
-        System.out.println("With TLS required, and access control on:");
+        System.out.println("With TLS required and access control enabled:");
         PortFuzz.runSecured(campaign, portMessages / SECURED_DIVISOR + 1);
       }
     } finally {
       campaign.faults().forEach(System.out::println);
     }
     boolean well = campaign.faults().isEmpty();
-    System.out.println(well ? "No crash, leak or hang." : "FAILED: the faults are above.");
+    System.out.println(well ? "No crash, leak or hang." : "FAILED: see the failures above.");
     System.exit(well ? 0 : 1);
   }
 }

@@ -7,30 +7,31 @@ import com.google.protobuf.Message;
 import java.util.function.Function;
 
 /**
- * A decoder or a way into a port, and what it is given. Several threads use it at once.
+ * A decoder or a port to fuzz, together with the generator of its input. Several threads use a
+ * target concurrently.
  *
- * @param name those of one name are counted together
- * @param share of all messages, beside the shares of the others
+ * @param name the name in the report; targets with the same name are counted together
+ * @param share the target's weight, which determines its portion of all messages
  */
 public record FuzzTarget(String name, int share, Function<Mutator, byte[]> input, Reader reader) {
   private static final int USUAL_SHARE = 20;
 
-  /** Takes input or refuses it. Whatever it throws is a fault. */
+  /** Consumes an input and returns whether it was accepted. Any exception counts as a failure. */
   public interface Reader {
     boolean takes(byte[] input) throws Exception;
   }
 
-  /** Returns or throws. */
+  /** Decodes an input, and throws an exception if the input is invalid. */
   public interface Decoder<T> {
     void decode(T input) throws Exception;
   }
 
-  /** One that says whether it takes its input. */
+  /** Creates a target whose reader returns whether it accepts the input. */
   public static FuzzTarget of(String name, Function<Mutator, byte[]> input, Reader reader) {
     return new FuzzTarget(name, USUAL_SHARE, input, reader);
   }
 
-  /** A decoder of bytes. */
+  /** Creates a target for a decoder of bytes. */
   public static FuzzTarget ofBytes(
       String name, Function<Mutator, byte[]> input, Decoder<byte[]> decoder) {
     return of(
@@ -42,13 +43,13 @@ public record FuzzTarget(String name, int share, Function<Mutator, byte[]> input
         });
   }
 
-  /** A decoder of texts like these. */
+  /** Creates a target for a decoder of text, which receives mutations of the given samples. */
   public static FuzzTarget ofText(String name, Decoder<String> decoder, String... samples) {
     return ofBytes(name, m -> m.text(samples), bytes -> decoder.decode(new String(bytes, UTF_8)));
   }
 
-  /** A decoder of what Protobuf has parsed. */
-  @SuppressWarnings("unchecked") // a message's parser makes its own type
+  /** Creates a target for a decoder of parsed Protobuf messages of the given type. */
+  @SuppressWarnings("unchecked") // a message's parser returns messages of the same type
   public static <M extends Message> FuzzTarget ofMessage(String name, M type, Decoder<M> decoder) {
     return ofBytes(
             name,
@@ -57,7 +58,10 @@ public record FuzzTarget(String name, int share, Function<Mutator, byte[]> input
         .refusingWith(InvalidProtocolBufferException.class);
   }
 
-  /** The same, which may throw that. */
+  /**
+   * Returns a copy that treats the given exception as a rejection of the input instead of a
+   * failure.
+   */
   public FuzzTarget refusingWith(Class<? extends Exception> refusal) {
     return new FuzzTarget(
         name,
@@ -75,7 +79,10 @@ public record FuzzTarget(String name, int share, Function<Mutator, byte[]> input
         });
   }
 
-  /** The same with another share than {@value #USUAL_SHARE}: less for what is slow. */
+  /**
+   * Returns a copy with a weight other than the default of {@value #USUAL_SHARE}. Slow targets get
+   * a lower weight.
+   */
   public FuzzTarget withShare(int other) {
     return new FuzzTarget(name, other, input, reader);
   }

@@ -41,14 +41,15 @@ import org.apache.ratis.proto.RaftProtos;
 import org.apache.ratis.proto.grpc.GrpcProtos;
 
 /**
- * Mutated messages for the methods of a port on loopback, each in a call of its own. Any thread.
+ * Sends mutated messages to the gRPC methods of a loopback port, each in a separate call.
+ * Thread-safe.
  */
 final class GrpcPort implements AutoCloseable {
   private static final long MOMENT_MILLIS = 20;
   private static final String LIST_GROUPS =
       AdminServiceGrpc.getListGroupsMethod().getFullMethodName();
 
-  /** Longer headers are refused by gRPC, before Baton sees them. */
+  /** gRPC rejects longer headers before they reach Baton. */
   private static final int MOST_HEADER_BYTES = 4_000;
 
   private final String name;
@@ -71,7 +72,7 @@ final class GrpcPort implements AutoCloseable {
                     .disableRetry());
   }
 
-  /** Every method of these. */
+  /** Returns a target for every method of the given services. */
   List<FuzzTarget> methods(ServiceDescriptor... services) {
     return Stream.of(services)
         .flatMap(service -> service.getMethods().stream())
@@ -80,8 +81,9 @@ final class GrpcPort implements AutoCloseable {
   }
 
   /**
-   * A method whose stream begins with messages that are right. Each call has a connection of its
-   * own: gRPC may end all of it, if what is no Protobuf comes while the first answer is being sent.
+   * Returns a target for a streaming method that sends valid opening messages before the mutated
+   * one. Each call uses its own connection, because gRPC may close the whole connection if invalid
+   * Protobuf arrives while the first response is being sent.
    */
   FuzzTarget after(MethodDescriptor<?, ?> method, Function<byte[], List<Message>> opening) {
     return target(
@@ -102,13 +104,14 @@ final class GrpcPort implements AutoCloseable {
             || status.getCode() == Status.Code.INTERNAL
             || status.getCause() instanceof IOException;
     if (broke && !shutOut(status) && parsed(type(method), input).isPresent()) {
-      throw new IllegalStateException(method.getFullMethodName() + " answers " + status);
+      throw new IllegalStateException(method.getFullMethodName() + " returned " + status);
     }
     return status.isOk();
   }
 
   /**
-   * Whether a secured port has ended the connection, which it may. What it answers has no cause.
+   * Returns whether a secured port has closed the connection, which it is allowed to do. A status
+   * that the server sent has no cause.
    */
   private boolean shutOut(Status status) {
     return visitor.secure()
@@ -116,7 +119,10 @@ final class GrpcPort implements AutoCloseable {
             || String.valueOf(status.getDescription()).contains("GOAWAY"));
   }
 
-  /** A call that is right, behind mutations of that token; none of them may open the port. */
+  /**
+   * Returns a target that sends a valid call with mutations of the given token. No altered token
+   * may be accepted.
+   */
   FuzzTarget tokens(String token) {
     return FuzzTarget.of(
         name,
@@ -132,13 +138,13 @@ final class GrpcPort implements AutoCloseable {
           if (status.isOk()
               ? !right
               : status.getCode() == Status.Code.UNKNOWN && !shutOut(status)) {
-            throw new IllegalStateException("a mutated token is answered with " + status);
+            throw new IllegalStateException("a call with a mutated token returned " + status);
           }
           return status.isOk();
         });
   }
 
-  /** Whether a call that is right, and needs a role, is served. */
+  /** Returns whether a valid call that requires a role succeeds. */
   boolean listsGroups() {
     return call(LIST_GROUPS, new Metadata(), List.of(), new byte[0], false).orElseThrow().isOk();
   }
@@ -149,14 +155,14 @@ final class GrpcPort implements AutoCloseable {
   }
 
   /**
-   * Every method of Ratis, which refuses with any status. No message has the true id of the group:
-   * Raft believes whoever has it.
+   * Returns a target for every Ratis method. Ratis may reject a message with any status. No message
+   * has the real Raft group ID, because Raft trusts any sender that has it.
    *
-   * @param alone whether each call has a connection of its own, for a visitor whom the port shuts
-   *     out
+   * @param alone whether each call uses its own connection, which is needed for a client that the
+   *     port disconnects
    */
   List<FuzzTarget> methodsOfRatis(boolean alone) throws IOException, DescriptorValidationException {
-    // Its Protobuf is shaded, so the descriptors come over as bytes.
+    // Ratis shades Protobuf, so its descriptors are copied as bytes.
     FileDescriptor types =
         FileDescriptor.buildFrom(
             FileDescriptorProto.parseFrom(RaftProtos.getDescriptor().toProto().toByteArray()),
@@ -189,7 +195,10 @@ final class GrpcPort implements AutoCloseable {
     return status.isOk();
   }
 
-  /** Those, and a tenth as many mutated bytes of a call of that method. */
+  /**
+   * Returns the given targets plus one that sends mutated raw HTTP/2 bytes for a call of {@code
+   * method}. The raw target gets a tenth as many messages as the others together.
+   */
   List<FuzzTarget> withRawBytes(List<FuzzTarget> methods, String method) {
     List<FuzzTarget> all = new ArrayList<>();
     methods.forEach(target -> all.add(target.withShare(10)));
@@ -201,7 +210,8 @@ final class GrpcPort implements AutoCloseable {
     return FuzzTarget.of(
         name,
         mutator -> {
-          // Not from the stock: a request with a known id is only answered again.
+          // Do not use a cached sample: a request with a known ID would only get the stored
+          // response again.
           byte[] input = mutator.mutated(Samples.of(type, mutator));
           return parsed(type, input)
               .flatMap(
@@ -213,7 +223,8 @@ final class GrpcPort implements AutoCloseable {
   }
 
   /**
-   * A coordinator dials what it is told to add. So every address becomes that of this very port.
+   * Replaces every address in the message with the address of this port, because a coordinator
+   * connects to any coordinator that a request adds.
    */
   private Message confined(Message message) {
     Message.Builder builder = message.toBuilder();
@@ -244,8 +255,9 @@ final class GrpcPort implements AutoCloseable {
   }
 
   /**
-   * How it ended. For what may stay open it waits a moment only, else for ever: the campaign says
-   * what hangs.
+   * Makes a call and returns its final status. If the call may stay open, the method waits only
+   * briefly and returns empty on timeout. Otherwise it waits indefinitely, and {@link Campaign}
+   * reports a hang.
    */
   private Optional<Status> call(
       String path, Metadata headers, List<Message> opening, byte[] input, boolean mayStayOpen) {
@@ -281,9 +293,9 @@ final class GrpcPort implements AutoCloseable {
                 ? end.completeOnTimeout(Optional.empty(), MOMENT_MILLIS, TimeUnit.MILLISECONDS)
                 : end)
             .join();
-    call.cancel("heard enough", null);
+    call.cancel("no more responses are needed", null);
     if (visitor.secure() && channel.getState(false) == ConnectivityState.TRANSIENT_FAILURE) {
-      channel.enterIdle(); // or the next messages would fail without being sent
+      channel.enterIdle(); // otherwise the next messages would fail without being sent
     }
     return status;
   }

@@ -10,7 +10,10 @@ import io.baton.tls.Credentials;
 import java.io.IOException;
 import java.nio.file.Path;
 
-/** A service that does nothing, with both of an agent's ports open. It ends with its input. */
+/**
+ * A service that does nothing but keep the agent's HTTP and peer ports open. It exits when its
+ * standard input is closed.
+ */
 public final class IdleMember implements RoleListener {
   private IdleMember() {}
 
@@ -35,7 +38,10 @@ public final class IdleMember implements RoleListener {
             .redirectOutput(cluster.directory().resolve("agent.log").toFile()));
   }
 
-  /** Takes three addresses: the coordinator's, and its own for HTTP and for peers. */
+  /**
+   * Runs the member. The arguments are the coordinator's address, the member's HTTP address and its
+   * peer address.
+   */
   public static void main(String[] args) throws IOException {
     try (Agent agent =
         Agent.builder()

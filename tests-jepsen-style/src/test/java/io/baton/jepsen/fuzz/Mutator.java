@@ -12,8 +12,8 @@ import java.util.List;
 import java.util.SplittableRandom;
 
 /**
- * Makes input that is nearly right: what is all wrong gets no further than the first check. The
- * same seed gives the same input. One thread.
+ * Generates input that is almost valid, because completely invalid input never gets past the first
+ * check. The same seed produces the same input. Not thread-safe.
  */
 public final class Mutator {
   private static final int MOST_REPEATS = 2_000;
@@ -36,11 +36,14 @@ public final class Mutator {
           Long.MAX_VALUE,
           Long.MIN_VALUE);
 
-  /** What means something in one of the languages that are read. */
+  /** Tokens that have a special meaning in one of the parsed formats. */
   private static final List<String> WORDS =
       List.of(
-          ("\0| |\t|\n|\r\n|: |- |,|.|..|/|=|%|#|?|'|\"|[|]|{|}|[]|{}|~|\\|\\u|\\U|\\x|---\n|&a |*a |<<: |"
-                  + "<<: *a\n|!!int |!|>|${|${A}|${B:-}|e99|FFFFFFFF|\u00e9|\u2212|\ufeff|\ud83d\ude00")
+          ("\0| |\t|\n"
+                  + "|\r\n"
+                  + "|: |- |,|.|..|/|=|%|#|?|'|\"|[|]|{|}|[]|{}|~|\\|\\u|\\U|\\x|---\n"
+                  + "|&a |*a |<<: |<<: *a\n"
+                  + "|!!int |!|>|${|${A}|${B:-}|e99|FFFFFFFF|\u00e9|\u2212|\ufeff|\ud83d\ude00")
               .split("\\|", -1));
 
   private final SplittableRandom random;
@@ -49,12 +52,12 @@ public final class Mutator {
     random = new SplittableRandom(seed);
   }
 
-  /** One of these texts, as {@link #bytes} leaves it. */
+  /** Picks one of the samples and mutates it with {@link #bytes}. */
   public byte[] text(String... samples) {
     return bytes(oneOf(List.of(samples)).getBytes(UTF_8));
   }
 
-  /** A copy with one change, or a few. */
+  /** Returns a copy of the sample with one or a few mutations. */
   public byte[] bytes(byte[] sample) {
     ByteString bytes = ByteString.copyFrom(sample);
     do {
@@ -63,7 +66,10 @@ public final class Mutator {
     return bytes.toByteArray();
   }
 
-  /** A message of that type with odd fields, and now and then with odd bytes. */
+  /**
+   * Returns a serialized message of the given type with mutated fields, or sometimes with mutated
+   * bytes.
+   */
   public byte[] message(Message type) {
     return mutated(oneOf(Samples.stock(type)));
   }

@@ -2,7 +2,7 @@ package io.baton.jepsen.fuzz;
 
 import java.util.List;
 
-/** That many messages into each port of a cluster without TLS. */
+/** Sends the given number of messages to each port of a cluster without TLS. */
 record PlainTraffic(Campaign campaign, long messages) implements Traffic {
   @Override
   public String memberCredentials() {

@@ -31,10 +31,11 @@ import java.util.List;
 import java.util.UUID;
 
 /**
- * Starts a coordinator and an agent, and fuzzes their ports. Afterwards each must still do its
- * work, and hold little more than before.
+ * Starts a coordinator and an agent, and fuzzes their ports. Afterwards both must still work, and
+ * must not use many more resources than before.
  *
- * <p>The agent is gone before the API's turn, since it would run the checks of a mutated spec.
+ * <p>The agent is stopped before the API port is fuzzed, because it would run the health checks of
+ * a mutated spec.
  */
 final class PortFuzz {
   private final LocalCluster cluster;
@@ -45,7 +46,7 @@ final class PortFuzz {
     this.traffic = traffic;
   }
 
-  /** Sends that many messages into each port of a cluster without TLS. */
+  /** Sends the given number of messages to each port of a cluster without TLS. */
   static void run(Campaign campaign, long messages) throws Exception {
     run(
         campaign,
@@ -56,7 +57,10 @@ final class PortFuzz {
         });
   }
 
-  /** Sends that many of each cheap kind into each port of a cluster with TLS and roles. */
+  /**
+   * Sends the given number of messages of each inexpensive kind to each port of a cluster with TLS
+   * and access control.
+   */
   static void runSecured(Campaign campaign, long messages) throws Exception {
     run(
         campaign,
@@ -77,7 +81,7 @@ final class PortFuzz {
       try {
         PortFuzz fuzz = new PortFuzz(cluster, starter.start(cluster));
         fuzz.create("orders");
-        fuzz.agent();
+        fuzz.fuzzAgent();
         fuzz.coordinator();
         well = campaign.faults().size() == known;
       } finally {
@@ -89,7 +93,7 @@ final class PortFuzz {
     }
   }
 
-  private void agent() throws Exception {
+  private void fuzzAgent() throws Exception {
     List<Integer> ports = FreePorts.free(2);
     int http = ports.get(0);
     ChildProcess agent = IdleMember.start(cluster, http, ports.get(1), traffic.memberCredentials());

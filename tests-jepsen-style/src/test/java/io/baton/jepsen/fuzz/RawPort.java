@@ -15,8 +15,8 @@ import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
 
 /**
- * Mutated bytes for a port on loopback, each on a connection of their own, which the other side
- * must end.
+ * Sends mutated bytes to a loopback port. Each input uses its own connection, which the server must
+ * close.
  */
 final class RawPort {
   private static final int FRAME_HEADER_BYTES = 9;
@@ -30,7 +30,10 @@ final class RawPort {
 
   private RawPort() {}
 
-  /** Requests for these pages; taken is what gets 200. */
+  /**
+   * Returns a target that sends mutated HTTP requests for the given pages. A request counts as
+   * accepted if its status is 200.
+   */
   static FuzzTarget http(String name, Visitor visitor, int port, String... pages) {
     String[] requests =
         Stream.of(pages)
@@ -51,7 +54,7 @@ final class RawPort {
         name, m -> m.text(requests), bytes -> isOk(exchange(visitor, port, bytes)));
   }
 
-  /** Whether a request that is right gets 200. */
+  /** Returns whether a valid request for the page gets status 200. */
   static boolean serves(int port, String page) {
     try {
       return isOk(
@@ -61,7 +64,10 @@ final class RawPort {
     }
   }
 
-  /** All that HTTP/2 says for an empty call of that method; taken is what is not reset. */
+  /**
+   * Returns a target that mutates the HTTP/2 frames of an empty call of the given method. An input
+   * counts as accepted if the server responds without a reset.
+   */
   static FuzzTarget grpc(String name, Visitor visitor, int port, String method) {
     ByteBuffer call =
         ByteBuffer.allocate(512).put("PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n".getBytes(UTF_8));
@@ -83,7 +89,10 @@ final class RawPort {
         name, m -> m.bytes(sample), bytes -> !isReset(exchange(visitor, port, bytes)));
   }
 
-  /** Beginnings of TLS; taken is what the port goes on with. */
+  /**
+   * Returns a target that sends mutated TLS ClientHello messages. A message counts as accepted if
+   * the server continues the handshake.
+   */
   static FuzzTarget hellos(String name, int port) {
     return FuzzTarget.of(
         name,

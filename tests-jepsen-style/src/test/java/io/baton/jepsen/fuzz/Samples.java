@@ -11,9 +11,15 @@ import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.IntStream;
 
-/** Plausible messages of any type, by its descriptor: a new field or command needs no sample. */
+/**
+ * Builds plausible messages of any type from its descriptor, so a new field or command needs no
+ * sample of its own.
+ */
 final class Samples {
-  /** Few, so that what one message makes another one finds. */
+  /**
+   * There are only a few names, so that one message often refers to something that another has
+   * created.
+   */
   private static final List<String> NAMES = List.of("orders", "reports", "n1");
 
   private static final int IN_STOCK = 300;
@@ -21,7 +27,10 @@ final class Samples {
 
   private Samples() {}
 
-  /** Always the same ones: to make a message takes longer than to decode it. Any thread. */
+  /**
+   * Returns cached samples of the type, because building a message takes longer than decoding it.
+   * Thread-safe.
+   */
   static List<Message> stock(Message type) {
     return STOCK.computeIfAbsent(
         type.getDescriptorForType(),
@@ -30,7 +39,7 @@ final class Samples {
 
   static Message of(Message type, Mutator random) {
     Message.Builder builder = type.newBuilderForType();
-    // Hardly any spec with all of its settings is a right one.
+    // A spec with all of its fields set is almost never valid.
     boolean sparse = type.getDescriptorForType().getFullName().equals("baton.v1.GroupSpec");
     for (FieldDescriptor field : type.getDescriptorForType().getFields()) {
       if (field.isRepeated()) {

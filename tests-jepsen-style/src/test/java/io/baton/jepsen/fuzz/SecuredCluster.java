@@ -18,11 +18,13 @@ import java.time.Instant;
 import java.util.List;
 
 /**
- * Starts one coordinator that requires TLS and has access control on. Its directory gets one of
- * credentials for each kind of visitor.
+ * Starts a single coordinator that requires TLS and has access control enabled. The cluster's
+ * directory gets a subdirectory with credentials for each kind of client.
  */
 final class SecuredCluster {
-  /** The operator's. Not drawn, so that a seed gives the same mutations of it. */
+  /**
+   * The operator's token. It is constant so that a seed always produces the same mutations of it.
+   */
   static final String TOKEN = "baton_0123456789abcdefghijklmnopqrstuvwxyzABCDEFG";
 
   private SecuredCluster() {}
@@ -56,7 +58,10 @@ final class SecuredCluster {
     change(cluster, ChangeAccessRequest.newBuilder().setEnforce(true));
   }
 
-  /** The foreign certificate has a coordinator's name, from another authority. */
+  /**
+   * Writes the credentials of all clients. The foreign certificate has a coordinator's name, but is
+   * issued by another CA.
+   */
   private static void writeCredentials(Path in) throws IOException, GeneralSecurityException {
     Instant until = Instant.now().plus(Duration.ofDays(30));
     List<String> hosts = List.of("127.0.0.1");

@@ -6,12 +6,12 @@ import java.util.List;
 import javax.net.ssl.SSLException;
 
 /**
- * What a port of a {@link SecuredCluster} gets: plaintext, handshakes that are nearly right, and
- * over TLS what each kind of visitor sends. No visitor of the API is an admin, who could switch
- * access control off.
+ * Sends traffic to the ports of a {@link SecuredCluster}: plaintext, almost valid handshakes, and
+ * messages over TLS from each kind of client. No API client is an admin, because an admin could
+ * disable access control.
  */
 final class SecuredTraffic implements Traffic {
-  /** What needs a handshake of its own is that much dearer than a call. */
+  /** The cost of a message that needs its own handshake, measured in ordinary calls. */
   private static final int CALLS_A_HANDSHAKE = 20;
 
   private final Campaign campaign;
@@ -22,7 +22,10 @@ final class SecuredTraffic implements Traffic {
   private final Visitor operator;
   private final Visitor coordinator;
 
-  /** Sends that many messages of each cheap kind, with the credentials below that directory. */
+  /**
+   * Creates traffic that sends the given number of messages of each inexpensive kind, using the
+   * credentials under the given directory.
+   */
   SecuredTraffic(Campaign campaign, long messages, Path directory) throws SSLException {
     this.campaign = campaign;
     this.messages = messages;
@@ -86,7 +89,10 @@ final class SecuredTraffic implements Traffic {
         boolean served = grpc.listsGroups();
         if (served != visitor.equals(operator)) {
           throw new IllegalStateException(
-              row(name, visitor) + (served ? ": is served afterwards" : ": is refused afterwards"));
+              row(name, visitor)
+                  + (served
+                      ? ": access is granted after fuzzing, but should be denied"
+                      : ": access is denied after fuzzing, but should be granted"));
         }
       }
     }

@@ -24,7 +24,7 @@ import java.util.zip.GZIPOutputStream;
 import javax.net.ssl.TrustManagerFactory;
 import javax.net.ssl.X509TrustManager;
 
-/** The decoders of backups, certificates and keys. */
+/** Provides fuzz targets for the decoders of backups, certificates and keys. */
 final class SecurityTargets {
   private SecurityTargets() {}
 
@@ -48,7 +48,10 @@ final class SecurityTargets {
             .withShare(1));
   }
 
-  /** With a checksum that fits, or nothing behind that would be reached. */
+  /**
+   * Returns a mutated backup file with a valid checksum. Without one, the decoder would never reach
+   * the content.
+   */
   private static byte[] backup(Mutator mutator) {
     ByteArrayOutputStream file = new ByteArrayOutputStream();
     file.writeBytes("baton backup 1\n".getBytes(UTF_8));
@@ -73,7 +76,7 @@ final class SecurityTargets {
     return file.toByteArray();
   }
 
-  /** One of the public authorities that it trusts, with an RSA key. */
+  /** Returns the certificate of a public CA with an RSA key from the JDK's trust store. */
   private static X509Certificate ofThisJava() {
     try {
       TrustManagerFactory factory = TrustManagerFactory.getInstance("PKIX");

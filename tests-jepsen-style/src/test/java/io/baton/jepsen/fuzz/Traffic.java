@@ -2,17 +2,20 @@ package io.baton.jepsen.fuzz;
 
 import java.util.List;
 
-/** What {@link PortFuzz} sends into each kind of port. {@code method} is one for raw calls. */
+/**
+ * Defines the traffic that {@link PortFuzz} sends to each kind of port. The {@code method}
+ * parameters name the gRPC method that is used for raw HTTP/2 calls.
+ */
 interface Traffic {
-  /** How many send at once. */
+  /** The number of threads that send concurrently. */
   int CALLERS = 8;
 
-  /** Those of a port, for one who connects to it. */
+  /** Creates the targets for a port's gRPC methods, given a client's connection to that port. */
   interface Methods {
     List<FuzzTarget> of(GrpcPort port) throws Exception;
   }
 
-  /** The directory of the member's credentials; empty for none. */
+  /** Returns the directory with the member's credentials, or an empty string if it has none. */
   String memberCredentials();
 
   void http(String name, int port, String... pages) throws InterruptedException;

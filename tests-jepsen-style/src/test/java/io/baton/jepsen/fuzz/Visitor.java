@@ -11,15 +11,18 @@ import javax.net.SocketFactory;
 import javax.net.ssl.SSLException;
 
 /**
- * Who comes to a port, and how it connects.
+ * A client identity for fuzzing, together with the means to connect to a port.
  *
- * @param secure whether it speaks TLS; a secured port may end its connection at any point
+ * @param secure whether the client uses TLS; a secured port may close its connection at any time
  */
 record Visitor(String name, boolean secure, Dialer dialer, SocketFactory sockets) {
   static final Visitor PLAIN =
       new Visitor("plaintext", false, new Dialer(Credentials.NONE), SocketFactory.getDefault());
 
-  /** With the credentials in that directory, whose name it has. */
+  /**
+   * Creates a client that uses the credentials in the given directory and is named after that
+   * directory.
+   */
   static Visitor of(Path directory) throws SSLException {
     Credentials credentials = Credentials.in(directory);
     Keys keys = credentials.keys();

@@ -1,4 +1,4 @@
-/** Mutated input for every decoder and every port. */
+/** Fuzzes every decoder and every port with mutated input. */
 @NullMarked
 package io.baton.jepsen.fuzz;
 

@@ -31,7 +31,10 @@ final class JsonWriterTest {
         .isEqualTo("\"\\u0022\\u005c\\u000a\\u003c/script\\u003e\\u0026\\u2028\\u00e9\"");
   }
 
-  /** Every JSON text is a YAML text, and a reader of YAML is on the class path. */
+  /**
+   * Reads the output with the YAML parser on the class path, which works because JSON is valid
+   * YAML.
+   */
   @Property(tries = 300)
   void anyTextIsReadBackAsItWas(@ForAll @CharRange(to = '\ud7ff') String text) {
     Object read = new Load(LoadSettings.builder().build()).loadFromString(JsonWriter.of(text));

@@ -1,4 +1,4 @@
-/** Tests of what is written down. */
+/** Tests of how a run's history is written. */
 @NullMarked
 package io.baton.jepsen.history;
 

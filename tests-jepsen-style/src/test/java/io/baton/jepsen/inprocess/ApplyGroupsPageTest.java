@@ -8,7 +8,10 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** {@code docs/reference/groups.yaml} can be applied as it is, and the defaults that it names are those. */
+/**
+ * Checks that {@code docs/reference/groups.yaml} can be applied unchanged, and that the defaults it
+ * documents are the real ones.
+ */
 final class ApplyGroupsPageTest {
   private static final Path PAGE = Path.of("../docs/reference/groups.yaml");
   private static final String SAID_TO_BE_DEFAULTS =

@@ -10,14 +10,17 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * What one run of {@code baton} came to.
+ * The result of one run of the {@code baton} CLI.
  *
- * @param said on both of its streams
+ * @param said the combined standard output and standard error
  */
 public record CommandLine(int status, String said) {
   private static final String PATIENCE = "5m";
 
-  /** Runs it against that coordinator, in this process and with more patience than a user has. */
+  /**
+   * Runs the CLI in this process against the given coordinator, with a much longer timeout than the
+   * default.
+   */
   public static CommandLine run(TimelessCoordinator coordinator, String... words) {
     ByteArrayOutputStream said = new ByteArrayOutputStream();
     PrintStream out = new PrintStream(said, true, StandardCharsets.UTF_8);

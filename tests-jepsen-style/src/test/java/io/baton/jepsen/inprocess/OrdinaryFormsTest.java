@@ -35,8 +35,9 @@ import org.snakeyaml.engine.v2.api.Load;
 import org.snakeyaml.engine.v2.api.LoadSettings;
 
 /**
- * A server's file and a group's file as people, editors, templates and other systems save them:
- * each form means the same as the clean one.
+ * Checks that server configuration files and group spec files are parsed correctly in the many
+ * forms in which people, editors, templates and other systems save them. Each form must have the
+ * same meaning as the canonical file.
  */
 final class OrdinaryFormsTest {
   private static final String GROUP =
@@ -79,51 +80,51 @@ final class OrdinaryFormsTest {
 
   private static Map<String, Function<String, byte[]>> forms() {
     Map<String, Function<String, byte[]>> forms = new LinkedHashMap<>();
-    encoded(forms, "UTF-8 with a mark", text -> ("\ufeff" + text).getBytes(UTF_8));
+    encoded(forms, "UTF-8 with a BOM", text -> ("\ufeff" + text).getBytes(UTF_8));
     encoded(forms, "UTF-16", text -> ("\ufeff" + text).getBytes(StandardCharsets.UTF_16LE));
-    encoded(forms, "UTF-16, big end first", text -> text.getBytes(StandardCharsets.UTF_16));
-    encoded(forms, "UTF-16 without a mark", text -> text.getBytes(StandardCharsets.UTF_16LE));
+    encoded(forms, "UTF-16, big-endian", text -> text.getBytes(StandardCharsets.UTF_16));
+    encoded(forms, "UTF-16 without a BOM", text -> text.getBytes(StandardCharsets.UTF_16LE));
     encoded(
         forms,
-        "a letter of Windows in a comment",
+        "a Windows-1252 character in a comment",
         text -> ("# f\u00fcr alle\n" + text).getBytes(Charset.forName("windows-1252")));
     Map<String, UnaryOperator<String>> texts = new LinkedHashMap<>();
-    texts.put("lines of Windows", text -> text.replace("\n", "\r\n"));
-    texts.put("lines of an old Mac", text -> text.replace('\n', '\r'));
-    texts.put("no end of the last line", String::strip);
+    texts.put("CRLF line endings", text -> text.replace("\n", "\r\n"));
+    texts.put("CR line endings", text -> text.replace('\n', '\r'));
+    texts.put("no final newline", String::strip);
     texts.put("empty lines", text -> "\n\n" + text.replace("\n", "\n\n"));
-    texts.put("blanks at the ends of lines", text -> text.replace("\n", "  \n"));
-    texts.put("the end of a file of DOS", text -> text + "\u001a");
-    texts.put("a document's mark before", text -> "---\n" + text);
-    texts.put("a document's mark behind", text -> text + "---\n");
-    texts.put("a document's end", text -> text + "...\n");
-    texts.put("an empty document before", text -> "# none\n---\n" + text);
-    texts.put("keys in capitals", text -> keys(text, key -> key.toUpperCase(Locale.ROOT)));
+    texts.put("trailing spaces", text -> text.replace("\n", "  \n"));
+    texts.put("a DOS end-of-file character", text -> text + "\u001a");
+    texts.put("a leading document marker", text -> "---\n" + text);
+    texts.put("a trailing document marker", text -> text + "---\n");
+    texts.put("a document end marker", text -> text + "...\n");
+    texts.put("a leading empty document", text -> "# none\n---\n" + text);
+    texts.put("uppercase keys", text -> keys(text, key -> key.toUpperCase(Locale.ROOT)));
     texts.put("keys with underscores", text -> keys(text, key -> key.replace('-', '_')));
-    texts.put("keys with humps", text -> keys(text, OrdinaryFormsTest::humps));
+    texts.put("camelCase keys", text -> keys(text, OrdinaryFormsTest::humps));
     texts.put("keys in quotes", text -> keys(text, key -> '"' + key + '"'));
-    texts.put("a blank before the colon", text -> keys(text, key -> key + " "));
+    texts.put("a space before the colon", text -> keys(text, key -> key + " "));
     texts.put("values in double quotes", text -> values(text, value -> '"' + value + '"'));
     texts.put("values in single quotes", text -> values(text, value -> "'" + value + "'"));
+    texts.put("values in curly quotes", text -> values(text, value -> "\u201c" + value + "\u201d"));
+    texts.put("comments after values", text -> values(text, value -> value + " # as always"));
+    texts.put("non-breaking spaces after colons", text -> text.replace(": ", ":\u00a0"));
     texts.put(
-        "values in a word processor's quotes",
-        text -> values(text, value -> "\u201c" + value + "\u201d"));
-    texts.put("comments behind values", text -> values(text, value -> value + " # as always"));
-    texts.put("a web page's blanks", text -> text.replace(": ", ":\u00a0"));
-    texts.put("a web page's indentation", text -> text.replace("\n  ", "\n\u00a0\u00a0"));
-    texts.put("letters that nobody sees", text -> text.replace(": ", ": \u200b"));
-    texts.put("a tab behind the colon", text -> text.replace(": ", ":\t"));
+        "indentation with non-breaking spaces", text -> text.replace("\n  ", "\n\u00a0\u00a0"));
+    texts.put("zero-width characters", text -> text.replace(": ", ": \u200b"));
+    texts.put("a tab after the colon", text -> text.replace(": ", ":\t"));
     texts.put("wider indentation", text -> text.replace("\n  ", "\n      "));
-    texts.put("units in capitals", text -> units(text, unit -> unit.toUpperCase(Locale.ROOT)));
-    texts.put("a blank before the unit", text -> units(text, unit -> " " + unit));
-    texts.put("units in words", text -> units(text, OrdinaryFormsTest::inWords));
-    texts.put("times in two parts", text -> text.replace("90s", "1m30s").replace("10m", "9m60s"));
-    texts.put("sizes as others write them", text -> text.replace("2GB", "2GiB"));
-    texts.put("sizes with a point", text -> text.replace("2GB", "0.001953125TB"));
-    texts.put("numbers as a template makes them", text -> text.replace("10000", "1e+04"));
-    texts.put("words in capitals", text -> text.replace("n-active", "N_Active"));
+    texts.put("uppercase units", text -> units(text, unit -> unit.toUpperCase(Locale.ROOT)));
+    texts.put("a space before the unit", text -> units(text, unit -> " " + unit));
+    texts.put("spelled-out units", text -> units(text, OrdinaryFormsTest::inWords));
+    texts.put(
+        "durations with two units", text -> text.replace("90s", "1m30s").replace("10m", "9m60s"));
+    texts.put("sizes in GiB", text -> text.replace("2GB", "2GiB"));
+    texts.put("sizes with a decimal point", text -> text.replace("2GB", "0.001953125TB"));
+    texts.put("numbers in scientific notation", text -> text.replace("10000", "1e+04"));
+    texts.put("enum values in mixed case", text -> text.replace("n-active", "N_Active"));
     texts.put("empty settings", text -> text + "keepalive:\nflap-budget: null\nzones:\n");
-    texts.put("another order", OrdinaryFormsTest::reversed);
+    texts.put("entries in reverse order", OrdinaryFormsTest::reversed);
     texts.put("JSON", OrdinaryFormsTest::json);
     texts.forEach((name, form) -> forms.put(name, text -> form.apply(text).getBytes(UTF_8)));
     return forms;
@@ -134,7 +135,7 @@ final class OrdinaryFormsTest {
     forms.put(name, form);
   }
 
-  // ------------------------------------------------------------------ the files
+  // ------------------------------------------------------------------ tests
 
   @TestFactory
   Stream<DynamicTest> aGroupsFileMeansTheSameInAnyForm() throws InvalidSettingsException {
@@ -187,7 +188,7 @@ final class OrdinaryFormsTest {
         .config();
   }
 
-  // ------------------------------------------------------------------ how they are made
+  // ------------------------------------------------------------------ transformations
 
   private static String keys(String text, UnaryOperator<String> style) {
     return KEY.matcher(text)
@@ -225,7 +226,7 @@ final class OrdinaryFormsTest {
     };
   }
 
-  /** Whole entries, each with what is indented beneath it. */
+  /** Reverses the order of the top-level entries, keeping each entry's indented lines with it. */
   private static String reversed(String text) {
     List<String> entries = new ArrayList<>(List.of(text.split("\\n(?=\\S)")));
     Collections.reverse(entries);

@@ -13,8 +13,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Files of groups that can be read, each with one value that the cluster doesn't take, and what is
- * said of it. They stand in {@code specs/refused.txt}, to be read in review.
+ * Checks the error messages for group spec files that can be parsed, but contain one value that the
+ * cluster rejects. The cases are in {@code specs/refused.txt}, so that the messages are easy to
+ * review.
  */
 final class RefusedSpecsTest {
   private static final String FILE = "groups.yaml";

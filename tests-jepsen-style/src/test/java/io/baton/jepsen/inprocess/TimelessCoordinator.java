@@ -9,8 +9,8 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 
 /**
- * A coordinator whose clock stands still until a test says otherwise: however slow the machine is,
- * nobody is silent for too long, and nothing is late.
+ * An in-process coordinator whose clock advances only when a test advances it. No session or
+ * deadline expires, however slow the machine is.
  */
 public final class TimelessCoordinator implements AutoCloseable {
   private final ExecutorService core = Executors.newSingleThreadExecutor();
@@ -18,23 +18,23 @@ public final class TimelessCoordinator implements AutoCloseable {
   private final ManagedChannel channel;
   private volatile long nowNanos = 1;
 
-  /** Founds a cluster, and serves it on a free port of the loopback interface. */
+  /** Bootstraps a cluster and serves it on a free loopback port. */
   public TimelessCoordinator() throws IOException {
     this(FeatureLevel.FIRST);
   }
 
-  /** The same for a cluster at the given feature level. */
+  /** Bootstraps a cluster at the given feature level and serves it on a free loopback port. */
   public TimelessCoordinator(int level) throws IOException {
     coordinator = new InMemoryCoordinator(core, () -> nowNanos, level, node -> node);
     channel = NettyChannelBuilder.forTarget(endpoint()).usePlaintext().build();
   }
 
-  /** Where it answers. */
+  /** Returns the address of the coordinator's gRPC API. */
   public String endpoint() {
     return coordinator.endpoint();
   }
 
-  /** To it. */
+  /** Returns a channel to the coordinator. */
   public ManagedChannel channel() {
     return channel;
   }
@@ -46,7 +46,10 @@ public final class TimelessCoordinator implements AutoCloseable {
     core.shutdownNow();
   }
 
-  /** Lets time pass until the coordinator next has something to do: renewals wait for that. */
+  /**
+   * Advances the clock to the coordinator's next tick and runs it. Renewals are not acknowledged
+   * until then.
+   */
   public void passTick() {
     var unused =
         coordinator.onNode(

@@ -1,4 +1,4 @@
-/** A coordinator in this process, for tests that ask only for its answers. */
+/** An in-process coordinator, and tests that need only its responses. */
 @NullMarked
 package io.baton.jepsen.inprocess;
 

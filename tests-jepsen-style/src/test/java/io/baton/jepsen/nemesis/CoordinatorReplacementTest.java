@@ -10,8 +10,9 @@ final class CoordinatorReplacementTest {
   private static final int FRESH = 3;
 
   /**
-   * The leader stopped after it had changed the voters and before it answered, and the new
-   * coordinator was elected: nobody asked it, for four minutes (torture, seed 465216033, storm 83).
+   * Regression test for torture seed 465216033, storm 83. The leader stopped after it had changed
+   * the voters but before it responded, and the new coordinator was elected. No request was sent to
+   * the new leader for four minutes.
    */
   @Test
   void whoLeadsBelongsThoughNobodyCanReadTheList() {
@@ -28,8 +29,9 @@ final class CoordinatorReplacementTest {
   }
 
   /**
-   * A coordinator with a full disk ended just after its disk was emptied and it had been found
-   * running; the new one could not be added for four minutes (torture, seed 8101, storm 11).
+   * Regression test for torture seed 8101, storm 11. A coordinator with a full disk exited just
+   * after its disk had been freed and it had been seen running. The new coordinator could not be
+   * added for four minutes.
    */
   @Test
   void whatAStepWaitsForIsDoneBetweenItsAttempts() throws InterruptedException {
@@ -41,6 +43,6 @@ final class CoordinatorReplacementTest {
   }
 
   private static boolean nobodyAnswers() {
-    throw new AssertionError("nobody answers");
+    throw new AssertionError("no coordinator responds");
   }
 }

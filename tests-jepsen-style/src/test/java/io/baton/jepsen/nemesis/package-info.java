@@ -1,4 +1,4 @@
-/** Tests of nemeses. */
+/** Tests of the nemeses, which inject faults. */
 @NullMarked
 package io.baton.jepsen.nemesis;
 

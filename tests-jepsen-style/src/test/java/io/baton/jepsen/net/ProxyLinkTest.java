@@ -141,7 +141,7 @@ final class ProxyLinkTest {
 
   private static void readOrFail(Socket client) throws IOException {
     if (client.getInputStream().read() < 0) {
-      throw new IOException("the connection has ended");
+      throw new IOException("the connection was closed");
     }
   }
 

@@ -113,7 +113,10 @@ final class ProxyNetworkTest {
     }
   }
 
-  /** What was held back comes first. */
+  /**
+   * Asserts that a new byte is echoed. Skips the bytes that an earlier fault held back, which
+   * arrive first.
+   */
   private void assertAnswers() throws IOException {
     client.setSoTimeout(LONG_MILLIS);
     sent++;

@@ -1,4 +1,4 @@
-/** The proxies do what the trials rely on. */
+/** Tests of the proxy behaviour that the trials rely on. */
 @NullMarked
 package io.baton.jepsen.net;
 

@@ -15,8 +15,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * {@code scripts/prove} in a small repository, where each check only writes down that it ran, and
- * ends as the file {@code verdict} beside the repository says.
+ * Tests {@code scripts/prove} in a small repository. Each check is a stub that records that it ran,
+ * and then sources the file {@code verdict} next to the repository, which determines its exit code.
  */
 @Tag("long")
 final class ProveTest {
@@ -66,7 +66,7 @@ final class ProveTest {
     write("tests-jepsen-style/mutants/quick.mutant", "# Bug.\n# rule: 1\n# catcher: simulation\n");
     write("tests-jepsen-style/mutants/real.mutant", "# Bug.\n# rule: 1\n# catcher: torture\n");
     write(".gitignore", "/.prove/\n");
-    // As if they were installed.
+    // Stubs make these tools appear to be installed.
     for (String tool :
         List.of("ip", "iptables", "gcc", "haproxy", "pg_ctlcluster", "mariadbd", "apt-get")) {
       executable(beside.resolve("tools").resolve(tool), "#!/bin/sh\n");
@@ -109,7 +109,9 @@ final class ProveTest {
 
     write("docs/operations/deployment.md", "Other commands.");
     write("tests-jepsen-style/browser/page.test.js", "// Another step.");
-    write("../verdict", "grep Other docs/operations/deployment.md && grep step tests-jepsen-style/browser/*");
+    write(
+        "../verdict",
+        "grep Other docs/operations/deployment.md && grep step tests-jepsen-style/browser/*");
     commit();
 
     assertThat(prove().status()).isZero();
@@ -165,7 +167,7 @@ final class ProveTest {
             "[0-9-]+T[0-9:]+Z\tsimulation-20\t[0-9a-f]{12}\t" + commit + "\t\\d+\tpassed\t\\d+\n");
   }
 
-  // ------------------------------------------------------------------ the repository
+  // ------------------------------------------------------------------ helpers
 
   private record Ended(int status, String said) {}
 
@@ -175,7 +177,7 @@ final class ProveTest {
     return run(words.toArray(String[]::new));
   }
 
-  /** Which checks ran since the last question. */
+  /** Returns the checks that have run since the previous call. */
   private List<String> ran() throws IOException {
     Path file = beside.resolve("ran");
     List<String> lines = Files.exists(file) ? Files.readAllLines(file) : List.of();

@@ -7,11 +7,11 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** {@code scripts/lib.sh}, which the other scripts source. */
+/** Tests {@code scripts/lib.sh}, which the other scripts source. */
 final class ScriptLibraryTest {
   @TempDir Path directory;
 
-  /** It is the last thing that scripts do: their exit code would be its own. */
+  /** Scripts call {@code stop_all} last, so its exit code becomes theirs. */
   @Test
   void whoHasStartedNothingStopsNothingAndEndsWell() throws Exception {
     ProcessBuilder command =

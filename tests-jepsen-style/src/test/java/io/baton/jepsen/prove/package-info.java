@@ -1,4 +1,4 @@
-/** Which checks {@code scripts/prove} runs, and what it believes. */
+/** Tests of which checks {@code scripts/prove} runs and which earlier results it reuses. */
 @NullMarked
 package io.baton.jepsen.prove;
 

@@ -24,15 +24,21 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Says on one stream what an agent of then said, and expects what it was told. Orders are
- * level-triggered: before the agent says anything of them, the last that it knew has to be told,
- * whatever comes in between. It need not stand any more: what the agent said since may have changed
- * it.
+ * Replays one recorded agent stream: sends the messages that the agent sent, and expects the
+ * messages that it received.
+ *
+ * <p>Assignments are level-triggered. Before the replay sends a message that depends on an
+ * assignment, the coordinator must have sent the last assignment that the recorded agent had
+ * received. Any other assignments may arrive in between. The expected assignment need not be
+ * current any more, because the agent's later messages may have changed it.
  */
 final class AgentReplay implements StreamObserver<CoordinatorMessage> {
   private static final Duration PATIENCE = Duration.ofMinutes(2);
 
-  /** So the coordinator's time, which renewals wait for, is never ahead of ours. */
+  /**
+   * The number of polls per coordinator tick. Renewals wait for a tick, and this ratio keeps the
+   * coordinator's clock from running ahead of real time.
+   */
   private static final int LOOKS_A_TICK = 10;
 
   private final List<CoordinatorMessage> told = new CopyOnWriteArrayList<>();
@@ -50,7 +56,7 @@ final class AgentReplay implements StreamObserver<CoordinatorMessage> {
     this.out = SessionServiceGrpc.newStub(coordinator.channel()).session(this);
   }
 
-  // ------------------------------------------------------------------ what the agent said
+  // ------------------------------------------------------------------ sending recorded messages
 
   void say(AgentMessage then) throws InterruptedException {
     if (then.hasReport() || then.hasLeave() || then.hasClose()) {
@@ -79,11 +85,12 @@ final class AgentReplay implements StreamObserver<CoordinatorMessage> {
     grant.setEpoch(numbers.of(grant.getEpoch()));
   }
 
-  // ------------------------------------------------------------------ what it was told
+  // ------------------------------------------------------------------ expecting recorded responses
 
   /**
-   * Of orders only the last counts, and they go before any answer of the same round; who is active
-   * elsewhere, and who leads, may be told at any time.
+   * Waits for the equivalent of a recorded coordinator message. Only the last of several
+   * assignments matters, and it precedes any response from the same round. Group views and leader
+   * hints may arrive at any time, and are ignored.
    */
   void expect(CoordinatorMessage then) throws InterruptedException {
     MessageCase kind = then.getMessageCase();
@@ -93,7 +100,7 @@ final class AgentReplay implements StreamObserver<CoordinatorMessage> {
       awaitOrders();
       CoordinatorMessage now = nextAnswer(kind);
       if (!fits(then, now)) {
-        throw new AssertionError("told\n" + now + "but an agent of then was told\n" + then);
+        throw new AssertionError("received\n" + now + "but the recorded agent received\n" + then);
       }
     }
   }
@@ -123,11 +130,13 @@ final class AgentReplay implements StreamObserver<CoordinatorMessage> {
     return Optional.empty();
   }
 
-  /** Blocks until the orders are told that the agent of then knew last. */
+  /**
+   * Blocks until the coordinator has sent the last assignment that the recorded agent had received.
+   */
   void awaitOrders() throws InterruptedException {
     Assignment then = awaited;
     if (then != null) {
-      Await.until("orders like " + then, PATIENCE, () -> wasTold(then));
+      Await.until("an assignment that matches " + then, PATIENCE, () -> wasTold(then));
       awaited = null;
     }
   }
@@ -142,7 +151,8 @@ final class AgentReplay implements StreamObserver<CoordinatorMessage> {
     return false;
   }
 
-  // ------------------------------------------------------------------ what an agent of then reads
+  // ------------------------------------------------------------------ comparing the fields that
+  // old agents read
 
   private boolean fits(CoordinatorMessage then, CoordinatorMessage now) {
     if (then.getMessageCase() != now.getMessageCase()) {
@@ -154,7 +164,8 @@ final class AgentReplay implements StreamObserver<CoordinatorMessage> {
       case JOIN_ANSWER -> fits(then.getJoinAnswer(), now.getJoinAnswer());
       case ACK -> fits(then.getAck(), now.getAck());
       case SESSION_GONE -> then.getSessionGone().getCause() == now.getSessionGone().getCause();
-      default -> throw new IllegalArgumentException("nobody waits for " + then.getMessageCase());
+      default ->
+          throw new IllegalArgumentException("unexpected message type: " + then.getMessageCase());
     };
   }
 
@@ -217,7 +228,7 @@ final class AgentReplay implements StreamObserver<CoordinatorMessage> {
         && numbers.fits(then.getEpoch(), now.getEpoch());
   }
 
-  // ------------------------------------------------------------------ the stream
+  // ------------------------------------------------------------------ stream callbacks
 
   @Override
   public void onNext(CoordinatorMessage message) {

@@ -9,23 +9,23 @@ import java.nio.file.Path;
 import java.util.HexFormat;
 import java.util.List;
 
-/** The lines of a file of {@code proto/src/recorded}. */
+/** Parses the session recordings in {@code proto/src/recorded}. */
 final class RecordedSessions {
   private RecordedSessions() {}
 
-  /** Something that was said, or done. */
+  /** One line of a recording: a message or an operator command. */
   sealed interface Line {}
 
-  /** An agent said this. */
+  /** A message that an agent sent. */
   record FromAgent(int stream, AgentMessage message) implements Line {}
 
-  /** A coordinator said this. */
+  /** A message that a coordinator sent. */
   record FromCoordinator(int stream, CoordinatorMessage message) implements Line {}
 
   /**
-   * An operator's command.
+   * A CLI command that an operator ran.
    *
-   * @param takesAgents it ends when agents have answered
+   * @param takesAgents whether the command returns only after agents have responded
    */
   record OperatorLine(List<String> words, boolean takesAgents) implements Line {}
 
@@ -48,7 +48,7 @@ final class RecordedSessions {
           ? new FromAgent(stream, AgentMessage.parseFrom(bytes))
           : new FromCoordinator(stream, CoordinatorMessage.parseFrom(bytes));
     } catch (InvalidProtocolBufferException e) {
-      throw new IllegalArgumentException("no message: " + line, e);
+      throw new IllegalArgumentException("not a valid message: " + line, e);
     }
   }
 }

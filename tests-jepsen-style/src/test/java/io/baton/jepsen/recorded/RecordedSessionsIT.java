@@ -18,9 +18,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Agents of an older version, as they were recorded, against a coordinator of this one, whose clock
- * does not mind how long the replay takes. That this version's agent works with older coordinators
- * is {@code OldCoordinatorTest}'s.
+ * Replays recorded sessions of older agents against the current coordinator. The coordinator's
+ * clock is controlled by the test, so the duration of the replay does not matter. {@code
+ * OldCoordinatorTest} covers the opposite case, the current agent with older coordinators.
  */
 @Timeout(600)
 final class RecordedSessionsIT {
@@ -69,7 +69,10 @@ final class RecordedSessionsIT {
     return streams.computeIfAbsent(number, n -> new AgentReplay(coordinator, numbers));
   }
 
-  /** A switchover returns when it is done, which takes the agents' answers. */
+  /**
+   * Runs a CLI command asynchronously, because a switchover returns only after the agents have
+   * responded.
+   */
   private static CompletableFuture<CommandLine> baton(
       TimelessCoordinator coordinator, List<String> words) {
     return CompletableFuture.supplyAsync(

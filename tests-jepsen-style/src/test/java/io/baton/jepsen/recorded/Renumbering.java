@@ -4,13 +4,16 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Which number of now stands for which of then: sessions, memberships and epochs are revisions, and
- * another run has others.
+ * Maps the numbers in a recording to those of the current run. Session IDs, memberships and epochs
+ * are revisions, which differ from run to run.
  */
 final class Renumbering {
   private final Map<Long, Long> now = new HashMap<>();
 
-  /** Whether a number may stand for that one; the first that is asked about does. */
+  /**
+   * Returns whether a current number corresponds to a recorded one. The first call for a recorded
+   * number defines its mapping. Zero corresponds only to zero.
+   */
   boolean fits(long then, long present) {
     if (then == 0 || present == 0) {
       return then == present;
@@ -18,11 +21,12 @@ final class Renumbering {
     return now.computeIfAbsent(then, t -> present) == present;
   }
 
-  /** What stands for it. */
+  /** Returns the current number that corresponds to a recorded one. */
   long of(long then) {
     Long present = then == 0 ? Long.valueOf(0) : now.get(then);
     if (present == null) {
-      throw new IllegalStateException("nothing stands for " + then);
+      throw new IllegalStateException(
+          "no current number corresponds to the recorded number " + then);
     }
     return present;
   }

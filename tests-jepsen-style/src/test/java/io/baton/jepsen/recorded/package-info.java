@@ -1,4 +1,4 @@
-/** Sessions as older versions led them, against this one. */
+/** Replays sessions that were recorded with older versions against the current version. */
 @NullMarked
 package io.baton.jepsen.recorded;
 

@@ -7,7 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
 
-/** A made-up run that looks like a real one, to see what the page does with it. */
+/** Generates a realistic synthetic run for testing and previewing the HTML report. */
 final class SampleRun {
   private static final long SECOND = 1_000_000_000L;
   private static final List<String> FAULTS =
@@ -52,16 +52,16 @@ final class SampleRun {
             new SummaryLine("TTL", "3 s"),
             new SummaryLine("commands acknowledged", String.format("%,d", acks)),
             new SummaryLine("role changes", "1,204"),
-            new SummaryLine("changes of leader", "311"),
+            new SummaryLine("leader changes", "311"),
             new SummaryLine("commit", "3ebdee2")),
         List.of(
             new CheckSummary(
                 "one active at a time",
-                "pairs of tenures of one group",
+                "pairs of active intervals in one group",
                 48_211,
                 run.marks.isEmpty() ? Verdict.PASSED : Verdict.FAILED,
                 run.marks.isEmpty() ? "" : "2 overlaps, the longest of 212 ms: a-2.1 and a-2.3"),
-            new CheckSummary("epochs grow", "grants", 1_204, Verdict.PASSED, ""),
+            new CheckSummary("epochs increase", "grants", 1_204, Verdict.PASSED, ""),
             new CheckSummary(
                 "nothing acknowledged is lost", "acknowledged commands", acks, Verdict.PASSED, ""),
             new CheckSummary(
@@ -69,14 +69,14 @@ final class SampleRun {
                 "commands and reads, by group",
                 acks + 991,
                 Verdict.PASSED,
-                "4 histories, the longest search 212,000 ways"),
+                "4 histories; the longest search took 212,000 steps"),
             new CheckSummary("fences hold", "writes to the register", 93_112, Verdict.PASSED, ""),
             new CheckSummary(
-                "disk full is noticed",
+                "a full disk is detected",
                 "",
                 0,
                 Verdict.SKIPPED,
-                "may not mount a file system here")),
+                "no permission to mount a file system")),
         run.lanes,
         run.bands,
         run.marks);
@@ -137,7 +137,7 @@ final class SampleRun {
               until,
               BarKind.ACTIVE,
               "epoch " + epoch,
-              "granted by n2; ended since the session expired"));
+              "granted by n2; ended because the session expired"));
       if (random.nextInt(12) == 0) {
         lane.add(new Bar(until, Math.min(end, until + 2 * SECOND), BarKind.DOWN, "killed", ""));
       }
@@ -155,7 +155,7 @@ final class SampleRun {
       while (at < end) {
         long until = Math.min(end, at + between(5000, 30_000));
         long back = Math.min(end, until + between(100, 2500));
-        bars.add(new Bar(at, until, BarKind.AVAILABLE, "", "1,711 a second"));
+        bars.add(new Bar(at, until, BarKind.AVAILABLE, "", "1,711 per second"));
         bars.add(new Bar(until, back, BarKind.UNAVAILABLE, (back - until) / 1_000_000 + " ms", ""));
         at = back;
       }
@@ -181,7 +181,10 @@ final class SampleRun {
     return random.nextInt(fromMillis, untilMillis) * 1_000_000L;
   }
 
-  /** Writes the page of a run: minutes, seed, file. */
+  /**
+   * Writes the report of a sample run. The arguments are the duration in minutes, the seed and the
+   * output file.
+   */
   public static void main(String[] args) throws IOException {
     Timeline run = of(Integer.parseInt(args[0]), Long.parseLong(args[1]));
     Files.writeString(Path.of(args[2]), HtmlReport.render(run));

@@ -1,4 +1,4 @@
-/** Tests of the page that shows a run. */
+/** Tests of the HTML report of a run. */
 @NullMarked
 package io.baton.jepsen.report;
 

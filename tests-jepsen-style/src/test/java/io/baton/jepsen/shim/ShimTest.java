@@ -23,14 +23,20 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A machine may be slow at any time: only what is far from the truth is told from it. */
+/**
+ * Tests the preloaded library that fakes clocks and disk errors. The machine may be slow at any
+ * moment, so the tests use faults that are large enough to be distinguished from scheduling delays.
+ */
 @Timeout(60)
 @Tag("long")
 final class ShimTest {
   private static final long MILLI = 1_000_000L;
   private static final long SECOND = 1_000 * MILLI;
 
-  /** What boot time may gain without a suspension: the bound of Baton's agent. */
+  /**
+   * The amount by which boot time may run ahead without counting as a suspension. Baton's agent
+   * uses the same bound.
+   */
   private static final long UPTIME_TOLERANCE = 30 * MILLI;
 
   @TempDir private static Path built;
@@ -46,7 +52,7 @@ final class ShimTest {
     try {
       shim = Shim.build(built);
     } catch (ShimUnavailableException e) {
-      abort("no shim: " + e.getMessage());
+      abort("the shim is unavailable: " + e.getMessage());
     }
   }
 
@@ -82,7 +88,8 @@ final class ShimTest {
   }
 
   /**
-   * Looks at both ends of a while; how long each look took is known, so a slow one does no harm.
+   * Reads the clock at both ends of an interval. The bounds include the duration of each read, so a
+   * slow read cannot fail the test.
    */
   private void assertRate(double rate) {
     long begin = System.nanoTime();
@@ -99,7 +106,7 @@ final class ShimTest {
   @ValueSource(strings = {"park", "object", "sleep", "select", "timer"})
   void waitsEndByTheFakedClock(String way) {
     control.rate(3);
-    // A second, and at the true rate three.
+    // This takes one second at the faked rate, and would take three at the real rate.
     assertThat(process.await(way, 3_000)).isBetween(990 * MILLI, 2_950 * MILLI);
     control.rate(0.5);
     assertThat(process.await(way, 300)).isGreaterThan(590 * MILLI);

@@ -18,8 +18,8 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * A process to be lied to: takes a command a line, of words, and answers each with a line. The end
- * of its input ends it.
+ * A program that runs under the shim. It reads one command of space-separated words per line,
+ * responds to each with one line, and exits at the end of its input.
  */
 final class ShimmedMain {
   private final RandomAccessFile uptime = new RandomAccessFile("/proc/uptime", "r");
@@ -51,7 +51,10 @@ final class ShimmedMain {
     };
   }
 
-  /** Monotonic, boot, monotonic, wall: nanoseconds; boot time as Baton's agent reads it. */
+  /**
+   * Returns monotonic time, boot time, monotonic time again and wall time, in nanoseconds. Boot
+   * time is read in the same way as in Baton's agent.
+   */
   private String clocks() throws IOException {
     byte[] text = new byte[64];
     long before = System.nanoTime();
@@ -63,7 +66,10 @@ final class ShimmedMain {
     return before + " " + boot + " " + after + " " + System.currentTimeMillis() * 1_000_000L;
   }
 
-  /** Waits by one of Java's ways to do so; nanoseconds that it believes to have waited. */
+  /**
+   * Waits with the named Java mechanism, and returns the elapsed nanoseconds by this process's own
+   * clock.
+   */
   private static String await(String way, long millis) throws Exception {
     long begin = System.nanoTime();
     switch (way) {
@@ -99,7 +105,7 @@ final class ShimmedMain {
     }
   }
 
-  /** Two threads look whether time goes back for either of them. */
+  /** Starts two threads that count how often monotonic time goes backwards for either of them. */
   private String watch() {
     watching = true;
     for (int i = 0; i < 2; i++) {
@@ -132,7 +138,7 @@ final class ShimmedMain {
     }
   }
 
-  /** How many bytes one call wrote. */
+  /** Returns the number of bytes that a single write call wrote. */
   private static String write(Path file, int bytes) throws IOException {
     try (FileChannel channel = open(file)) {
       return Integer.toString(channel.write(ByteBuffer.allocate(bytes)));

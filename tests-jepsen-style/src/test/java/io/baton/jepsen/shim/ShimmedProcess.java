@@ -10,9 +10,12 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
-/** {@link ShimmedMain} in a process of its own. One thread drives it. */
+/** Runs {@link ShimmedMain} in a separate process. Not thread-safe. */
 final class ShimmedProcess implements AutoCloseable {
-  /** What the process's clocks said, in nanoseconds; boot time between two looks at monotonic. */
+  /**
+   * The clock readings of the process, in nanoseconds. Boot time is read between the two monotonic
+   * readings {@code before} and {@code after}.
+   */
   record Clocks(long before, long boot, long after, long wall) {}
 
   private final Process process;
@@ -36,12 +39,15 @@ final class ShimmedProcess implements AutoCloseable {
     commands = process.outputWriter();
   }
 
-  /** Blocks until it has answered, for 30 s at most. */
+  /** Sends a command and waits up to 30 seconds for the response. */
   String ask(String... words) {
     return askLater(words).orTimeout(30, TimeUnit.SECONDS).join();
   }
 
-  /** The same, without blocking; nothing else may be asked before the answer is there. */
+  /**
+   * Sends a command without blocking. The caller must not send another command until the response
+   * has arrived.
+   */
   CompletableFuture<String> askLater(String... words) {
     return CompletableFuture.supplyAsync(() -> askNow(words));
   }
@@ -53,7 +59,7 @@ final class ShimmedProcess implements AutoCloseable {
       commands.flush();
       String answer = answers.readLine();
       if (answer == null) {
-        throw new IllegalStateException("it ended");
+        throw new IllegalStateException("the process exited without responding");
       }
       return answer;
     } catch (IOException e) {
@@ -66,7 +72,10 @@ final class ShimmedProcess implements AutoCloseable {
     return new Clocks(nanos[0], nanos[1], nanos[2], nanos[3]);
   }
 
-  /** True nanoseconds that it took to wait so many milliseconds of its own. */
+  /**
+   * Makes the process wait for the given milliseconds on its own clock, and returns the real
+   * elapsed nanoseconds.
+   */
   long await(String way, int millis) {
     long begin = System.nanoTime();
     ask("wait", way, Integer.toString(millis));
@@ -77,10 +86,10 @@ final class ShimmedProcess implements AutoCloseable {
     return process.pid();
   }
 
-  /** Blocks until it has ended by itself. */
+  /** Waits for the process to exit by itself, and returns its exit code. */
   int awaitEnd() throws InterruptedException {
     if (!process.waitFor(30, TimeUnit.SECONDS)) {
-      throw new IllegalStateException("it goes on");
+      throw new IllegalStateException("the process did not exit within 30 seconds");
     }
     return process.exitValue();
   }

@@ -1,4 +1,4 @@
-/** Tests of the lies about time and disk. */
+/** Tests of the shim that injects clock and disk faults. */
 @NullMarked
 package io.baton.jepsen.shim;
 

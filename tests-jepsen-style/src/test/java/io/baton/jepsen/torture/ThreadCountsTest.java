@@ -10,7 +10,10 @@ final class ThreadCountsTest {
 
   private final ThreadCounts crowds = new ThreadCounts();
 
-  /** A new coordinator that caught up with a log (torture, seed 557306617, storm 57). */
+  /**
+   * Regression test for torture seed 557306617, storm 57, in which a new coordinator briefly used
+   * many threads while it caught up with the log.
+   */
   @Test
   void aBurstIsNoLeak() {
     assertThat(lasts(true, 0)).isFalse();

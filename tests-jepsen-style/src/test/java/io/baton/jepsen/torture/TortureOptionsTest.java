@@ -52,8 +52,8 @@ final class TortureOptionsTest {
 
   @Test
   void whatMakesNoSenseIsRefusedByName() {
-    refused("--nemesis: there is no 'kill-nobody'", "--nemesis", "kill-nobody");
-    refused("--mode: 'some' is none of active-passive, n-active, sharded, ", "--mode", "some");
+    refused("--nemesis: unknown nemesis 'kill-nobody'", "--nemesis", "kill-nobody");
+    refused("--mode: 'some' is not one of active-passive, n-active, sharded, ", "--mode", "some");
     refused("--workload: 'sleep'", "--workload", "sleep");
     refused("--minutes: 'long' is not a number", "--minutes", "long");
     refused("--minutes: 0 is out of range", "--minutes", "0");

@@ -14,7 +14,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** A short run of every mode for any user, with proxies between processes. */
+/**
+ * Runs a short torture test of every group mode. It needs no root privileges, because it injects
+ * network faults with proxies between the processes.
+ */
 @Timeout(600)
 @Tag("long")
 final class TortureRunIT {

@@ -1,4 +1,4 @@
-/** Tests of whole runs. */
+/** Tests of the torture runner, including complete runs. */
 @NullMarked
 package io.baton.jepsen.torture;
 

@@ -26,7 +26,7 @@ final class HandoverOrderCheckTest {
   @Test
   void whoIsCalledWhileTheLastOneIsStillInOnPassiveIsNoticed() {
     assertThat(broken(LAST, life("b", LIVES, event(ACTIVATING, 24, 3))))
-        .containsExactly("b was called for slot 3 before onPassive of a had returned");
+        .containsExactly("b was activated for slot 3 before onPassive of a had returned");
   }
 
   @Test

@@ -56,8 +56,8 @@ final class TrialEvaluationTest {
     String line = judgement.addWarmUp(new TrialResult(1, "", List.of("two were active")), QUIET);
 
     assertThat(judgement.verdict()).isEqualTo(Experiment.BROKEN);
-    assertThat(judgement.summary()).contains("BROKEN in warm-up 1: two were active");
-    assertThat(line).contains("BROKEN: two were active");
+    assertThat(judgement.summary()).contains("VIOLATION in warm-up 1: two were active");
+    assertThat(line).contains("VIOLATION: two were active");
   }
 
   @Test
@@ -75,7 +75,7 @@ final class TrialEvaluationTest {
     String line = judgement.add(new TrialResult(1, "", List.of("two were active")), BUSY);
 
     assertThat(judgement.verdict()).isEqualTo(Experiment.BROKEN);
-    assertThat(line).contains("BROKEN: two were active");
+    assertThat(line).contains("VIOLATION: two were active");
   }
 
   private static TrialEvaluation judged(TimeBounds bounds, double... millis) {

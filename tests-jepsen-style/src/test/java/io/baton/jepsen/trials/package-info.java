@@ -1,4 +1,4 @@
-/** Tests of how trials are judged. */
+/** Tests of how trial results are evaluated. */
 @NullMarked
 package io.baton.jepsen.trials;
 

@@ -21,7 +21,7 @@ final class DeposedLeaderCheckerTest {
       assertThat(violations(new AcknowledgedResponse(kind, "n1", 101, 150, 1, 2)))
           .singleElement()
           .asString()
-          .contains("n1 confirmed a " + kind);
+          .contains("n1 acknowledged a " + kind);
     }
   }
 
@@ -36,7 +36,7 @@ final class DeposedLeaderCheckerTest {
     assertThat(violations(new AcknowledgedResponse(Kind.READ, "n2", 50, 60, 8, 7)))
         .singleElement()
         .asString()
-        .contains("n2 read revision 7");
+        .contains("n2 returned revision 7");
   }
 
   @Test

@@ -1,4 +1,4 @@
-/** The judges of the trials can say no. */
+/** Tests that the workloads' checkers detect violations. */
 @NullMarked
 package io.baton.jepsen.workload;
 

@@ -52,7 +52,7 @@ static void open_as(int descriptor, const char *path, int flags) {
   if (opened != descriptor) close(opened);
 }
 
-// What cron or a bare container gives a program.
+// Sets up the environment that cron or a minimal container gives a program.
 static void be_ordinary(const char *lang) {
   sigset_t none;
   sigemptyset(&none);

@@ -15,7 +15,7 @@ import io.grpc.Status;
 import java.util.List;
 import java.util.UUID;
 
-/** The agent's decoders, for fuzzing. */
+/** Provides fuzz targets for the agent's decoders. */
 public final class AgentTargets {
   private AgentTargets() {}
 

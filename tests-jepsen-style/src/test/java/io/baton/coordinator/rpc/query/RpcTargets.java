@@ -24,7 +24,7 @@ import io.baton.proto.v1.UpdateGroupRequest;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** The decoders of requests, for fuzzing. */
+/** Provides fuzz targets for the decoders of gRPC requests. */
 public final class RpcTargets {
   private RpcTargets() {}
 

@@ -31,7 +31,7 @@ final class WriteLedgerTest {
     List<Event> history = List.of(event("b", 3), event("a", 5));
 
     assertThat(WriteLedger.lost(ACKNOWLEDGED, history, present(5)))
-        .containsExactly("history lacks the change of a at revision 3");
+        .containsExactly("the change of a at revision 3 is missing from the history");
   }
 
   @Test
@@ -39,7 +39,7 @@ final class WriteLedgerTest {
     List<Event> history = List.of(event("a", 3), event("a", 5));
 
     assertThat(WriteLedger.lost(ACKNOWLEDGED, history, present(3)))
-        .containsExactly("a was changed at revision 5 last, and is of revision 3");
+        .containsExactly("a was last changed at revision 5, but its spec is at revision 3");
     assertThat(WriteLedger.lost(ACKNOWLEDGED, history, Map.of())).hasSize(1);
   }
 }

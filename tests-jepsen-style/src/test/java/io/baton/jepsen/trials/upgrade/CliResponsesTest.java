@@ -27,9 +27,9 @@ final class CliResponsesTest {
   @Test
   void whatIsGoneOrSaysOtherwiseIsNamed() {
     assertThat(BEFORE.missingIn(answers("{'groups': [{'name': 'orders'}]}")))
-        .containsExactly("groups: groups [0] drained was [\"m1\"], and is null");
+        .containsExactly("groups: groups [0] drained was [\"m1\"], but is now null");
     assertThat(BEFORE.missingIn(answers("{'groups': [{'name': 'orders', 'drained': ['m2']}]}")))
-        .containsExactly("groups: groups [0] drained [0] was \"m1\", and is \"m2\"");
+        .containsExactly("groups: groups [0] drained [0] was \"m1\", but is now \"m2\"");
     assertThat(BEFORE.missingIn(answers("{'groups': []}"))).hasSize(1);
   }
 }
