@@ -179,7 +179,7 @@ final class OperatorVerbsTest {
         .startsWith(
             """
             Slot 0 of scheduler is held by sched-a under epoch 40.
-            If it were free now: sched-b would get it, because it is held back: the group waits for an operator.
+            If the slot were free now, sched-b would get it. Failover is restricted: the group waits for an operator.
             """)
         .contains("sched-b  MOST_CAUGHT_UP        12  it has the highest position\n")
         .contains("sched-c  UNHEALTHY                 a health check is failing\n");
@@ -233,7 +233,7 @@ final class OperatorVerbsTest {
         .startsWith(
             """
             Revision 38, 2026-11-21T08:06:57.980Z: slot 0 was granted to sched-b.
-            The history keeps 1 candidates per decision; 7 more were considered.
+            Candidates kept in the history: 1; omitted: 7.
             """);
     assertThat(asked(ExplainRequest.class).getAtRevision()).isEqualTo(38);
   }

@@ -158,7 +158,7 @@ class SwitchoverTest {
             08:06:58.286  sched-a       slot 2: reported PASSIVE, lease released (306 ms)
             08:06:58.298  sched-b       slot 2: granted epoch 52
             08:06:58.474  sched-b       slot 2: reported ACTIVE              (176 ms)
-            Done in 494 ms. Time of slot 2 without an active member: 188 ms.
+            Done in 494 ms. Time that slot 2 was without an active member: 188 ms.
             """);
     assertThat(asked().getSlot()).isEqualTo(2);
   }

@@ -73,7 +73,7 @@ public final class ExplanationText {
     String omitted =
         event.getCandidatesOmitted() == 0
             ? ""
-            : "\nThe history keeps " + event.getCandidatesCount() + " candidates per decision; " + event.getCandidatesOmitted() + " more were considered.";
+            : "\nCandidates kept in the history: " + event.getCandidatesCount() + "; omitted: " + event.getCandidatesOmitted() + ".";
     return "Revision "
         + event.getRevision()
         + ", "
@@ -115,8 +115,8 @@ public final class ExplanationText {
     String held =
         why.getHeldBack().isEmpty()
             ? ""
-            : ", because it is held back: " + why.getRulesOrDefault(why.getHeldBack(), "");
-    return (free ? "" : "If it were free now: ")
+            : ". Failover is restricted: " + why.getRulesOrDefault(why.getHeldBack(), "");
+    return (free ? "" : "If the slot were free now, ")
         + (why.getChosen().isEmpty() ? nobody : why.getChosen())
         + " would get it"
         + held

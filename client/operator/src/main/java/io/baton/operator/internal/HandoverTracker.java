@@ -330,7 +330,7 @@ public final class HandoverTracker {
    * Returns the summary line of a completed switchover.
    */
   public static String summary(SwitchoverRequest order, Switchover.Result result) {
-    return result.forcedStop().map(stop -> "Forced: " + stop.member() + " did not stop cleanly (" + stop.reason() + "). Handed over in ").orElse("Done in ") + TimeFormats.span(result.took().toMillis()) + ". " + (order.getSlot() == 0 ? "Time" : "Time of slot " + order.getSlot()) + " without an active member: " + TimeFormats.span(result.withoutActive().toMillis()) + ".";
+    return result.forcedStop().map(stop -> "Forced: " + stop.member() + " did not stop cleanly (" + stop.reason() + "). Handed over in ").orElse("Done in ") + TimeFormats.span(result.took().toMillis()) + ". " + (order.getSlot() == 0 ? "Time" : "Time that slot " + order.getSlot() + " was") + " without an active member: " + TimeFormats.span(result.withoutActive().toMillis()) + ".";
   }
 
   /**

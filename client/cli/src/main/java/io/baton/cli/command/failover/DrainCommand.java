@@ -66,7 +66,7 @@ public final class DrainCommand extends ClusterSubcommand {
   @Option(
       names = "--no-wait",
       negatable = true,
-      description = "Whether to wait until all leases have moved. Default: wait.")
+      description = "With --no-wait, return at once instead of waiting until all leases have moved.")
   boolean wait = true;
 
   public DrainCommand(CliContext context) {

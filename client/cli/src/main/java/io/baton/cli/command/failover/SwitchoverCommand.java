@@ -88,7 +88,7 @@ public final class SwitchoverCommand extends ClusterSubcommand {
   @Option(
       names = "--no-wait",
       negatable = true,
-      description = "Whether to wait until the new active member has started. Default: wait.")
+      description = "With --no-wait, return at once instead of waiting until the new active member has started.")
   boolean wait = true;
 
   public SwitchoverCommand(CliContext context) {
