@@ -129,7 +129,7 @@ final class LocalModeTest {
       HeldLock first = agent.locks().tryLock("report", WAIT, Duration.ofMillis(200)).orElseThrow();
       first.close();
 
-      Optional<HeldLock> next = agent.locks().acquire(LockRequest.of("report").patience(WAIT));
+      Optional<HeldLock> next = agent.locks().acquire(LockRequest.of("report").waitTimeout(WAIT));
 
       try (HeldLock second = next.orElseThrow()) {
         assertThat(System.nanoTime() - begun).isGreaterThan(TimeUnit.MILLISECONDS.toNanos(200));

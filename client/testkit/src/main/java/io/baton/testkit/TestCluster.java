@@ -172,7 +172,7 @@ public final class TestCluster implements AutoCloseable {
   // ------------------------------------------------------------------ admin operations
 
   /**
-   * Starts a switchover of the group's first slot. This method returns as soon as the release has been requested, so that a test can inspect a pending handover. Use {@link #turn} to let the {@code demote-deadline} expire.
+   * Starts a switchover of the group's first slot. This method returns as soon as the release has been requested, so that a test can inspect a pending handover. Use {@link #advanceTime} to let the {@code demote-deadline} expire.
    * @param group the group's name
    * @param to the id of the member to make active
    * @throws IllegalStateException if the cluster rejects the switchover; the message has the reason
@@ -249,7 +249,7 @@ public final class TestCluster implements AutoCloseable {
    * Advances all clocks by the given time, in addition to the real time that passes. Members that are not partitioned renew along the way, and keep their leases and locks. The time also counts against the deadline of any running callback.
    * @throws IllegalArgumentException if the time is negative
    */
-  public void turn(Duration time) {
+  public void advanceTime(Duration time) {
     if (time.isNegative()) {
       throw new IllegalArgumentException("time must not be negative: " + time);
     }
@@ -258,6 +258,17 @@ public final class TestCluster implements AutoCloseable {
       stride(next);
       left -= next;
     }
+  }
+
+  /**
+   * Advances all clocks by the given time.
+   *
+   * @deprecated use {@link #advanceTime}
+   */
+  @Deprecated
+  @SuppressWarnings("InlineMeSuggester")
+  public void turn(Duration time) {
+    advanceTime(time);
   }
 
   /**

@@ -65,7 +65,7 @@ final class TestCoordinator implements AutoCloseable {
   /**
    * Advances the clock in small steps, and runs a tick after each.
    */
-  void turn(long nanos) {
+  void advanceTime(long nanos) {
     for (long left = nanos; left > 0; left -= STEP_NANOS) {
       tickAfter(Math.min(left, STEP_NANOS)).join();
     }

@@ -51,7 +51,7 @@ final class LocksEndToEndTest {
   }
 
   private static HeldLock awaitFree(Locks locks) throws InterruptedException {
-    return locks.acquire(LockRequest.of(NAME).patience(PATIENCE)).orElseThrow();
+    return locks.acquire(LockRequest.of(NAME).waitTimeout(PATIENCE)).orElseThrow();
   }
 
   @Test
@@ -72,7 +72,7 @@ final class LocksEndToEndTest {
   @Test
   void itOutlivesTheTtlWhileItsHolderRenews(TestCluster cluster) {
     try (HeldLock held = a.tryLock(NAME).orElseThrow()) {
-      cluster.turn(Duration.ofMinutes(3));
+      cluster.advanceTime(Duration.ofMinutes(3));
 
       assertThat(held.isHeld()).isTrue();
       assertThat(b.tryLock(NAME)).isEmpty();
@@ -95,10 +95,10 @@ final class LocksEndToEndTest {
   @Test
   void itEndsAfterItsLongestTime(TestCluster cluster) throws InterruptedException {
     HeldLock held = a.tryLock(NAME, Duration.ofMinutes(2), Duration.ZERO).orElseThrow();
-    cluster.turn(Duration.ofMinutes(1));
+    cluster.advanceTime(Duration.ofMinutes(1));
     assertThat(b.tryLock(NAME)).isEmpty();
 
-    cluster.turn(Duration.ofMinutes(1));
+    cluster.advanceTime(Duration.ofMinutes(1));
 
     assertThat(held.isHeld()).isFalse();
     awaitFree(b).close();
@@ -107,10 +107,10 @@ final class LocksEndToEndTest {
   @Test
   void itRestsForItsShortestTime(TestCluster cluster) throws InterruptedException {
     a.tryLock(NAME, Duration.ofHours(1), Duration.ofMinutes(2)).orElseThrow().close();
-    cluster.turn(Duration.ofMinutes(1));
+    cluster.advanceTime(Duration.ofMinutes(1));
     assertThat(b.tryLock(NAME)).isEmpty();
 
-    cluster.turn(Duration.ofSeconds(65));
+    cluster.advanceTime(Duration.ofSeconds(65));
 
     awaitFree(b).close();
   }
@@ -174,7 +174,7 @@ final class LocksEndToEndTest {
 
     cluster.partition("a");
     cluster.heal("a");
-    cluster.turn(Duration.ofMinutes(1));
+    cluster.advanceTime(Duration.ofMinutes(1));
 
     assertThat(held).allMatch(HeldLock::isHeld);
     held.forEach(HeldLock::close);

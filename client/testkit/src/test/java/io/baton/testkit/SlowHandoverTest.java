@@ -83,7 +83,7 @@ final class SlowHandoverTest {
   }
 
   private void assertTheSuccessorWaitsForTheWork() {
-    cluster.turn(THREE_TTLS);
+    cluster.advanceTime(THREE_TTLS);
     assertThat(cluster.active(GROUP)).isEmpty();
     assertThat(work.awaitBegun().remainingToStop()).isPositive();
     work.finish();
@@ -131,7 +131,7 @@ final class SlowHandoverTest {
     cluster.switchover(GROUP, "b");
 
     eventually(() -> a.role() == Role.PASSIVE);
-    cluster.turn(TTL);
+    cluster.advanceTime(TTL);
     assertThat(lease.isActive()).isTrue();
     assertThat(lease.isReleaseRequested()).isTrue();
     assertThat(a.runIfActive(Lease::assertActive)).isFalse();
@@ -197,7 +197,7 @@ final class SlowHandoverTest {
     cluster.agent(GROUP, "b").shards(quick).start();
 
     work.awaitBegun();
-    cluster.turn(THREE_TTLS);
+    cluster.advanceTime(THREE_TTLS);
     assertThat(cluster.active(GROUP)).containsExactly("a");
     assertThat(a.leases()).hasSize(1);
     work.finish();
@@ -240,7 +240,7 @@ final class SlowHandoverTest {
     Lease first = work.awaitBegun();
 
     cluster.abortHandover(GROUP, "a");
-    cluster.turn(THREE_TTLS);
+    cluster.advanceTime(THREE_TTLS);
     assertThat(a.role()).isEqualTo(Role.PASSIVE);
     work.finish();
 
@@ -257,7 +257,7 @@ final class SlowHandoverTest {
     cluster.switchover(GROUP, "b");
     eventually(() -> a.role() == Role.PASSIVE);
 
-    cluster.turn(DEMOTE.plus(TTL));
+    cluster.advanceTime(DEMOTE.plus(TTL));
 
     eventually(() -> a.role() == Role.ACTIVE);
     assertThat(a.lease()).containsSame(lease);
@@ -282,7 +282,7 @@ final class SlowHandoverTest {
     beginTask(a);
     cluster.switchover(GROUP, "b");
 
-    cluster.turn(DEMOTE.plusSeconds(5));
+    cluster.advanceTime(DEMOTE.plusSeconds(5));
 
     cluster.awaitActive(GROUP, "b");
     assertThat(work.wasInterrupted()).isTrue();
@@ -293,16 +293,16 @@ final class SlowHandoverTest {
     Agent a = start(SLOW, holder().listener(work));
     cluster.switchover(GROUP, "b");
     Lease lease = work.awaitBegun();
-    cluster.turn(THREE_TTLS);
+    cluster.advanceTime(THREE_TTLS);
 
     cluster.partition("a");
-    cluster.turn(lease.remainingToStop());
+    cluster.advanceTime(lease.remainingToStop());
     a.ready(); // any call makes the agent read its clock
-    cluster.turn(TTL.dividedBy(25)); // two fifths of the margin
+    cluster.advanceTime(TTL.dividedBy(25)); // two fifths of the margin
 
     eventually(work::wasInterrupted);
     assertThat(cluster.active(GROUP)).isEmpty();
-    cluster.turn(TTL.dividedBy(5));
+    cluster.advanceTime(TTL.dividedBy(5));
     cluster.awaitActive(GROUP, "b");
   }
 
@@ -337,7 +337,7 @@ final class SlowHandoverTest {
     Future<?> closed = threads.submit(a::close);
 
     cluster.awaitActive(GROUP, "b");
-    cluster.turn(THREE_TTLS);
+    cluster.advanceTime(THREE_TTLS);
     assertThat(lock.isHeld()).isTrue();
     assertThat(c.locks().tryLock("job")).isEmpty();
     assertThatThrownBy(() -> a.locks().tryLock("other"))

@@ -56,9 +56,9 @@ final class TestClusterTest {
 
   @Test
   void timeAloneChangesNoRole(TestCluster cluster) {
-    cluster.turn(Duration.ofMinutes(5));
+    cluster.advanceTime(Duration.ofMinutes(5));
     for (int i = 0; i < 20; i++) {
-      cluster.turn(Duration.ofSeconds(7));
+      cluster.advanceTime(Duration.ofSeconds(7));
     }
 
     assertThat(first.isActive()).isTrue();
@@ -68,9 +68,9 @@ final class TestClusterTest {
   @Test
   void aShortPartitionCostsNothing(TestCluster cluster) {
     cluster.partition("a");
-    cluster.turn(Duration.ofSeconds(5));
+    cluster.advanceTime(Duration.ofSeconds(5));
     cluster.heal("a");
-    cluster.turn(OVER_THE_TTL);
+    cluster.advanceTime(OVER_THE_TTL);
 
     assertThat(first.isActive()).isTrue();
   }
@@ -78,7 +78,7 @@ final class TestClusterTest {
   @Test
   void whoIsCutOffStopsByItsOwnClock(TestCluster cluster) {
     cluster.partition("a");
-    cluster.turn(OVER_THE_TTL);
+    cluster.advanceTime(OVER_THE_TTL);
 
     assertThat(a.role()).isEqualTo(Role.PASSIVE);
     cluster.awaitActive("reports", "b");
@@ -87,7 +87,7 @@ final class TestClusterTest {
   @Test
   void whoIsFrozenBelievesInItsLeaseUntilItThaws(TestCluster cluster) {
     cluster.freeze("a");
-    cluster.turn(OVER_THE_TTL);
+    cluster.advanceTime(OVER_THE_TTL);
     cluster.awaitActive("reports", "b");
 
     assertThat(first.isActive()).isTrue();

@@ -66,7 +66,7 @@ final class LockClient {
   private Optional<Had> take(int number, Duration patience) throws InterruptedException {
     try {
       return locks
-          .acquire(LockRequest.of("Tenants/" + number + "/Report").patience(patience))
+          .acquire(LockRequest.of("Tenants/" + number + "/Report").waitTimeout(patience))
           .map(lock -> note(new Had(number, lock, new AtomicBoolean())));
     } catch (LocksUnavailableException e) {
       board.add(process, Count.UNANSWERED);

@@ -7,19 +7,19 @@ import java.time.temporal.ChronoUnit;
  * The name and options of a lock to acquire with {@link Locks#acquire}. Immutable.
  *
  * <pre>{@code
- * LockRequest.of("exports/acme").permits(3).patience(Duration.ofMinutes(1))
+ * LockRequest.of("exports/acme").permits(3).waitTimeout(Duration.ofMinutes(1))
  * }</pre>
  *
  * @param name the lock's name: 1 to 255 characters without control characters; case-sensitive
  * @param permits how many callers may hold the lock at once. If the holders differ, the smallest number applies
  * @param atMost the maximum hold time. The lock expires this long after it was granted, even if it was not released
  * @param atLeast the minimum hold time. No other caller gets the lock until this long after it was granted, even if it was released. That can take up to a minute longer if the holder dies or coordinators restart
- * @param patience how long to wait in the queue if the lock is taken, or zero not to wait
+ * @param patience the {@linkplain #waitTimeout() wait timeout}: how long to wait in the queue if the lock is taken, or zero not to wait
  */
 public record LockRequest(
     String name, int permits, Duration atMost, Duration atLeast, Duration patience) {
   /**
-   * An unlimited duration, for {@code atMost} and {@code patience}.
+   * An unlimited duration, for {@code atMost} and the wait timeout.
    */
   public static final Duration FOR_EVER = ChronoUnit.FOREVER.getDuration();
 
@@ -40,7 +40,7 @@ public record LockRequest(
         !name.isEmpty() && name.length() <= LONGEST_NAME && isText(name),
         "name: must have 1 to " + LONGEST_NAME + " characters, and no control characters");
     require(permits > 0, "permits: must be at least 1");
-    require(!patience.isNegative(), "patience: must not be negative");
+    require(!patience.isNegative(), "waitTimeout: must not be negative");
     requireTimes(atMost, atLeast);
   }
 
@@ -74,8 +74,24 @@ public record LockRequest(
    * Returns a copy with the given wait timeout.
    * @param time how long to wait if the lock is taken, or {@link #FOR_EVER}
    */
-  public LockRequest patience(Duration time) {
+  public LockRequest waitTimeout(Duration time) {
     return new LockRequest(name, permits, atMost, atLeast, time);
+  }
+
+  /** Returns how long to wait in the queue if the lock is taken, or zero not to wait. */
+  public Duration waitTimeout() {
+    return patience;
+  }
+
+  /**
+   * Returns a copy with the given wait timeout.
+   *
+   * @deprecated use {@link #waitTimeout(Duration)}
+   */
+  @Deprecated
+  @SuppressWarnings("InlineMeSuggester")
+  public LockRequest patience(Duration time) {
+    return waitTimeout(time);
   }
 
   private static void requireTimes(Duration atMost, Duration atLeast) {

@@ -18,7 +18,7 @@ import java.util.Optional;
  */
 public interface Locks {
   /**
-   * Acquires a lock, and waits for it up to the request's {@linkplain LockRequest#patience() wait timeout}. The lock is not reentrant: a second request from the same thread competes like any other.
+   * Acquires a lock, and waits for it up to the request's {@linkplain LockRequest#waitTimeout() wait timeout}. The lock is not reentrant: a second request from the same thread competes like any other.
    * @param request the lock's name and options
    * @return the lock, or empty if it stayed taken until the wait timeout, or if this member is drained
    * @throws LocksUnavailableException if the agent is closed, or no coordinator has responded within the wait timeout. A shorter timeout is extended to five seconds, which outlasts an election, but not past the fifth second of an outage. From then on such a call fails immediately

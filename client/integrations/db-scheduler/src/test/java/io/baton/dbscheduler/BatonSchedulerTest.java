@@ -153,7 +153,7 @@ final class BatonSchedulerTest {
 
     ofA.setURL(GONE);
     cluster.partition("a");
-    cluster.turn(Duration.ofSeconds(70));
+    cluster.advanceTime(Duration.ofSeconds(70));
 
     await().atMost(PATIENCE).until(() -> begun.size() > 1);
     assertThat(begun).containsExactly("a", "b");
@@ -194,7 +194,7 @@ final class BatonSchedulerTest {
     assertThat(owner(a)).contains("@baton");
 
     cluster.partition("a");
-    cluster.turn(Duration.ofSeconds(55));
+    cluster.advanceTime(Duration.ofSeconds(55));
 
     await().atMost(PATIENCE).until(() -> !owner(a).contains("@baton"));
     cluster.heal("a");

@@ -79,7 +79,7 @@ final class BatonLockProviderTest {
     lock(a, DAY, Duration.ofMinutes(2)).orElseThrow().unlock();
     assertThat(lock(b, DAY, Duration.ZERO)).isEmpty();
 
-    cluster.turn(Duration.ofSeconds(125));
+    cluster.advanceTime(Duration.ofSeconds(125));
 
     awaitFree();
   }
@@ -89,7 +89,7 @@ final class BatonLockProviderTest {
     SimpleLock first = lock(a, Duration.ofMinutes(2), Duration.ZERO).orElseThrow();
     SimpleLock longer = first.extend(DAY, Duration.ZERO).orElseThrow();
 
-    cluster.turn(Duration.ofMinutes(3));
+    cluster.advanceTime(Duration.ofMinutes(3));
 
     assertThat(lock(b, DAY, Duration.ZERO)).isEmpty();
     longer.unlock();

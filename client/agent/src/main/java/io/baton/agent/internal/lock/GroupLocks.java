@@ -30,7 +30,7 @@ public final class GroupLocks implements Locks {
   @Override
   public Optional<HeldLock> acquire(LockRequest request) throws InterruptedException {
     long begun = System.nanoTime();
-    long patience = LockGrant.nanos(request.patience());
+    long patience = LockGrant.nanos(request.waitTimeout());
     while (true) {
       if (Thread.interrupted()) {
         throw new InterruptedException();

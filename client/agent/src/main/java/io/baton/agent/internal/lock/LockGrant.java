@@ -37,7 +37,7 @@ final class LockGrant implements HeldLock {
             request.permits(),
             nanos(request.atMost()),
             nanos(request.atLeast()),
-            !request.patience().isZero());
+            !request.waitTimeout().isZero());
     this.claim = engine.ask((core, now) -> core.claim(now, group, terms, changes::release));
   }
 

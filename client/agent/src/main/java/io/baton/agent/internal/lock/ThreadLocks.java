@@ -58,7 +58,7 @@ final class ThreadLocks {
     @Override
     public void lock() {
       if (!reenter()) {
-        var unused = enter(locks.acquireUninterruptibly(request.patience(LockRequest.FOR_EVER)));
+        var unused = enter(locks.acquireUninterruptibly(request.waitTimeout(LockRequest.FOR_EVER)));
       }
     }
 
@@ -81,7 +81,7 @@ final class ThreadLocks {
       if (Thread.interrupted()) {
         throw new InterruptedException();
       }
-      return reenter() || enter(locks.acquire(request.patience(patience)));
+      return reenter() || enter(locks.acquire(request.waitTimeout(patience)));
     }
 
     private boolean reenter() {

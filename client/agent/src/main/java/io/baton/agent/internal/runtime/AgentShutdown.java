@@ -129,7 +129,7 @@ final class AgentShutdown {
         break;
       }
       try {
-        runtime.patience().await(engine.outputs().whenClosed(), LOOK_MILLIS);
+        runtime.waitTimeout().await(engine.outputs().whenClosed(), LOOK_MILLIS);
         tick();
       } catch (InterruptedException e) {
         interrupted = true;

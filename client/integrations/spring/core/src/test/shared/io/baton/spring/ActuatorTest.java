@@ -38,7 +38,7 @@ final class ActuatorTest {
         .anyMatch(meter -> meter.getId().getName().startsWith("baton."));
 
     instances.cluster.partition("a");
-    instances.cluster.turn(Duration.ofSeconds(65));
+    instances.cluster.advanceTime(Duration.ofSeconds(65));
 
     assertThat(endpoint.baton()).containsEntry("role", "PASSIVE").doesNotContainKey("epoch");
     assertThat(a.getBean(ApplicationHealth.class).status("baton")).contains("UP");

@@ -175,7 +175,7 @@ abstract class BrokerListenerContract extends BrokerFixture {
     int before = inbox.messages().size();
 
     instances.cluster.switchover(GROUP, "b");
-    instances.cluster.turn(Duration.ofSeconds(90));
+    instances.cluster.advanceTime(Duration.ofSeconds(90));
     whileHandoverWaits();
     assertThat(inbox.messagesOf("b")).isEmpty();
     inbox.release();

@@ -98,7 +98,7 @@ final class FencedApplications implements AutoCloseable {
   /** Makes "b" take over while "a" still considers its lease valid, as after a long pause. */
   void supersede() {
     instances.cluster.freeze("a");
-    instances.cluster.turn(Duration.ofSeconds(70));
+    instances.cluster.advanceTime(Duration.ofSeconds(70));
     instances.cluster.awaitActive(Instances.GROUP, "b");
   }
 

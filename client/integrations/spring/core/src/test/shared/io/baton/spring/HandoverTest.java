@@ -104,7 +104,7 @@ final class HandoverTest {
 
     instances.cluster.switchover(GROUP, "b");
     await().atMost(PATIENCE).until(() -> a.getBean(Agent.class).role() == Role.PASSIVE);
-    instances.cluster.turn(Instances.LONG_JOB);
+    instances.cluster.advanceTime(Instances.LONG_JOB);
     assertThat(instances.cluster.active(GROUP)).isEmpty();
     mayEnd.countDown();
 
@@ -125,7 +125,7 @@ final class HandoverTest {
 
     CompletableFuture<Void> closed = CompletableFuture.runAsync(a::close);
     await().atMost(PATIENCE).until(() -> instances.cluster.active(GROUP).isEmpty());
-    instances.cluster.turn(Instances.LONG_JOB);
+    instances.cluster.advanceTime(Instances.LONG_JOB);
     mayEnd.countDown();
 
     closed.join();
@@ -223,7 +223,7 @@ final class HandoverTest {
 
   private void warmUp(ConfigurableApplicationContext context) {
     await().atMost(PATIENCE).until(context.getBean(Agent.class)::isConnected);
-    instances.cluster.turn(Duration.ofSeconds(30));
+    instances.cluster.advanceTime(Duration.ofSeconds(30));
     diary.add("is warm");
   }
 

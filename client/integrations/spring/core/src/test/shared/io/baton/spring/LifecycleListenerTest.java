@@ -115,7 +115,7 @@ final class LifecycleListenerTest {
 
   private void cutOff() {
     instances.cluster.partition("a");
-    instances.cluster.turn(Duration.ofSeconds(70));
+    instances.cluster.advanceTime(Duration.ofSeconds(70));
   }
 
   @Test
@@ -137,7 +137,7 @@ final class LifecycleListenerTest {
   }
 
   private boolean isAnEmergencyLater() {
-    instances.cluster.turn(Duration.ofSeconds(1));
+    instances.cluster.advanceTime(Duration.ofSeconds(1));
     return diary.lines().contains("emergency");
   }
 

@@ -234,7 +234,7 @@ final class PauseTest {
           await().atMost(Diary.PATIENCE).until(() -> diary.lines().size() == 4);
 
           instances.cluster.partition("a");
-          instances.cluster.turn(CurrentLease.get().remaining());
+          instances.cluster.advanceTime(CurrentLease.get().remaining());
           assertThatThrownBy(job::insist).isInstanceOf(NotActiveException.class);
         });
 

@@ -70,7 +70,7 @@ final class ShutdownTest {
     diary.awaitLine("a begins");
 
     a.close();
-    instances.cluster.turn(Instances.LONG_JOB);
+    instances.cluster.advanceTime(Instances.LONG_JOB);
     run.accept(b, () -> diary.add("b overlaps"));
     mayEnd.complete(true);
 
