@@ -1,23 +1,23 @@
 # shellcheck shell=bash
-# What scripts/demo and scripts/cluster share; sourced after `set -euo pipefail`.
+# Functions shared by all scripts. Source this file after `set -euo pipefail`.
 #
-# A directory, $dir, holds all there is to know about a local cluster: baton.yaml, a line of ports for each
-# coordinator in ports, and for each process NAME its NAME.pid and NAME.log. A process is signalled only if
-# its command line names that directory, so a pid that was given to somebody else is never touched.
+# The directory $dir holds the entire state of a local cluster: baton.yaml, the file "ports" with one line per
+# coordinator, and NAME.pid and NAME.log for each process. A process is signalled only if its command line contains
+# that directory, so a process that has reused a PID is never affected.
 
 root=$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd -P)
 baton=$root/deploy/target/baton/bin/baton
 example=$root/examples/scheduler/target
 dir=${dir:-}
 
-# ------------------------------------------------------------------ words
+# ------------------------------------------------------------------ utilities
 
 fail() {
   echo "$(basename "$0"): $*" >&2
   exit 1
 }
 
-# at_least VERSION MINIMUM: both like 3.8.7; what follows the numbers is ignored.
+# at_least VERSION MINIMUM: compares two versions such as 3.8.7, ignoring any non-numeric suffix.
 at_least() {
   local have want i
   IFS=. read -r -a have <<<"${1%%[!0-9.]*}"
@@ -38,13 +38,13 @@ now_millis() {
   fi
 }
 
-# await SECONDS WHAT COMMAND...: tries the command until it succeeds, or gives up with a message. $await_pause has the
-# seconds between two tries.
+# await SECONDS DESCRIPTION COMMAND...: retries the command until it succeeds, and fails the script on timeout.
+# DESCRIPTION completes "waiting for ...". $await_pause sets the seconds between attempts.
 await() {
   local deadline=$(($(now_millis) + $1 * 1000)) what=$2 seconds=$1
   shift 2
   until "$@"; do
-    (($(now_millis) < deadline)) || fail "waited $seconds s in vain: $what"
+    (($(now_millis) < deadline)) || fail "timed out after $seconds s waiting for $what"
     sleep "${await_pause:-0.05}"
   done
 }
@@ -60,10 +60,10 @@ find_java() {
   [[ -x $java ]] || fail "no Java found. Install a JDK 17 or later (Debian: apt install openjdk-17-jdk), or set JAVA_HOME."
   local version
   version=$("$java" -version 2>&1 | sed -n 's/.* version "\([0-9.]*\).*/\1/p' | head -n 1)
-  at_least "${version:-0}" 17 || fail "JDK 17 or later is needed; $java is ${version:-unknown}. Set JAVA_HOME to a newer one."
+  at_least "${version:-0}" 17 || fail "JDK 17 or later is required, but $java is version ${version:-unknown}. Set JAVA_HOME to a newer JDK."
 }
 
-# Sets java21 to a Java that has virtual threads.
+# Sets java21 to a Java executable that supports virtual threads. Returns 1 if there is none.
 find_java21() {
   local home
   for home in "${JAVA_HOME:-}" /usr/lib/jvm/* "$root/tests-jepsen-style/target/jdk/lib/jvm"; do
@@ -85,17 +85,18 @@ install_java21() {
 
 check_build_tools() {
   [[ -x $(dirname "$java")/javac || -x $(dirname "$(readlink -f "$java")")/javac ]] ||
-    fail "$java belongs to a Java without a compiler. Install a JDK 17 or later (Debian: apt install openjdk-17-jdk), or set JAVA_HOME."
+    fail "$java is not part of a JDK: javac is missing. Install a JDK 17 or later (Debian: apt install openjdk-17-jdk), or set JAVA_HOME."
   command -v mvn >/dev/null || fail "no Maven found. Install Maven 3.8.7 or later (Debian: apt install maven)."
   local report version
-  report=$(mvn -v 2>&1) || fail "mvn -v fails: $report"
+  report=$(mvn -v 2>&1) || fail "mvn -v failed: $report"
   version=$(sed -n 's/.*Apache Maven \([0-9.]*\).*/\1/p' <<<"$report")
-  at_least "${version:-0}" 3.8.7 || fail "Maven 3.8.7 or later is needed; this is ${version:-unknown}."
+  at_least "${version:-0}" 3.8.7 || fail "Maven 3.8.7 or later is required, but found version ${version:-unknown}."
   version=$(sed -n 's/^Java version: \([0-9.]*\).*/\1/p' <<<"$report")
-  at_least "${version:-0}" 17 || fail "Maven runs on Java ${version:-unknown}, but JDK 17 or later is needed. Set JAVA_HOME."
+  at_least "${version:-0}" 17 || fail "Maven runs on Java ${version:-unknown}, but JDK 17 or later is required. Set JAVA_HOME."
 }
 
-# is_newer STAMP PLACE...: whether a source there is newer. A directory is when a file in it came or went.
+# is_newer STAMP PATH...: checks whether any source under the paths is newer than the stamp file. Directories are
+# included, which detects added and deleted files.
 is_newer() {
   local stamp=$1 newer
   shift
@@ -108,45 +109,46 @@ is_built() {
     ! is_newer "$example/built" "$root/pom.xml" "$root/proto" "$root"/{common,coordinator,client,deploy,examples}
 }
 
-# package MODULES STAMP...: builds these. The stamps are as old as the build's begin, so that what was edited
-# meanwhile is built the next time.
+# package MODULES STAMP...: builds the modules. The stamp files get the build's start time, so that files edited during
+# the build trigger another one.
 package() {
-  local modules=$1 begun
+  local modules=$1 started_at
   shift
-  begun=$(mktemp)
+  started_at=$(mktemp)
   (cd "$root" && mvn -q -B -ntp -Dstyle.color=never -Pno-lint -Dmaven.test.skip=true -pl "$modules" -am package) || {
-    rm -f "$begun"
-    fail "the build failed; the messages above say why."
+    rm -f "$started_at"
+    fail "the build failed; see the messages above."
   }
-  touch -r "$begun" "$@"
-  rm -f "$begun"
-  # Coordinators would have it made while they start; so the first start is as quick as the next.
+  touch -r "$started_at" "$@"
+  rm -f "$started_at"
+  # Create the AppCDS archive now. Otherwise the coordinators would create it during their first start, and slow it down.
   "$baton" server --prepare || true
 }
 
-# Builds what is missing or older than its sources.
+# Builds the distribution and the scheduler example if they are missing or out of date.
 build_if_needed() {
   find_java
   is_built && return
   check_build_tools
-  echo "Building Baton (the first time Maven downloads what it needs: a few minutes) ..."
+  echo "Building Baton (the first build downloads dependencies and takes a few minutes) ..."
   package deploy,examples/scheduler "$example/built"
 }
 
-# Builds the tests' own programs too; sets tests_classpath.
+# Like build_if_needed, but also builds the programs in tests-jepsen-style. Sets tests_classpath.
 build_tests_if_needed() {
   local tests=$root/tests-jepsen-style
   find_java
   if ! is_built || [[ ! -e $tests/target/built || $example/built -nt $tests/target/built ]] ||
     is_newer "$tests/target/built" "$tests"; then
     check_build_tools
-    echo "Building Baton and its trials (the first time Maven downloads what it needs: a few minutes) ..."
+    echo "Building Baton and its test programs (the first build downloads dependencies and takes a few minutes) ..."
     package tests-jepsen-style,examples/scheduler "$example/built" "$tests/target/built"
   fi
-  tests_classpath=$tests/target/classes:$(libraries "$root/deploy/target/baton"):$tests/target/lib/*
+  # shellcheck disable=SC2034 # Used by the calling script.
+  tests_classpath="$tests/target/classes:$(libraries "$root/deploy/target/baton"):$tests/target/lib/*"
 }
 
-# libraries DISTRIBUTION: all that it holds, as a class path, but for slf4j-simple, which is the command line's own.
+# libraries DISTRIBUTION: prints its jars as a class path, without slf4j-simple, which only the CLI uses.
 libraries() {
   local jar list=""
   for jar in "$1"/lib/*.jar; do
@@ -155,8 +157,8 @@ libraries() {
   echo "$list"
 }
 
-# Sets distribution: what was built, or a copy whose coordinators have the classes in BATON_MUTANT_CLASSES in place of
-# their own.
+# Sets distribution to the built distribution. If BATON_MUTANT_CLASSES is set, uses a copy in which those classes replace
+# the coordinator's.
 choose_distribution() {
   distribution=$root/deploy/target/baton
   [[ -n ${BATON_MUTANT_CLASSES:-} ]] || return 0
@@ -174,7 +176,7 @@ port_is_free() {
   ! (exec 3<>"/dev/tcp/127.0.0.1/$1") 2>/dev/null
 }
 
-# free_ports COUNT: that many neighbours, outside of the range the system hands out by itself.
+# free_ports COUNT: prints that many consecutive free ports, below the ephemeral port range.
 free_ports() {
   local first port try
   for try in {1..200}; do
@@ -185,10 +187,10 @@ free_ports() {
     seq -s ' ' "$first" "$((first + $1 - 1))"
     return
   done
-  fail "found no $1 free ports in a row between 20000 and 32000."
+  fail "could not find $1 consecutive free ports between 20000 and 32000."
 }
 
-# http_ok PORT PATH: whether the answer is 200.
+# http_ok PORT PATH: checks whether a GET request returns status 200.
 http_ok() (
   exec 3<>"/dev/tcp/127.0.0.1/$1" || exit 1
   printf 'GET %s HTTP/1.0\r\nHost: localhost\r\n\r\n' "$2" >&3
@@ -198,7 +200,7 @@ http_ok() (
 
 # ------------------------------------------------------------------ processes
 
-# start NAME COMMAND...: in the background, past the end of this script.
+# start NAME COMMAND...: starts a background process that outlives this script.
 start() {
   local name=$1
   shift
@@ -207,7 +209,7 @@ start() {
   disown
 }
 
-# The process of that name, if it is alive and ours.
+# pid_of NAME: prints the process's PID, if it is running and belongs to $dir.
 pid_of() {
   local pid
   pid=$(cat "$dir/$1.pid" 2>/dev/null) || return 1
@@ -224,7 +226,7 @@ signal() {
   kill "-$2" "$pid"
 }
 
-# The names of all processes that were started here.
+# Prints the names of all processes that were started in $dir.
 processes() {
   local file
   for file in "$dir"/*.pid; do
@@ -232,7 +234,7 @@ processes() {
   done
 }
 
-# stop_processes NAME...: asks them to stop, and kills what has not within a few seconds. Never fails.
+# stop_processes NAME...: sends SIGTERM, then SIGKILL to those that are still running after 8 s. Never fails.
 stop_processes() {
   local name deadline
   for name in "$@"; do
@@ -250,20 +252,21 @@ stop_processes() {
 stop_all() {
   local names
   names=$(processes)
-  # Unquoted on purpose: names have no spaces.
+  # Word splitting is intended; names contain no spaces.
   # shellcheck disable=SC2086
   stop_processes $names
 }
 
 # ------------------------------------------------------------------ coordinators
 
-# write_config CLUSTER API_PORT...: one file for all; each coordinator's ports are api, +1 and +2.
+# write_config CLUSTER API_PORT...: writes one configuration file for all coordinators. Each uses API_PORT and the next
+# two ports, for HTTP and Raft.
 write_config() {
   local cluster=$1 port number=0
   shift
   : >"$dir/ports"
   {
-    echo "# Made by $0; the same file for every coordinator, which is told its id by BATON_NODE_ID."
+    echo "# Generated by $0. All coordinators share this file, and read their id from BATON_NODE_ID."
     echo "cluster: $cluster"
     echo "coordinators:"
     for port in "$@"; do
@@ -291,8 +294,8 @@ start_coordinator() {
 
 is_ready() { http_ok "$(http_port "$1")" /ready; }
 
-# is_up NAME: ready; gives up at once where the process has ended.
+# is_up NAME: checks whether the coordinator is ready. Fails the script immediately if the process has exited.
 is_up() {
-  is_alive "$1" || fail "$1 ended while it was starting. Its last words: $(tail -n 3 "$dir/$1.log")"
+  is_alive "$1" || fail "$1 exited during startup. End of its log: $(tail -n 3 "$dir/$1.log")"
   is_ready "$1"
 }

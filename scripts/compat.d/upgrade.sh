@@ -1,8 +1,8 @@
 # shellcheck shell=bash
-# shellcheck disable=SC2154 # What scripts/compat and lib.sh set.
+# shellcheck disable=SC2154 # Set by scripts/compat and lib.sh.
 # `scripts/compat upgrade`: upgrades a cluster of each release, built from this repository's history, to this version.
 
-# version, commit
+# Columns: version, commit
 releases="\
 0.1.0 5fbe061
 0.2.0 a6e6529"
@@ -21,8 +21,8 @@ build_released() {
   old_home=$sources/client/cli/target/baton
   [[ ! -e $sources/built ]] || return 0
   git -C "$root" cat-file -e "$released^{commit}" 2>/dev/null ||
-    fail "release $released_version is commit $released, which is not in this clone; \"git fetch --unshallow\" gets it."
-  # From a directory within the clone git would take that directory alone.
+    fail "release $released_version is commit $released, which is not in this clone; run \"git fetch --unshallow\"."
+  # In a subdirectory of the clone, "git archive" would export only that subdirectory.
   top=$(git -C "$root" rev-parse --show-toplevel)
   echo "Building release $released_version (once) ..."
   rm -rf "$sources"
@@ -70,7 +70,7 @@ upgrade() {
   build_tests_if_needed
   check_build_tools
   choose_distribution
-  make_directory
+  create_temp_dir
   install_agent
   while read -r from _ <&3; do
     build_released "$from"

@@ -1,9 +1,9 @@
 # shellcheck shell=bash
-# shellcheck disable=SC2154 # what scripts/demo, lib.sh and acts.sh set
-play_drain() {
+# shellcheck disable=SC2154 # Set by scripts/demo, lib.sh and acts.sh.
+act_drain() {
   local cart=cart search=search old new
-  title "drain: a host is emptied for maintenance"
-  make_group <<SPEC
+  title "drain: a host is drained for maintenance"
+  create_groups <<SPEC
 group: $cart
 mode: n-active
 slots: 2
@@ -21,28 +21,28 @@ SPEC
   slot_node "$cart" c --host h2
   slot_node "$cart" d --host h2
   await_ready "$cart" a b c d
-  old=$(epoch_said "$search" a)
-  explain "Host h1 runs both actives of $cart, whose stand-bys c and d are on h2, and the only member of $search."
+  old=$(logged_epoch "$search" a)
+  narrate "Host h1 runs both active members of $cart, and the only member of $search. The standbys of $cart, c and d, are on h2."
   show drain --host h1 --reason "new kernel" --no-wait
-  await 60 "$cart to have left h1" has_left "$cart" a b
-  holds "they left one after the other" one_after_the_other "$cart"
-  holds "the only member of $search stays: it has nobody to hand over to" holds_slot "$search" a "$old"
-  explain "$cart has left, one after the other. The drain of $search waits until somebody can take over: b, on h2."
+  await 60 "$cart to move off h1" has_left "$cart" a b
+  assert "the slots moved one at a time" moved_sequentially "$cart"
+  assert "the only member of $search stays active, because no other member can take over" holds_slot "$search" a "$old"
+  narrate "The slots of $cart moved one at a time. The drain of $search waits for a member that can take over, so we start b on h2."
   stop_processes "$cart.a" "$cart.b"
   slot_node "$search" b --host h2
   await 60 "b of $search to take over" became_active "$search" b "$old"
-  await 60 "$search to have left h1" has_left "$search" a
-  new=$(epoch_said "$search" b)
-  show undrain --host h1 --reason "the new kernel runs"
-  holds "a of $search is drained no more" is_member "$search" a drained=false readiness=READINESS_READY
-  ask switchover "$search" --to a --reason "back on h1" >>"$dir/switchover.txt" ||
-    fail "a of $search can't be active again."
+  await 60 "$search to move off h1" has_left "$search" a
+  new=$(logged_epoch "$search" b)
+  show undrain --host h1 --reason "kernel upgraded"
+  assert "a of $search is no longer drained" is_member "$search" a drained=false readiness=READINESS_READY
+  cli switchover "$search" --to a --reason "back on h1" >>"$dir/switchover.txt" ||
+    fail "the switchover of $search back to a failed."
   await 60 "a of $search to be active again" became_active "$search" a "$new"
-  proved "both actives of $cart left the host one after the other, $search as soon as it could (epoch $new after $old); undrained, a is active again (epoch $(epoch_said "$search" a))."
-  end_groups "$cart" "$search"
+  verified "Both slots of $cart moved off the host one at a time, and $search moved as soon as it had a standby (epoch $old -> $new). After the undrain, a became active again (epoch $(logged_epoch "$search" a))."
+  stop_groups "$cart" "$search"
 }
 
-# has_left GROUP MEMBER...: whether none of them holds a lease, and as many others do.
+# has_left GROUP MEMBER...: checks that none of these members is active, and that the same number of other members are.
 has_left() {
   local group=$1 id all
   shift
@@ -51,9 +51,9 @@ has_left() {
   for id in "$@"; do [[ -z $(having member="$id" <<<"$all") ]] || return 1; done
 }
 
-# one_after_the_other GROUP: whether no lease was taken for the drain before the one taken earlier had its next
-# holder, and that one had started.
-one_after_the_other() {
+# moved_sequentially GROUP: checks that the drain revoked two leases, and revoked the second only after the new holder
+# of the first slot had started.
+moved_sequentially() {
   events "$1" | having group="$1" | awk -F '\t' '
     { type = slot = cause = "" }
     {

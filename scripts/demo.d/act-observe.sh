@@ -1,31 +1,31 @@
 # shellcheck shell=bash
-# shellcheck disable=SC2154 # what scripts/demo, lib.sh and acts.sh set
-play_observe() {
+# shellcheck disable=SC2154 # Set by scripts/demo, lib.sh and acts.sh.
+act_observe() {
   local group=trial text records count
-  title "observe: what would have been done"
-  make_group <<SPEC
+  title "observe: failovers are recorded, but not performed"
+  create_groups <<SPEC
 group: $group
 failover: observe
 ttl: 4s
 SPEC
-  pair "$group"
-  explain "This group is only watched. a is active under epoch $epoch. kill -9 a."
+  start_pair "$group"
+  narrate "This group is in observe mode. a is active with epoch $epoch. We kill a with kill -9."
   crash "$group" a
-  await 60 "the record of what would have been done" has_event "$group" type=FAILOVER_WITHHELD
+  await 60 "the withheld failover to be recorded" has_event "$group" type=FAILOVER_WITHHELD
   text=$(events_like "$group" type=FAILOVER_WITHHELD | cell text)
   [[ $text == *"a would have been replaced on "*"The best candidate was b."* ]] ||
-    fail "history should say who would have been chosen, and says: $text"
-  holds "nobody has the lease" is_free "$group"
-  holds "baton explain says that it is observed" is_held_back "$group" OBSERVE
-  holds "baton status counts it" status_says "Only observed: a lease would have moved once at "
-  explain "History: $text" "baton status: $(ask status | grep '^Only observed: ')" "a is started again."
+    fail "expected the history to name b as the best candidate to replace a, but got: $text"
+  assert "no member holds the lease" is_free "$group"
+  assert "baton explain reports the rule OBSERVE" is_held_back "$group" OBSERVE
+  assert "baton status counts the withheld failover" status_contains "Only observed: a lease would have moved once at "
+  narrate "History: $text" "baton status: $(cli status | grep '^Only observed: ')" "We restart a."
   slot_node "$group" a
-  await 60 "a to have its lease again" became_active "$group" a "$epoch"
-  holds "b has never been active" never_active "$group" b
+  await 60 "a to become active again" became_active "$group" a "$epoch"
+  assert "b has never been active" never_active "$group" b
   records=$(events_like "$group" type=FAILOVER_WITHHELD | wc -l)
-  ((records == 1)) || fail "one failover would have been done, and history has $records records."
-  count=$(ask groups -o json | rows groups | having name="$group" | cell failoversWithheld)
-  [[ $count == 1 ]] || fail "one failover would have been done, and the group counts \"$count\"."
-  proved "nothing moved; history has $records record, \"would have moved from a to b\", and the group's count is $count; a came back to its own lease, epoch $(epoch_said "$group" a) after $epoch."
-  end_groups "$group"
+  ((records == 1)) || fail "expected 1 withheld failover in the history, but found $records."
+  count=$(cli groups -o json | rows groups | having name="$group" | cell failoversWithheld)
+  [[ $count == 1 ]] || fail "expected the group to count 1 withheld failover, but got \"$count\"."
+  verified "The slot did not move. The history has $records record of a withheld failover from a to b, and the group's counter is $count. After its restart, a became active again (epoch $epoch -> $(logged_epoch "$group" a))."
+  stop_groups "$group"
 }

@@ -1,15 +1,15 @@
 # shellcheck shell=bash
-# shellcheck disable=SC2154,SC2034 # what scripts/demo and lib.sh set, and what acts use
-# What the acts share. An act is a file act-NAME.sh with a function play_NAME. It makes groups of its own, starts
-# the few nodes it needs, does something to them, asks the cluster and the nodes' logs what came of it, says what
-# that proved, and stops its nodes. A node's process is called GROUP.MEMBER; so is its log, and so is the
-# directory that troubles it (see Trouble in examples/scheduler).
+# shellcheck disable=SC2154,SC2034 # Variables are shared with scripts/demo, lib.sh and the acts.
+# Functions shared by the demo's acts. An act is one scenario: a file act-NAME.sh that defines the function act_NAME.
+# It creates its own groups, starts the nodes it needs, injects a fault, checks the outcome in the cluster and in the
+# nodes' logs, prints a summary, and stops its nodes. A node's process, log and fault injection directory are all named
+# GROUP.MEMBER (see InjectedFaults in examples/scheduler).
 
 demo_d=$(dirname "${BASH_SOURCE[0]}")
 # shellcheck source-path=SCRIPTDIR source=json.sh
 source "$demo_d/json.sh"
 
-# In the order in which they are played.
+# All acts, in the order in which --all runs them.
 acts=(active-passive n-active sharded all-active manual-failover drain unhealthy hung resync flap observe
   coordinator-loss)
 
@@ -17,58 +17,58 @@ for act in "${acts[@]}"; do
   # shellcheck source=/dev/null
   source "$demo_d/act-$act.sh"
 done
-# The one that is played now.
+# The act that is currently running.
 act=""
 summary=()
 
 is_act() { [[ -n $1 && " ${acts[*]} " == *" $1 "* ]]; }
 
-# play ACT...
-play() {
-  local begun
-  explain "Three coordinators start; every act makes groups of its own in this one cluster."
+# run_acts ACT...
+run_acts() {
+  local started_at
+  narrate "Starting three coordinators. Each act creates its own groups in this cluster."
   start_coordinators
   for act in "$@"; do
-    begun=$(now_millis)
-    "play_${act//-/_}"
-    explain "($((($(now_millis) - begun) / 1000)) s)"
+    started_at=$(now_millis)
+    "act_${act//-/_}"
+    narrate "($((($(now_millis) - started_at) / 1000)) s)"
   done
   act=""
 }
 
-# proved SENTENCE: what the act was for.
-proved() {
-  printf '   \033[1mProved:\033[0m %s\n' "$1"
+# verified TEXT: prints what the act has verified, and adds it to the summary.
+verified() {
+  printf '   \033[1mVerified:\033[0m %s\n' "$1"
   summary+=("$(printf '%-17s %s' "$act" "$1")")
 }
 
-sum_up() {
-  printf '\nWhat was proved:\n\n'
+print_summary() {
+  printf '\nSummary:\n\n'
   printf '  %s\n' "${summary[@]}"
 }
 
-# holds WHAT COMMAND...: fails unless the command succeeds.
-holds() {
+# assert DESCRIPTION COMMAND...: fails the demo unless the command succeeds.
+assert() {
   local what=$1
   shift
-  "$@" || fail "this should be so, and is not: $what"
+  "$@" || fail "assertion failed: $what"
 }
 
-# no COMMAND...: the opposite. Not of a question to the cluster, which may have failed.
-no() { ! "$@"; }
+# not COMMAND...: negates the command. Do not use it on a cluster query, because a failed query would count as success.
+not() { ! "$@"; }
 
 # ------------------------------------------------------------------ nodes
 
-# make_group: as standard input describes it, in the words of baton apply -f.
-make_group() {
-  ask apply -f - --reason "scripts/demo" >>"$dir/apply.txt" 2>&1 ||
-    fail "a group could not be made: $(tail -n 3 "$dir/apply.txt")"
+# create_groups: creates the groups that are defined on standard input, in the format of "baton apply -f".
+create_groups() {
+  cli apply -f - --reason "scripts/demo" >>"$dir/apply.txt" 2>&1 ||
+    fail "could not create a group: $(tail -n 3 "$dir/apply.txt")"
 }
 
-# slot_node GROUP MEMBER [OPTION...]: a node that serves the slots it is given; see SlotNodeMain.
+# slot_node GROUP MEMBER [OPTION...]: starts a node that serves the slots it is granted; see SlotNodeMain.
 slot_node() { launch SlotNodeMain "$@"; }
 
-# job_node GROUP MEMBER [OPTION...]: a node that runs the jobs in the database; see NodeMain.
+# job_node GROUP MEMBER [OPTION...]: starts a node that runs the jobs in the database; see NodeMain.
 job_node() { launch NodeMain "$@" --database-url "$database_url"; }
 
 launch() {
@@ -79,46 +79,46 @@ launch() {
     --endpoints "$BATON_ENDPOINTS" --state-dir "$dir/$group.$member/state" --trouble-dir "$dir/$group.$member" "$@"
 }
 
-# pair GROUP [slot_node | job_node]: nodes a, which is active, and b. Sets epoch.
-pair() {
+# start_pair GROUP [slot_node | job_node]: starts the active node a and the standby b. Sets epoch.
+start_pair() {
   local kind=${2:-slot_node}
   "$kind" "$1" a
   await 90 "a of $1 to be active" became_active "$1" a 0
   "$kind" "$1" b
   await_ready "$1" a b
-  epoch=$(epoch_said "$1" a)
-  holds "a is active under epoch $epoch" holds_slot "$1" a "$epoch"
+  epoch=$(logged_epoch "$1" a)
+  assert "a is active with epoch $epoch" holds_slot "$1" a "$epoch"
 }
 
-# asked_node GROUP MEMBER: the same, which other members can ask whether it will stay passive.
-asked_node() { job_node "$@" --peers "127.0.0.1:$(free_ports 1)"; }
+# peer_node GROUP MEMBER: starts a job node that also listens for hold-if-peers-agree requests from other members.
+peer_node() { job_node "$@" --peers "127.0.0.1:$(free_ports 1)"; }
 
-# job_pair GROUP [job_node | asked_node]: the same, with a database whose jobs the active runs.
-job_pair() {
+# start_job_pair GROUP [job_node | peer_node]: starts a job database, and a pair of nodes that use it. Sets epoch.
+start_job_pair() {
   start_database "$1.database"
   await_database "$1.database"
-  pair "$1" "${2:-job_node}"
+  start_pair "$1" "${2:-job_node}"
 }
 
-# prove_jobs: asks the database; sets jobs.
-prove_jobs() {
-  local proof
-  proof=$(prove) || fail "the database says otherwise:"$'\n'"$proof"
-  jobs=$(sed -n 's/^jobs submitted *//p' <<<"$proof")
+# audit_jobs: fails the demo if a job was lost or ran twice. Sets jobs to the number of submitted jobs.
+audit_jobs() {
+  local report
+  report=$(run_job_audit) || fail "the job audit failed:"$'\n'"$report"
+  jobs=$(sed -n 's/^jobs submitted *//p' <<<"$report")
 }
 
-# trouble GROUP MEMBER KIND [TEXT]: see Trouble; relieve GROUP MEMBER KIND ends it.
-trouble() { echo "${4:-}" >"$dir/$1.$2/$3"; }
-relieve() { rm -f "$dir/$1.$2/$3"; }
+# inject_fault GROUP MEMBER KIND [TEXT], clear_fault GROUP MEMBER KIND: see InjectedFaults for the kinds.
+inject_fault() { echo "${4:-}" >"$dir/$1.$2/$3"; }
+clear_fault() { rm -f "$dir/$1.$2/$3"; }
 
 # crash GROUP MEMBER
 crash() {
   signal "$1.$2" KILL
-  await 10 "$2 of $1 to end" is_gone "$1.$2"
+  await 10 "$2 of $1 to exit" is_gone "$1.$2"
 }
 
-# end_groups GROUP...: stops all whose name begins with that: nodes and database.
-end_groups() {
+# stop_groups GROUP...: stops the nodes and the database of each group.
+stop_groups() {
   local group name names=()
   for group in "$@"; do
     for name in $(processes); do
@@ -128,35 +128,35 @@ end_groups() {
   stop_processes "${names[@]}"
 }
 
-# ------------------------------------------------------------------ what nodes say
+# ------------------------------------------------------------------ node logs
 
-# last_said GROUP MEMBER EVENT FIELD: from its last such line; empty: there is none.
-last_said() { grep "^event=$3 " "$dir/$1.$2.log" | tail -n 1 | field "$4" || true; }
+# last_logged GROUP MEMBER EVENT FIELD: prints the field from the last such event in the log, or nothing.
+last_logged() { grep "^event=$3 " "$dir/$1.$2.log" | tail -n 1 | field "$4" || true; }
 
-# times_said GROUP MEMBER PATTERN
-times_said() { grep -cE -- "$3" "$dir/$1.$2.log" || true; }
+# count_logged GROUP MEMBER PATTERN: prints the number of matching log lines.
+count_logged() { grep -cE -- "$3" "$dir/$1.$2.log" || true; }
 
-# epoch_said GROUP MEMBER: the last one under which it was active; 0: it never was.
-epoch_said() {
-  local said
-  said=$(last_said "$1" "$2" active epoch)
-  echo "${said:-0}"
+# logged_epoch GROUP MEMBER: prints the epoch of the member's last activation, or 0 if it was never active.
+logged_epoch() {
+  local logged
+  logged=$(last_logged "$1" "$2" active epoch)
+  echo "${logged:-0}"
 }
 
-# became_active GROUP MEMBER EPOCH: whether it did so under a greater epoch.
-became_active() { (($(epoch_said "$1" "$2") > $3)); }
+# became_active GROUP MEMBER EPOCH: checks whether the member became active with an epoch greater than EPOCH.
+became_active() { (($(logged_epoch "$1" "$2") > $3)); }
 
 either_became_active() { became_active "$1" a "$2" || became_active "$1" b "$2"; }
-never_active() { no says "$1.$2" '^event=active '; }
-never_stopped() { no says "$1.$2" '^event=(passivating|passive) '; }
+never_active() { not log_has "$1.$2" '^event=active '; }
+never_stopped() { not log_has "$1.$2" '^event=(passivating|passive) '; }
 
-# ------------------------------------------------------------------ what the cluster says
+# ------------------------------------------------------------------ cluster queries
 
-members() { ask members "$1" -o json | rows members; }
-leases() { ask leases "$1" -o json | rows leases; }
+members() { cli members "$1" -o json | rows members; }
+leases() { cli leases "$1" -o json | rows leases; }
 
-# events [GROUP]: the newest last.
-events() { ask history "$@" --limit 1000 -o json | rows events; }
+# events [GROUP]: prints the history as rows, oldest first.
+events() { cli history "$@" --limit 1000 -o json | rows events; }
 
 # is_member GROUP MEMBER NAME=VALUE...
 is_member() {
@@ -173,17 +173,17 @@ are_ready() {
   for id in "$@"; do [[ $ready == *" $id "* ]] || return 1; done
 }
 
-await_ready() { await 90 "these of $1 to be ready: ${*:2}" are_ready "$@"; }
+await_ready() { await 90 "members ${*:2} of $1 to be ready" are_ready "$@"; }
 
-# holder GROUP [SLOT]: who has it, or nobody.
+# holder GROUP [SLOT]: prints the slot's holder, or nothing if the slot is free.
 holder() { leases "$1" | having slot="${2:-0}" | cell member; }
 
-# holds_slot GROUP MEMBER EPOCH [SLOT]: whether exactly that lease is there, and not taken back.
+# holds_slot GROUP MEMBER EPOCH [SLOT]: checks that exactly this lease exists and is not revoked.
 holds_slot() {
   [[ -n $(leases "$1" | having slot="${4:-0}" member="$2" epoch="$3" revokedAtRevision=0) ]]
 }
 
-# is_free GROUP: whether nobody holds a slot of it.
+# is_free GROUP: checks that the group has no leases.
 is_free() {
   local all
   all=$(leases "$1") && [[ -z $all ]]
@@ -203,8 +203,8 @@ has_no_event() {
   found=$(events_like "$@") && [[ -z $found ]]
 }
 
-# is_held_back GROUP RULE: whether that is why its slot is not granted.
-is_held_back() { [[ $(ask explain "$1" -o json | value heldBack) == "$2" ]]; }
+# is_held_back GROUP RULE: checks that this rule prevents the group's slot from being granted.
+is_held_back() { [[ $(cli explain "$1" -o json | value heldBack) == "$2" ]]; }
 
-# status_says SENTENCE
-status_says() { [[ $(ask status) == *"$1"* ]]; }
+# status_contains TEXT: checks that the output of "baton status" contains the text.
+status_contains() { [[ $(cli status) == *"$1"* ]]; }

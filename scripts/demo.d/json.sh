@@ -1,8 +1,8 @@
 # shellcheck shell=bash
-# What `baton -o json` says, as lines. A row is one element of a list in the answer: its fields as name=value,
-# with tabs between them; a field of a field is named with a dot, such as progress.resyncPermille.
+# Converts the output of `baton -o json` to lines, without jq. A row is one element of a list in the response, written as
+# tab-separated name=value fields. Nested fields have dotted names, such as progress.resyncPermille.
 
-# rows LIST: the elements of that list, from JSON on standard input.
+# rows LIST: reads JSON from standard input, and prints one row for each element of the named list.
 rows() {
   awk -v list="$1" '
     function text(token) {
@@ -12,7 +12,7 @@ rows() {
       gsub(/\\"/, "\"", token); gsub(/\\[nt]/, " ", token); gsub(/\\\\/, "\\", token)
       return token
     }
-    # name[d] is what the container at depth d is called; a row is an object in the list, at depth 3.
+    # name[d] is the key of the container at depth d. A row is an object in the list, at depth 3.
     function path(key,    d, whole) {
       whole = ""
       for (d = 4; d <= depth; d++) whole = whole name[d] "."
@@ -48,7 +48,7 @@ rows() {
     }'
 }
 
-# having NAME=VALUE...: the rows in which all of these stand.
+# having NAME=VALUE...: prints the rows that contain all of these fields.
 having() {
   awk -F '\t' '
     BEGIN { for (i = 1; i < ARGC; i++) wanted[ARGV[i]]; ARGC = 1 }
@@ -60,7 +60,7 @@ having() {
     }' "$@"
 }
 
-# cell NAME: that field of each row.
+# cell NAME: prints the value of that field for each row.
 cell() {
   awk -F '\t' -v name="$1=" '{
     for (i = 1; i <= NF; i++) if (index($i, name) == 1) print substr($i, length(name) + 1)

@@ -1,34 +1,34 @@
 # shellcheck shell=bash
-# shellcheck disable=SC2154 # What scripts/installation and lib.sh set.
-# shellcheck disable=SC2016 # Commands for another machine's shell.
-# A cluster of an earlier package goes up, down and up again under load, by docs/operations/upgrading.md.
+# shellcheck disable=SC2154 # Set by scripts/installation and lib.sh.
+# shellcheck disable=SC2016 # The shell on the target machine expands these.
+# Upgrades, rolls back and again upgrades a cluster under load, by following docs/operations/upgrading.md.
 
-# It has no packages of its own, so today's scripts pack it.
+# This commit predates the packaging scripts, so the current scripts package it.
 earlier_commit=ca9e348
 
-# Sets earlier.
+# Builds the Debian package of earlier_commit, and sets earlier to its path.
 pack_earlier() {
-  # shellcheck disable=SC2034 # make_deb works there.
+  # shellcheck disable=SC2034 # make_deb uses $work.
   local sources=$root/target/earlier-$earlier_commit work=$dir
   if [[ ! -e $sources/built ]]; then
     git -C "$root" cat-file -e "$earlier_commit^{commit}" 2>/dev/null ||
-      fail "commit $earlier_commit is not in this clone; \"git fetch --unshallow\" gets it."
+      fail "commit $earlier_commit is not in this clone; run \"git fetch --unshallow\"."
     echo "Building commit $earlier_commit (once) ..."
     rm -rf "$sources"
     mkdir -p "$sources"
     git -C "$root" archive "$earlier_commit" | tar -x -m -C "$sources"
-    # The linter takes more time than the compiler, and changes no class.
+    # Skip the linter, which takes longer than the compiler and does not affect the classes.
     sed -i '/-Xplugin:ErrorProne/d' "$sources/pom.xml"
     (cd "$sources" && mvn -q -B -ntp -Dmaven.test.skip=true -pl client/cli -am package) ||
       fail "commit $earlier_commit could not be built."
     touch "$sources/built"
   fi
-  describe "$earlier_commit" "$sources/client/cli/target/baton"
+  set_version "$earlier_commit" "$sources/client/cli/target/baton"
   make_deb "$sources/client/cli/target/baton" "$dir"
   earlier=$(echo "$dir"/baton_*.deb)
 }
 
-# At the desk, which stays at the earlier version.
+# Starts the load generator on desk, which stays on the earlier version.
 start_load() {
   unpack_release
   "$(dirname "$(readlink -f "$java")")/javac" --release 17 -proc:none -d "$dir/load" -cp "$distribution/lib/*" \
@@ -37,99 +37,99 @@ start_load() {
   on desk 'java -Xmx256m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Dslf4j.internal.verbosity=ERROR \
     -Dslf4j.provider=org.slf4j.simple.SimpleServiceProvider -Dorg.slf4j.simpleLogger.defaultLogLevel=warn \
     -cp "load:/usr/lib/baton/current/lib/*" Load enough' >"$dir/load.log" 2>&1 &
-  await "$patience" "the load to begin" grep -q '^written ' "$dir/load.log"
+  await "$step_timeout" "the load generator to start" grep -q '^written ' "$dir/load.log"
 }
 
 written() { grep -c '^written ' "$dir/load.log"; }
 has_written_more_than() { (($(written) > $1)); }
-leases() { ask '.[] | "\(.group) \(.member) \(.epoch)"' leases | sort; }
+leases() { cli_query '.[] | "\(.group) \(.member) \(.epoch)"' leases | sort; }
 
-# class_path_of MACHINE UNIT: the directory of the jars that it was started with.
+# class_path_of MACHINE UNIT: prints the directory of the jars that the unit's process was started with.
 class_path_of() {
   on "$1" "tr '\0' '\n' </proc/\$(systemctl show -P MainPID $2)/cmdline" | sed -n 's,^\(/.*/lib\)/\*$,\1,p' | grep . ||
-    fail "$2 does not run on $1."
+    fail "$2 is not running on $1."
 }
 
-# files_of MACHINE UNIT: with their hashes, as its process would open them now.
+# files_of MACHINE UNIT: prints the names and current checksums of the jars on the unit's class path.
 files_of() {
   local libraries
   libraries=$(class_path_of "$1" "$2")
   on "$1" "cd '$libraries' && find . -name '*.jar' -exec cksum {} + | sort | grep ."
 }
 
-# requires_calm WHEN: since the first write, no role of the load has changed and no write has failed.
-requires_calm() {
+# expect_no_disruption WHEN: checks that the load generator has seen no role change or failed write since its first write.
+expect_no_disruption() {
   local events
   events=$(sed -nE '/^written /,${/^(role|failed) /p}' "$dir/load.log")
-  [[ -z $events ]] || fail "the load was disturbed $1, at a load average of $(cut -d ' ' -f 1 /proc/loadavg): $events"
+  [[ -z $events ]] || fail "a role changed or a write failed $1 (load average $(cut -d ' ' -f 1 /proc/loadavg)): $events"
 }
 
-# replace_all FILE: one at a time, the leader last.
+# replace_all FILE: installs the package on each coordinator and restarts it, one at a time and the leader last.
 replace_all() {
   local node before wanted order
   wanted=$(dpkg-deb -f "$1" Version)
-  order=$(ask 'sort_by(.raftRole == "LEADER")[].id' coordinator list)
-  (($(wc -w <<<"$order") == 3)) || fail "the coordinators are not three: $order"
+  order=$(cli_query 'sort_by(.raftRole == "LEADER")[].id' coordinator list)
+  (($(wc -w <<<"$order") == 3)) || fail "expected three coordinators, but found: $order"
   for node in $order; do
     copy_to "$node" "$1"
     before=$(files_of "$node" baton-server)
-    type_in "$node" operations/upgrading "Installing another version"
+    run_doc_block "$node" operations/upgrading "Installing another version"
     [[ $(files_of "$node" baton-server) == "$before" ]] || fail "the jars of $node's running coordinator have changed."
-    type_in "$node" operations/upgrading "Installing another version" 2
-    await "$patience" "$node to be ready" is_serving "$node"
-    [[ $(class_path_of "$node" baton-server) == */"$wanted".*/lib ]] || fail "$node does not run $wanted."
-    await "$patience" "more writes" has_written_more_than "$(($(written) + 5))"
-    requires_calm "while $node went to $wanted"
+    run_doc_block "$node" operations/upgrading "Installing another version" 2
+    await "$step_timeout" "$node to be ready" is_serving "$node"
+    [[ $(class_path_of "$node" baton-server) == */"$wanted".*/lib ]] || fail "$node is not running version $wanted."
+    await "$step_timeout" "more writes" has_written_more_than "$(($(written) + 5))"
+    expect_no_disruption "while $node was switched to $wanted"
   done
-  ok "all three run $wanted"
+  ok "all three coordinators run $wanted"
 }
 
-# Ends the load, and judges what it saw.
-requires_no_loss() {
+# Stops the load generator, and checks that no acknowledged write was lost.
+expect_no_loss() {
   local lost
   on desk 'touch enough'
-  await "$patience" "the load to end" grep -q '^ended$' "$dir/load.log"
-  requires_calm "at its end"
-  lost=$(comm -23 <(sed -n 's/^written //p' "$dir/load.log" | sort) <(ask '.[].name' groups | sort))
-  [[ -z $lost ]] || fail "acknowledged, and lost: $lost"
+  await "$step_timeout" "the load generator to stop" grep -q '^ended$' "$dir/load.log"
+  expect_no_disruption "at the end of the run"
+  lost=$(comm -23 <(sed -n 's/^written //p' "$dir/load.log" | sort) <(cli_query '.[].name' groups | sort))
+  [[ -z $lost ]] || fail "acknowledged writes were lost: $lost"
 }
 
-# n3 is purged, and comes back with the data that it had: without them it would refuse to start.
-requires_data_after_purge() {
+# Purges and reinstalls n3. The data must survive, because the coordinator would refuse to start without it.
+expect_data_after_purge() {
   on n3 'apt-get purge -y baton' >>"$dir/typed.log" 2>&1
-  on n3 '! systemctl is-active --quiet baton-server && [ ! -e /usr/lib/baton ]' || fail "a purge leaves the program."
-  type_in n3 operations/deployment "Debian package"
-  type_in n3 operations/deployment "Bootstrapping a cluster" 4
-  await "$patience" "n3 to be ready" is_serving n3
-  ok "a coordinator that was purged and installed again has its data"
+  on n3 '! systemctl is-active --quiet baton-server && [ ! -e /usr/lib/baton ]' || fail "Baton is still running or installed after the purge."
+  run_doc_block n3 operations/deployment "Debian package"
+  run_doc_block n3 operations/deployment "Bootstrapping a cluster" 4
+  await "$step_timeout" "n3 to be ready" is_serving n3
+  ok "a coordinator keeps its data when it is purged and reinstalled"
 }
 
 check_upgrade() {
-  local today before supervisor
-  today=$(echo "$release"/baton_*.deb)
+  local current before supervisor
+  current=$(echo "$release"/baton_*.deb)
   [[ -n $earlier ]] || pack_earlier
-  dpkg --compare-versions "$(dpkg-deb -f "$earlier" Version)" lt "$(dpkg-deb -f "$today" Version)" ||
-    fail "to dpkg, $earlier is not earlier than $today."
+  dpkg --compare-versions "$(dpkg-deb -f "$earlier" Version)" lt "$(dpkg-deb -f "$current" Version)" ||
+    fail "dpkg does not consider $earlier older than $current."
   install_all deb "$earlier"
   start_coordinators
   start_service
   start_load
   before=$(leases)
-  grep -q "^jobs n1 " <<<"$before" || fail "n1 has no lease of jobs: $before"
+  grep -q "^jobs n1 " <<<"$before" || fail "n1 does not hold the lease of group jobs: $before"
   supervisor=$(files_of n1 baton-run@jobs)
 
-  replace_all "$today"
+  replace_all "$current"
   replace_all "$earlier"
-  replace_all "$today"
+  replace_all "$current"
 
-  diff - <(leases) <<<"$before" || fail "leases have changed."
-  [[ $(starts_on n1 | wc -l) == 1 && -z $(starts_on n2) ]] || fail "the service was started again."
-  requires_no_loss
-  ok "none of $(wc -l <<<"$before") leases has changed; all of $(written) writes were acknowledged, and are there"
+  diff - <(leases) <<<"$before" || fail "the leases have changed."
+  [[ $(starts_on n1 | wc -l) == 1 && -z $(starts_on n2) ]] || fail "the service was restarted."
+  expect_no_loss
+  ok "none of $(wc -l <<<"$before") leases changed; all $(written) writes were acknowledged and are present"
   [[ $(files_of n1 baton-run@jobs) == "$supervisor" ]] || fail "the jars of the running supervisor have changed."
-  [[ $(on n3 'ls /usr/lib/baton/versions | wc -l') == 2 ]] || fail "n3 keeps versions that nobody uses."
+  [[ $(on n3 'ls /usr/lib/baton/versions | wc -l') == 2 ]] || fail "n3 has kept unused versions."
   on n1 'systemctl restart baton-run@jobs'
-  await "$patience" "the service to run on n2" has_started_on n2
+  await "$step_timeout" "the service to run on n2" has_started_on n2
   ok "the supervisor kept its jars through three installations, and handed over when it was restarted"
-  requires_data_after_purge
+  expect_data_after_purge
 }

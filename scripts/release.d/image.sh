@@ -1,19 +1,19 @@
 # shellcheck shell=bash
-# shellcheck disable=SC2154 # What scripts/release and lib.sh set.
-# The OCI image, made of files alone. Its layers are the system, Java and Baton, from what changes least to what changes
-# most. The system is what the other two need, taken from this machine's packages.
+# shellcheck disable=SC2154 # Set by scripts/release and lib.sh.
+# Builds the OCI image without a container engine. Its layers are the system, Java and Baton, ordered from least to most
+# frequently changed. The system layer contains only what the other two need, copied from this machine's packages.
 
-# What the launcher, "baton run" and "baton top" start, and a little for whoever looks into a container.
+# The programs that the launcher, "baton run" and "baton top" execute, and a few for debugging a container.
 image_tools=(base64 basename cat cksum cp dash date df dirname env find grep head id ls mawk mkdir mv nice readlink rm
   sed sleep stat stty tail unshare)
 image_user=10001
 
-# java_modules DISTRIBUTION: those that its classes name, and those that nobody names: elliptic curves for TLS, and what
-# the JVM tells of its memory and processors.
+# java_modules DISTRIBUTION: prints the JDK modules that the classes reference, and two that are only loaded at run time:
+# elliptic curves for TLS, and the JVM's memory and CPU statistics.
 java_modules() {
   local classes=$work/classes jar
   mkdir "$classes"
-  # As one heap of classes: of a jar that is a module, jdeps wants every optional library.
+  # Unpack all classes into one directory, because jdeps requires every optional dependency of a modular jar.
   while read -r jar; do
     unzip -qo "$jar" '*.class' -x 'module-info.class' 'META-INF/*' -d "$classes" 2>/dev/null || (($? == 11))
   done < <(find "$1/lib" -name '*.jar' | sort)
@@ -26,20 +26,20 @@ java_modules() {
 # make_java_layer DIRECTORY DISTRIBUTION
 make_java_layer() {
   local modules
-  modules=$(java_modules "$2") || fail "jdeps can't tell which modules of Java are needed."
+  modules=$(java_modules "$2") || fail "jdeps could not determine the required JDK modules."
   mkdir -p "$1/opt"
-  # Libraries take JavaBeans from java.desktop, but neither windows nor sound.
+  # Some libraries use JavaBeans from java.desktop, but none needs its native GUI or sound libraries.
   "$jdk/bin/jlink" --add-modules "$modules" --strip-debug --no-header-files --no-man-pages --output "$1/opt/java" \
-    --exclude-files '/java.desktop/lib/*.so' || fail "jlink can't make a Java of $jdk."
+    --exclude-files '/java.desktop/lib/*.so' || fail "jlink could not create a runtime from $jdk."
 }
 
-# take DIRECTORY FILE: copies a file of this machine to the same place there, and notes where it is from.
-take() {
+# copy_host_file DIRECTORY FILE: copies a host file to the same path under DIRECTORY, and records its origin.
+copy_host_file() {
   install -D -m 755 "$2" "$1/usr${2#/usr}"
   readlink -f "$2" >>"$work/taken"
 }
 
-# native_libraries DISTRIBUTION DIRECTORY: unpacks those in its jars that this machine's C library can load.
+# native_libraries DISTRIBUTION DIRECTORY: extracts the native libraries from the jars, except those built for musl.
 native_libraries() {
   local jar
   mkdir "$2"
@@ -54,20 +54,20 @@ make_system_layer() {
   mkdir -p "$1"/{dev,etc/baton,proc,run,sys,usr/{bin,lib/locale,lib64,share},var/lib}
   ln -s usr/bin usr/lib usr/lib64 "$1/"
   for tool in "${image_tools[@]}"; do
-    file=$(PATH=/usr/bin:/bin type -P "$tool") || fail "the image needs $tool, which this machine lacks."
-    take "$1" "$file"
+    file=$(PATH=/usr/bin:/bin type -P "$tool") || fail "the image needs $tool, which is not installed on this machine."
+    copy_host_file "$1" "$file"
   done
   native_libraries "$3" "$work/native"
-  # ldd refuses those of other processors, which the image has no use for.
+  # ldd rejects libraries for other architectures, which the image does not need.
   needed=$(find "$1/usr/bin" "$2/opt/java" "$work/native" -type f \( -name '*.so' -o -perm -u+x \) -exec ldd {} \; 2>/dev/null)
   while read -r file; do
-    take "$1" "$file"
+    copy_host_file "$1" "$file"
   done < <(grep -oE '\s/(usr/)?lib[^ ]*' <<<"$needed" | tr -d ' \t' | sort -u)
   ln -s /opt/baton/bin/baton /opt/java/bin/java "$1/usr/bin/"
   ln -s dash "$1/usr/bin/sh"
   ln -s mawk "$1/usr/bin/awk"
 
-  # Without it Java takes the names of files for ASCII.
+  # Without this locale, Java treats file names as ASCII.
   cp -rL /usr/lib/locale/C.utf8 "$1/usr/lib/locale/"
   echo /usr/lib/locale/C.utf8/LC_CTYPE >>"$work/taken"
   cp -L /etc/os-release "$1/etc/"
@@ -76,44 +76,44 @@ make_system_layer() {
   printf '%s\n' root:x:0:0::/nonexistent:/bin/sh "baton:x:$image_user:$image_user::/nonexistent:/bin/sh" >"$1/etc/passwd"
   printf '%s\n' root:x:0: "baton:x:$image_user:" >"$1/etc/group"
   echo 'hosts: files dns' >"$1/etc/nsswitch.conf"
-  # To be mounted over.
+  # Mount points for the container runtime.
   touch "$1/etc/hosts" "$1/etc/resolv.conf"
 }
 
-# The packages that the files in $work/taken are from. dpkg knows some by their names from before /usr was merged.
+# Prints the packages that own the files in $work/taken. dpkg lists some files by their paths before the /usr merge.
 packages_taken() {
   local file owner
   while read -r file; do
     owner=$(dpkg-query -S "$file" 2>/dev/null || dpkg-query -S "${file#/usr}" 2>/dev/null) ||
-      fail "$file is of no package, so its licence is unknown."
+      fail "$file belongs to no package, so its license is unknown."
     grep -v '^diversion' <<<"$owner" | sed 's/[:,] .*//'
   done < <(sort -u "$work/taken") | sort -u
 }
 
-# add_packages DIRECTORY: their copyrights, and their entries where scanners look for those of an image without dpkg.
-# Prints a component of the SBOM for each.
+# add_packages DIRECTORY: adds each package's copyright file, and its status entry in the place where scanners expect it
+# in an image without dpkg. Prints an SBOM component for each package.
 add_packages() {
   local packages package name
-  # Debian keeps the JDK's licence in its package; others keep it in legal/, which jlink takes along.
+  # Debian keeps the JDK's license in its package. Other JDKs keep it in legal/, which jlink copies.
   ! dpkg-query -S "$jdk/lib/modules" &>/dev/null || echo "$jdk/lib/modules" >>"$work/taken"
   packages=$(packages_taken) || exit 1
   mkdir -p "$1/var/lib/dpkg/status.d"
   for package in $packages; do
     name=${package%:*}
     install -D -m 644 "/usr/share/doc/$name/copyright" "$1/usr/share/doc/$name/copyright"
-    # shellcheck disable=SC2016 # The variables are dpkg's.
+    # shellcheck disable=SC2016 # dpkg-query expands these variables.
     dpkg-query -W -f 'Package: ${Package}\nStatus: install ok installed\nVersion: ${Version}\nArchitecture: ${Architecture}\nSource: ${source:Package} (${source:Version})\n' \
       "$package" | tee "$1/var/lib/dpkg/status.d/$name" |
       jq -Rn --arg system "$(sed -n 's/^ID=//p' /etc/os-release)" '
         [inputs | capture("(?<key>[^:]+): (?<value>.*)")] | from_entries
         | "pkg:deb/\($system)/\(.Package)@\(.Version | @uri)?arch=\(.Architecture)" as $purl
         | { type: "library", "bom-ref": $purl, name: .Package, version: .Version, $purl,
-            licenses: [{license: {name: "As /usr/share/doc/\(.Package)/copyright says"}}],
+            licenses: [{license: {name: "See /usr/share/doc/\(.Package)/copyright"}}],
             properties: [{name: "source", value: .Source}] }'
   done
 }
 
-# image_sbom SBOM JAVA PACKAGES: the distribution's, with Java and the packages.
+# image_sbom SBOM JAVA PACKAGES: prints the distribution's SBOM, extended with Java and the system packages.
 image_sbom() {
   jq --slurpfile packages "$3" --arg java "$("$2/bin/java" --full-version)" \
     --arg modules "$(sed -n 's/^MODULES="\(.*\)"/\1/p' "$2/release")" '
@@ -126,7 +126,7 @@ image_sbom() {
     | .dependencies[0].dependsOn += [$more[]."bom-ref"]' "$1"
 }
 
-# blob FILE MEDIA-TYPE: moves it among the image's blobs, and prints its descriptor.
+# blob FILE MEDIA-TYPE: moves the file into the image's blob store, and prints its descriptor.
 blob() {
   local digest
   digest=$(sha256_of "$1")
@@ -135,14 +135,14 @@ blob() {
   mv "$1" "$work/oci/blobs/sha256/$digest"
 }
 
-# The processor, as OCI calls it.
+# Prints the OCI name of this machine's architecture.
 image_architecture() {
   local debian
   debian=$(dpkg --print-architecture)
   echo "${debian/ppc64el/ppc64le}"
 }
 
-# image_config DIGEST...: of the layers, before they were compressed.
+# image_config DIGEST...: prints the image configuration. The digests are those of the uncompressed layers.
 image_config() {
   jq -cn --arg architecture "$(image_architecture)" --arg version "$version" --arg commit "$commit" \
     --arg user "$image_user:$image_user" '
@@ -161,15 +161,15 @@ image_config() {
         history: [("system", "java", "baton") | {$created, created_by: "scripts/release: \(.)"}] }' --args "$@"
 }
 
-# pack_image FILE: the layers in $work as an OCI layout in one tar file.
+# pack_image FILE: writes the layers in $work as an OCI layout in one tar file.
 pack_image() {
   local layer digests=() layers=() config manifest
   mkdir -p "$work/oci/blobs/sha256" "$work/owned"/{tmp,var/lib/baton}
   for layer in system java baton; do
-    steady_tar -c -f "$work/$layer.tar" -C "$work/$layer-layer" .
+    reproducible_tar -c -f "$work/$layer.tar" -C "$work/$layer-layer" .
   done
-  steady_tar -r -f "$work/system.tar" -C "$work/owned" --mode=1777 ./tmp
-  steady_tar -r -f "$work/system.tar" -C "$work/owned" --mode=750 --owner=$image_user --group=$image_user ./var/lib/baton
+  reproducible_tar -r -f "$work/system.tar" -C "$work/owned" --mode=1777 ./tmp
+  reproducible_tar -r -f "$work/system.tar" -C "$work/owned" --mode=750 --owner=$image_user --group=$image_user ./var/lib/baton
   for layer in system java baton; do
     digests+=("sha256:$(sha256_of "$work/$layer.tar")")
     gzip -n "$work/$layer.tar"
@@ -179,7 +179,7 @@ pack_image() {
   config=$(blob "$work/config" config.v1+json)
   jq -cn --argjson config "$config" '{schemaVersion: 2, mediaType: "application/vnd.oci.image.manifest.v1+json", $config,
     layers: $ARGS.positional}' --jsonargs "${layers[@]}" >"$work/manifest"
-  # For "docker load", where it knows no OCI layout.
+  # For versions of "docker load" that do not support the OCI layout.
   jq -c --arg name "baton:$version" 'def path: "blobs/" + (.digest | sub(":"; "/"));
     [{Config: (.config | path), RepoTags: [$name], Layers: [.layers[] | path]}]' "$work/manifest" >"$work/oci/manifest.json"
   manifest=$(blob "$work/manifest" manifest.v1+json)
@@ -187,7 +187,7 @@ pack_image() {
     manifests: [. + {annotations: {"org.opencontainers.image.ref.name": "baton", "io.containerd.image.name": $name}}]}' \
     <<<"$manifest" >"$work/oci/index.json"
   echo '{"imageLayoutVersion":"1.0.0"}' >"$work/oci/oci-layout"
-  steady_tar -c -f "$1" -C "$work/oci" blobs index.json manifest.json oci-layout
+  reproducible_tar -c -f "$1" -C "$work/oci" blobs index.json manifest.json oci-layout
 }
 
 # make_image DISTRIBUTION OUT

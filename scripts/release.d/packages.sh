@@ -1,10 +1,10 @@
 # shellcheck shell=bash
-# shellcheck disable=SC2154 # What scripts/release and lib.sh set.
-# The archive and the Debian package, each of a distribution's directory. They are made in $work.
+# shellcheck disable=SC2154 # Set by scripts/release and lib.sh.
+# Builds the tar archive and the Debian package from a distribution directory. Temporary files go to $work.
 
-# describe COMMIT DISTRIBUTION: sets version, and SOURCE_DATE_EPOCH: the time of every file. Snapshots are told apart,
-# and put in order, by their commits.
-describe() {
+# set_version COMMIT DISTRIBUTION: sets version, and SOURCE_DATE_EPOCH, which is the timestamp of all packaged files. A
+# snapshot's version contains the commit's time and hash, so that snapshots are distinct and sort in order.
+set_version() {
   SOURCE_DATE_EPOCH=$(git -C "$root" log -1 --format=%ct "$1")
   export SOURCE_DATE_EPOCH
   version=$("$2/bin/baton" version)
@@ -12,21 +12,21 @@ describe() {
   version=${version/%SNAPSHOT/$(date -u -d "@$SOURCE_DATE_EPOCH" +%Y%m%d%H%M%S).${1:0:7}}
 }
 
-# steady_tar ARGUMENT...: the same files give the same bytes, whoever has written them, when, and in which order.
-steady_tar() {
+# reproducible_tar ARGUMENT...: runs tar so that the output does not depend on the files' owners, timestamps or order.
+reproducible_tar() {
   tar --format=gnu --sort=name "--mtime=@$SOURCE_DATE_EPOCH" --owner=0 --group=0 --numeric-owner \
     --mode=u+w,go-w,a+rX --hard-dereference "$@"
 }
 
 # make_archive DISTRIBUTION OUT
 make_archive() {
-  steady_tar -c -C "$1" --transform "s,^\.,baton-$version,S" . | gzip -n >"$2/baton-$version.tar.gz"
+  reproducible_tar -c -C "$1" --transform "s,^\.,baton-$version,S" . | gzip -n >"$2/baton-$version.tar.gz"
 }
 
 # make_deb DISTRIBUTION OUT
 make_deb() {
   local tree=$work/deb templates=$root/deploy/debian file size
-  # To dpkg, 0.2.0~anything comes before 0.2.0.
+  # dpkg sorts 0.2.0~anything before 0.2.0.
   local debian_version=${version//-/\~}
   rm -rf "$tree"
   mkdir -p "$tree"/{DEBIAN,etc/baton,lib/systemd/system,usr/{bin,lib/baton/packaged,share/doc/baton}}
@@ -46,12 +46,12 @@ make_deb() {
   chmod -R u+w,go-w,a+rX "$tree"
 
   (cd "$tree" && find . -type f -printf '%P\0' | sort -z | xargs -0 md5sum) >"$work/md5sums"
-  # Not by du, which asks the file system.
+  # The result of du would depend on the file system.
   size=$(find "$tree" -type f -printf '%s\n' | awk '{ sum += int(($1 + 1023) / 1024) } END { print sum }')
   install -m 644 "$work/md5sums" "$tree/DEBIAN/"
   install -m 755 "$templates"/{postinst,prerm,postrm} "$tree/DEBIAN/"
   sed "s/@VERSION@/$debian_version/; s/@SIZE@/$size/" "$templates/control" >"$tree/DEBIAN/control"
   find "$tree" -exec touch -h -d "@$SOURCE_DATE_EPOCH" {} +
-  # Jars are compressed already: xz would take minutes, and gain nothing.
+  # The jars are already compressed, so xz would take minutes and gain nothing.
   dpkg-deb --root-owner-group -Zgzip -z6 --build "$tree" "$2/baton_${debian_version}_all.deb" >/dev/null
 }

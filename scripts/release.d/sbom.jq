@@ -1,4 +1,4 @@
-# Makes Maven's list of the command's libraries the SBOM of a distribution: a component for each of $jars, and no other.
+# Converts Maven's dependency BOM into the SBOM of a distribution, with exactly one component for each of $jars.
 
 def enclosed($jar):
   . as $outer
@@ -22,7 +22,7 @@ def file:
 | ([$command] + .components | map({key: file, value: .}) | from_entries) as $known
 | [ $jars[]
     | . as $jar
-    | $known[.path | sub(".*/"; "")] // error("Maven does not know \($jar.path)")
+    | $known[.path | sub(".*/"; "")] // error("\($jar.path) is not in Maven's dependency BOM")
     | component($jar) ] as $components
 | [$components[]."bom-ref"] as $inside
 | { bomFormat,

@@ -1,8 +1,8 @@
 # shellcheck shell=bash disable=SC2154
-# How scripts/with-servers starts each server. For a server NAME:
+# Starts the servers for scripts/with-servers. Each server NAME has three functions:
 #   check_NAME  fails if the server is not installed, or downloads it
 #   start_NAME  starts it in $dir/NAME, and exports its address
-#   NAME_ready  tells whether it accepts clients
+#   NAME_ready  checks whether it accepts clients
 
 jvm_options=(-Xmx512m -XX:+UseSerialGC -XX:TieredStopAtLevel=1)
 brokers=$root/tests-jepsen-style/target/brokers
@@ -90,7 +90,7 @@ start_rabbitmq() {
   echo "listeners.tcp.1 = 127.0.0.1:$port" >"$home/rabbitmq.conf"
   touch "$home/rabbitmq-env.conf"
   launch epmd epmd -address 127.0.0.1 -port "$mapper"
-  await 30 "Erlang's port mapper listens" is_listening "$mapper"
+  await 30 "Erlang's port mapper to listen" is_listening "$mapper"
   # With RUNNING_UNDER_SYSTEMD the script replaces itself with the node, so that signals reach the node.
   launch rabbitmq env "HOME=$home" RUNNING_UNDER_SYSTEMD=true ERL_EPMD_ADDRESS=127.0.0.1 "ERL_EPMD_PORT=$mapper" \
     "ERL_AFLAGS=-kernel inet_dist_use_interface {127,0,0,1} +sbwt none +sbwtdcpu none +sbwtdio none" \
